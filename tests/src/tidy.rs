@@ -28,7 +28,7 @@ pub const ORDER: [(&str, &[&str]); 13] = [
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 24] = [
+pub const PAGE_ORDER: [&str; 25] = [
     "root",
     "browser",
     "app",
@@ -38,6 +38,7 @@ pub const PAGE_ORDER: [&str; 24] = [
     "inspect",
     "branches",
     "search",
+    "futures",
     "metrics",
     "saved",
     "film",

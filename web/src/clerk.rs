@@ -12,12 +12,16 @@
 //!
 //! This module is what both sides share, and the clerk's work itself, which knows no browser.
 
+mod decided;
+pub mod futures;
+
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
+use crate::clerk::futures::Kind;
 use crate::words::Language;
 
 /// How many steps are written down at a time; in between, the clerk tells how far it is.
@@ -55,6 +59,16 @@ pub enum Errand {
         /// A run's link.
         link: String,
     },
+    /// Find out from when on a run was to end so. What is found comes [line by line](futures::Line)
+    /// before the answer, which is empty.
+    Futures {
+        /// The run's link; it ends at its cursor.
+        link: String,
+        /// What is so then, or has failed, in the language of conditions.
+        goal: String,
+        /// What befalls the futures; `None`: whatever tells most.
+        kind: Option<Kind>,
+    },
 }
 
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
@@ -74,6 +88,9 @@ impl Errand {
                 vec!["export", format.name(), link, intent]
             }
             Self::Sweep { link } => vec!["sweep", link],
+            Self::Futures { link, goal, kind } => {
+                vec!["futures", link, goal, kind.map_or("", Kind::name)]
+            }
         }
     }
 
@@ -82,7 +99,7 @@ impl Errand {
     pub fn file(&self) -> Option<&[u8]> {
         match self {
             Self::Read(bytes) => Some(bytes),
-            Self::Write { .. } | Self::Export { .. } | Self::Sweep { .. } => None,
+            _ => None,
         }
     }
 }
@@ -127,6 +144,9 @@ pub fn carry_out(
                 give((format!("{text}\n"), percent));
             }
             Ok(String::new())
+        }
+        ["futures", link, goal, kind] => {
+            futures::count(&scenario(language, link)?, goal, Kind::of_name(kind), give)
         }
         _ => Err(String::new()),
     }

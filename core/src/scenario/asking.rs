@@ -1,6 +1,7 @@
 //! What captions ask, and what they take for granted: see [`crate::lab::query`].
 
-use super::{Caption, Must, Problem, Question, Scenario, Wrong, check_length};
+use super::breakpoint::read_condition;
+use super::{Answer, Caption, Must, Problem, Question, Scenario, Wrong, check_length};
 use crate::lab::condition::Relation;
 use crate::lab::query::{LONGEST_QUERY, topic};
 use crate::sim::run::Goal;
@@ -25,7 +26,17 @@ impl Scenario {
         let asked = caption.ask.iter().filter_map(Question::query);
         let asked = asked.map(|query| ("ask", query, true));
         let granted = caption.expect.iter().map(|(query, _)| ("expect", query, false));
-        for (field, query, guessed) in asked.chain(granted) {
+        let possible = match caption.ask.as_ref().map(|question| &question.answer) {
+            Some(Answer::Possible(query)) => Some(("possible", query, true)),
+            Some(Answer::Decided(goal)) => {
+                let path = format!("{path}.decided");
+                check_length(&path, goal, LONGEST_QUERY)?;
+                read_condition(&path, goal, lab, names)?;
+                None
+            }
+            _ => None,
+        };
+        for (field, query, guessed) in asked.chain(granted).chain(possible) {
             let path = format!("{path}.{field}");
             check_length(&path, query, LONGEST_QUERY)?;
             let known = topic(lab, names, query, guessed);

@@ -2,7 +2,8 @@
 //!
 //! An author asks with a caption. Either the run answers: then the question is a
 //! [query](crate::lab::query), and its author never writes the answer. Or the answers are written,
-//! with the right one among them.
+//! with the right one among them. Or the run's [futures](crate::lab::odds) answer: from when on it
+//! was to end so, and what can happen.
 
 use super::{Must, Problem, Unit, Wrong, check_length};
 use crate::lab::query::LONGEST_QUERY;
@@ -82,13 +83,24 @@ pub enum Answer {
         /// The place of the right one.
         right: usize,
     },
+    /// From when on the run was to end so: this condition is so at the caption. Its
+    /// [futures](crate::lab::odds) answer.
+    Decided(String),
+    /// What this query can answer from the caption on: futures answer.
+    Possible(String),
 }
 
 impl Question {
+    /// What the caption's sentence puts into words.
+    #[must_use]
+    pub const fn new(answer: Answer) -> Self {
+        Self { words: Words::Sentence, answer }
+    }
+
     /// A query that the caption's sentence puts into words.
     #[must_use]
     pub fn of_run(query: impl Into<String>) -> Self {
-        Self { words: Words::Sentence, answer: Answer::Run(query.into()) }
+        Self::new(Answer::Run(query.into()))
     }
 
     /// What the run is asked, if the answers are not written.
@@ -96,8 +108,14 @@ impl Question {
     pub const fn query(&self) -> Option<&String> {
         match &self.answer {
             Answer::Run(query) => Some(query),
-            Answer::Written { .. } => None,
+            _ => None,
         }
+    }
+
+    /// Whether the page has words for it.
+    #[must_use]
+    pub const fn has_usual_words(&self) -> bool {
+        !matches!(self.answer, Answer::Written { .. })
     }
 
     /// The words that its author has found for it.
@@ -115,7 +133,7 @@ impl Question {
         match &self.words {
             Words::Sentence => {}
             Words::Written(words) if !words.is_empty() => words.check(&path, LONGEST_QUESTION)?,
-            Words::Usual if self.query().is_some() => {}
+            Words::Usual if self.has_usual_words() => {}
             // The page has no words for answers that somebody else has written.
             Words::Usual | Words::Written(_) => return Err(Problem::new(path, Wrong::Missing)),
         }

@@ -11,6 +11,7 @@ use crate::author;
 use crate::branches;
 use crate::clerk::Answer;
 use crate::film;
+use crate::futures;
 use crate::geometry::Form;
 use crate::inspect;
 use crate::inspect::Tab;
@@ -87,6 +88,8 @@ pub enum Action {
     Timeline(timeline::Action),
     /// Something about metrics.
     Metrics(metrics::Action),
+    /// Something about futures.
+    Futures(futures::Action),
     /// Something about saved runs.
     Saved(saved::Action),
     /// The browser says something of its history and its memory.
@@ -237,6 +240,7 @@ impl From<inspect::Action> for Action {
             inspect::Action::Show(tab) => Self::Page(Page::Tab(tab)),
             inspect::Action::Search(action) => Self::Search(action),
             inspect::Action::Interventions(action) => Self::Interventions(action),
+            inspect::Action::Futures(action) => Self::Futures(action),
         }
     }
 }

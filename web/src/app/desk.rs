@@ -9,6 +9,7 @@
 use std::fmt::Debug;
 
 use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::scenario::Answer;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use yew::prelude::*;
@@ -20,6 +21,7 @@ use crate::app::update::Before;
 use crate::app::view::Context;
 use crate::app::{features, update, view};
 use crate::author;
+use crate::futures::words::FutureWord;
 use crate::interventions;
 use crate::new_run;
 use crate::run::{Origin, Run};
@@ -66,8 +68,11 @@ pub trait Desk: Debug + Sync {
     /// What a story asks.
     fn question(&self, language: Language, origin: Origin) -> &'static str;
 
-    /// A query as a question.
-    fn asks(&self, language: Language, lab: Lab, query: &str) -> String;
+    /// What is asked, as a question.
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
+
+    /// What a story's futures say, and the curve below its timeline.
+    fn futures(&self, model: &Model, page: &Context) -> (Option<String>, Option<Html>);
 
     /// The button that opens the form in which a story is written.
     fn pencil(&self, model: &Model, page: &Context) -> Html;
@@ -191,8 +196,18 @@ impl Desk for WholeDesk {
         }
     }
 
-    fn asks(&self, language: Language, lab: Lab, query: &str) -> String {
-        language.question(lab, query)
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String {
+        match answer {
+            Answer::Run(query) => language.question(lab, query),
+            Answer::Decided(_) => language.futures(FutureWord::WhenDecided).to_owned(),
+            Answer::Possible(query) => language.possible(&language.question(lab, query)),
+            // Its author has found words for it.
+            Answer::Written { .. } => String::new(),
+        }
+    }
+
+    fn futures(&self, model: &Model, page: &Context) -> (Option<String>, Option<Html>) {
+        features::futures::told(model, page)
     }
 
     fn pencil(&self, model: &Model, page: &Context) -> Html {

@@ -53,6 +53,8 @@ pub enum Effect {
     RememberSeen(Lab, String),
     /// Send the clerk away, whatever it is doing.
     DismissClerk,
+    /// Have no more futures counted.
+    StopFutures,
     /// Offer a text as a file.
     Download {
         /// The file's name.

@@ -13,6 +13,7 @@ use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
 use crate::branches::Branches;
 use crate::film::Film;
+use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::Labs;
@@ -44,6 +45,8 @@ pub struct Model {
     pub timeline: Timeline,
     /// The figures of the run.
     pub metrics: Metrics,
+    /// What is asked about its futures.
+    pub futures: Futures,
     /// What is being done to the run by hand.
     pub interventions: Interventions,
     /// The dialog that is open.
@@ -248,6 +251,7 @@ impl Model {
             author: Author::default(),
             timeline: Timeline::default(),
             metrics: Metrics::default(),
+            futures: Futures::default(),
             interventions: Interventions::default(),
             dialog: None,
             tab: Tab::default(),

@@ -14,6 +14,7 @@ use yew::Callback;
 use crate::app::action::{Action, Open};
 use crate::browser::files;
 use crate::clerk::{Answer, Errand, sent};
+use crate::futures;
 use crate::labs;
 use crate::labs::sweep::SweepAction;
 use crate::saved;
@@ -75,6 +76,12 @@ impl Clerk {
         self.is_lost.get()
     }
 
+    /// Whether it has something to do.
+    #[must_use]
+    pub fn is_busy(&self) -> bool {
+        !self.errands.borrow().is_empty()
+    }
+
     /// Sends it away. Exports and sweeps are given up; whatever else it was asked for is still to
     /// be done.
     #[must_use]
@@ -107,19 +114,20 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
     if kind == f64::from(sent::PIECE) {
         let percent = crate::words::number::microseconds(percent);
         let text = || said.get(1).as_string().unwrap_or_default();
-        let is_sweep = match errands.borrow().front() {
-            Some((_, Errand::Sweep { .. }, _)) => true,
+        let action = match errands.borrow().front() {
+            Some((_, Errand::Sweep { .. }, _)) => {
+                Action::Labs(labs::Action::Sweep(SweepAction::Part(text(), percent)))
+            }
+            Some((_, Errand::Futures { .. }, _)) => {
+                Action::Futures(futures::Action::Part(text(), percent))
+            }
             Some((.., pieces)) => {
                 pieces.push(&said.get(1));
-                false
+                Action::Saved(saved::Action::Progress(percent))
             }
-            None => false,
+            None => return,
         };
-        if is_sweep {
-            return dispatch
-                .emit(Action::Labs(labs::Action::Sweep(SweepAction::Part(text(), percent))));
-        }
-        return dispatch.emit(Action::Saved(saved::Action::Progress(percent)));
+        return dispatch.emit(action);
     }
     let Some((_, errand, pieces)) = errands.borrow_mut().pop_front() else { return };
     let text = said.get(1).as_string().unwrap_or_default();
@@ -147,6 +155,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Sweep { .. }, answer) => {
             page.emit(Action::Labs(labs::Action::Sweep(SweepAction::Done(answer.is_ok()))));
+        }
+        (Errand::Futures { .. }, answer) => {
+            page.emit(Action::Futures(futures::Action::Done(answer.is_ok())));
         }
         (Errand::Export { .. }, Err(problem)) => {
             page.emit(Action::Saved(saved::Action::Written));

@@ -45,6 +45,8 @@ pub struct Runner {
     /// Where the tree of branches is scrolled to then.
     scroll: Option<i32>,
     clerk: Option<Clerk>,
+    /// The clerk who counts futures, so that nobody else waits for that.
+    counter: Option<Clerk>,
     measure: Measure,
     _listeners: Vec<EventListener>,
 }
@@ -66,6 +68,7 @@ impl Runner {
             focus: None,
             scroll: None,
             clerk: None,
+            counter: None,
             measure,
             _listeners: listeners,
         }
@@ -119,6 +122,7 @@ impl Runner {
             Effect::NextFrame | Effect::LaterFrame(_) | Effect::Dress(..) | Effect::Fetch(_) => {}
             Effect::ShareLink(fragment, question) => self.share(&fragment, question),
             Effect::Ask(errand, language) => self.ask(errand, language),
+            Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
             Effect::DismissClerk => {
                 let left = self.clerk.take().map(Clerk::dismiss);
                 for (language, errand) in left.unwrap_or_default() {
@@ -179,12 +183,16 @@ impl Runner {
         }
     }
 
-    /// Gives the clerk an errand; the first one brings the clerk.
+    /// Gives a clerk an errand; the first one brings the clerk.
     fn ask(&mut self, errand: Errand, language: Language) {
-        if self.clerk.as_ref().is_none_or(Clerk::is_lost) {
-            self.clerk = Clerk::call(self.dispatch.clone()).ok();
+        let counts = matches!(errand, Errand::Futures { .. });
+        let clerk = if counts { &mut self.counter } else { &mut self.clerk };
+        // Of futures, only the last question is still asked.
+        let is_gone = |clerk: &Clerk| clerk.is_lost() || counts && clerk.is_busy();
+        if clerk.as_ref().is_none_or(is_gone) {
+            *clerk = Clerk::call(self.dispatch.clone()).ok();
         }
-        let sent = self.clerk.as_ref().map(|clerk| clerk.send(language, errand.clone()));
+        let sent = clerk.as_ref().map(|clerk| clerk.send(language, errand.clone()));
         if !matches!(sent, Some(Ok(()))) {
             clerk::deliver(errand, Err(String::new()), Array::new(), &self.dispatch);
         }

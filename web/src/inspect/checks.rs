@@ -8,10 +8,12 @@ use lockstep_core::lab::Names;
 use lockstep_core::lab::session::CheckReport;
 use yew::prelude::*;
 
+use crate::futures::view as futures;
 use crate::inspect::{Action, Tab};
 use crate::run;
 use crate::run::{Play, Run};
 use crate::search::Search;
+use crate::search::target::failure_of;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
 use crate::words::number::seconds;
@@ -192,6 +194,7 @@ fn failure_line(page: &Page<Action>, names: Names, check: Check, failure: &Failu
             <button class="button" onclick={page.act::<MouseEvent>(show)}>
                 { page.word(Word::ShowFailure) }
             </button>
+            { futures::button(failure_of(check).into(), &page.of(Action::Futures)) }
         </p>
     }
 }

@@ -16,6 +16,7 @@ pub(crate) mod rules;
 pub(crate) mod view;
 pub(crate) mod words;
 
+use crate::futures;
 use crate::interventions;
 use crate::search;
 
@@ -52,4 +53,6 @@ pub enum Action {
     Search(search::Action),
     /// A person does something to the run.
     Interventions(interventions::Action),
+    /// Somebody asks since when it was to end so.
+    Futures(futures::Action),
 }

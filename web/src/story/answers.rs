@@ -14,13 +14,14 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<H
     if telling.asked(run)?.words != Words::Sentence {
         return None;
     }
+    let tap = telling.asks_when(run).then(|| page.language.telling(TellWord::TapTimeline));
     let nodes = run.session.names().nodes();
     let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
     let nodes = nodes.map(|name| button(page, name.clone(), Action::Guess(name)));
     let guess = page.language.telling(TellWord::Guess);
     Some(html! {
         <div class="foot-row" role="group" aria-label={guess}>
-            <span class="guess">{ guess }</span>
+            <span class="guess">{ tap.unwrap_or(guess) }</span>
             { for nodes }
             { for buttons(telling, run, page) }
         </div>
@@ -32,6 +33,7 @@ pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
     let tap = match telling.answers(run) {
         Some(Answers::Server) => Some(TellWord::TapServer),
         Some(Answers::Client) => Some(TellWord::TapClient),
+        _ if telling.asks_when(run) => Some(TellWord::TapTimeline),
         _ => None,
     };
     html! {

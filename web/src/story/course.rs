@@ -44,6 +44,8 @@ pub(crate) struct Drawn<'a> {
     pub(crate) say: SayChoice<'a>,
     /// What the run is asked, and when it answers, in microseconds.
     pub(crate) asked: Option<(u64, String)>,
+    /// Below the lines, on their time axis.
+    pub(crate) below: Option<Html>,
 }
 
 /// The timeline; it can be pulled up.
@@ -51,7 +53,7 @@ pub(crate) fn course(
     telling: &Telling,
     run: &Run,
     page: &Page<Action>,
-    Drawn { lanes, say, asked }: Drawn<'_>,
+    Drawn { lanes, say, asked, below }: Drawn<'_>,
 ) -> Html {
     let is_tall = lanes.is_some();
     let dispatch = page.dispatch.clone();
@@ -78,6 +80,7 @@ pub(crate) fn course(
                 { icon(if is_tall { paths::DOWN } else { paths::UP }) }
             </button>
             { lanes.unwrap_or_else(|| thin(telling, run, page, say, asked)) }
+            { for below }
         </section>
     }
 }
@@ -99,14 +102,17 @@ fn thin(
     say: SayChoice<'_>,
     asked: Option<(u64, String)>,
 ) -> Html {
-    let now_us = run.scene.moment.time_us;
-    // A story ends soon after its last step, however long its run is worth watching. There must be
-    // room for what is asked of it.
-    let rest = if asked.is_some() { 3 } else { 16 };
+    let (end_us, seen_us) = (end_us(telling, run, asked.is_some()), run.scene.moment.time_us);
+    line(run, page.language, Extent { end_us, seen_us }, say, asked)
+}
+
+/// Where the line ends, in microseconds. A story ends soon after its last step, however long its
+/// run is worth watching. There must be room for what is asked of it.
+pub(crate) fn end_us(telling: &Telling, run: &Run, asks: bool) -> u64 {
+    let rest = if asks { 3 } else { 16 };
     let last_us = telling.steps(run).last().map(|step| step.at.time_us + step.at.time_us / rest);
     let horizon_us = horizon_us(run);
-    let end_us = last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(now_us);
-    line(run, page.language, Extent { end_us, seen_us: now_us }, say, asked)
+    last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(run.scene.moment.time_us)
 }
 
 /// A thin line for each node. `asked`: what the run will answer, and when.

@@ -39,7 +39,7 @@ pub(crate) mod words;
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{Caption, Question, Scenario, Wording, Words};
+use lockstep_core::scenario::{Answer, Caption, Question, Scenario, Wording, Words};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
@@ -74,6 +74,10 @@ pub struct Telling {
     pub verdict: Option<Verdict>,
     /// The step whose question was answered where it was asked, since no other follows.
     pub answered: Option<usize>,
+    /// When somebody thinks that it was decided, in microseconds.
+    pub tapped_us: Option<u64>,
+    /// Whether a run that ends otherwise is to be seen next.
+    pub offers_other: bool,
     /// The step at which the person left the story.
     pub left_at: Option<usize>,
     /// Where a finger was put down on the sentence, in pixels from the left.
@@ -148,6 +152,8 @@ pub enum Action {
     Guess(String),
     /// One of the answers that the author has written.
     Choose(usize),
+    /// The time at which it was decided, in microseconds.
+    When(u64),
     /// The list of all questions opens, or closes.
     List,
     /// The run is to be told from now on, or no longer: then it is in the laboratory.
@@ -171,6 +177,8 @@ pub enum Request {
     Open(Story),
     /// Intervene in the run.
     Intervene(Choice),
+    /// Show a run that ends otherwise.
+    ShowOther,
     /// Remember whether the person prefers the laboratory: they have gone there, or have left it.
     PreferLaboratory(bool),
 }
@@ -303,6 +311,12 @@ impl Telling {
             return None;
         }
         self.steps(run)[step].ask.as_ref()
+    }
+
+    /// Whether it is asked from when on the run was to end so.
+    #[must_use]
+    pub fn asks_when(&self, run: &Run) -> bool {
+        matches!(self.asked(run), Some(Question { answer: Answer::Decided(_), .. }))
     }
 
     /// When the run answers it, in microseconds.

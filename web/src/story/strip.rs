@@ -161,6 +161,7 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
         _ if telling.is_on_its_way() && telling.is_moving() => TellWord::Skip,
         _ if telling.is_on_its_way() => TellWord::GoOn,
         _ if asks => TellWord::ShowMe,
+        false if telling.offers_other => TellWord::ShowOther,
         true => TellWord::GoOn,
         false if telling.is_home => TellWord::Start,
         false if at_end && telling.came_from.is_some() => TellWord::Return,

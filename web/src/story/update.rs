@@ -50,6 +50,11 @@ pub(crate) fn update(
         Action::Branch(branch) => return turn_off(telling, run, branch),
         Action::Guess(answer) => return guess(telling, run, answer),
         Action::Choose(nth) => return choose(telling, run, nth),
+        Action::When(time_us) if telling.asks_when(run) => {
+            telling.tapped_us = Some(time_us);
+            telling.answered = telling.step(run);
+        }
+        Action::When(_) => {}
         Action::RunTimers => run_timers(telling, run),
         Action::CutOff(node) => return cut_off(run, node),
         Action::Press(at) => telling.pressed = Some(at),
@@ -176,9 +181,11 @@ fn return_to(telling: &mut Telling, run: &mut Run, (branch, step): (usize, usize
 /// answered here.
 fn show_answer(telling: &mut Telling, run: &Run) -> bool {
     let asked = telling.asked(run).filter(|question| question.words != Words::Sentence);
-    let truth = asked.map(|question| match &question.answer {
-        Answer::Run(query) => Truth::Run(query.clone()),
-        Answer::Written { all, right } => Truth::Written(all[*right].clone()),
+    let truth = asked.and_then(|question| match &question.answer {
+        Answer::Run(query) => Some(Truth::Run(query.clone())),
+        Answer::Written { all, right } => Some(Truth::Written(all[*right].clone())),
+        // Futures answer, in the picture and under the timeline.
+        Answer::Decided(_) | Answer::Possible(_) => None,
     });
     telling.guess = truth.map(|truth| Guess { said: Wording::default(), truth });
     let is_last = telling.guess.is_some() && telling.is_at_end(run);
@@ -194,6 +201,13 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     }
     if telling.is_on_its_way() {
         hurry(telling, run);
+        return None;
+    }
+    if telling.offers_other && !telling.is_left(run) {
+        return Some(Request::ShowOther);
+    }
+    if telling.asks_when(run) {
+        telling.answered = telling.step(run);
         return None;
     }
     if telling.guess.is_none() && show_answer(telling, run) {
@@ -280,7 +294,13 @@ fn back(telling: &mut Telling, run: &mut Run) {
         telling.way = None;
         playback::switch(run, telling.branch);
         let step = telling.left_at.take().unwrap_or(0);
-        return go(telling, run, step);
+        let known = (telling.answered, telling.tapped_us);
+        go(telling, run, step);
+        if telling.asks_when(run) {
+            // The curve is still there.
+            (telling.answered, telling.tapped_us) = known;
+        }
+        return;
     }
     if let Some(from) = telling.came_from.filter(|_| telling.is_at_parting(run)) {
         return return_to(telling, run, from);
@@ -295,7 +315,7 @@ fn back(telling: &mut Telling, run: &mut Run) {
 /// The cursor goes to a step.
 fn go(telling: &mut Telling, run: &mut Run, step: usize) {
     (telling.way, telling.guess, telling.verdict) = (None, None, None);
-    (telling.is_home, telling.answered) = (false, None);
+    (telling.is_home, telling.answered, telling.tapped_us) = (false, None, None);
     set_out(telling, run, step);
 }
 

@@ -36,8 +36,12 @@ pub enum TellWord {
     TapServer,
     /// The same, where clients are.
     TapClient,
+    /// The same, where a moment is.
+    TapTimeline,
     /// A button: on without a guess.
     ShowMe,
+    /// A button: a run that ends otherwise.
+    ShowOther,
     /// Before the time at which the run is.
     Now,
     /// A button: the story after this one.
@@ -90,6 +94,12 @@ impl Language {
             TellWord::Guess => choose!(self, "Your guess:", "Tebakan Anda:"),
             TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),
             TellWord::TapClient => choose!(self, "Tap a client, or", "Ketuk sebuah klien, atau"),
+            TellWord::TapTimeline => {
+                choose!(self, "Tap the timeline, or", "Ketuk lini masa, atau")
+            }
+            TellWord::ShowOther => {
+                choose!(self, "Show me the other end", "Tunjukkan akhir yang lain")
+            }
             TellWord::ShowMe => choose!(self, "Just show me", "Tunjukkan saja"),
             TellWord::Now => choose!(self, "now", "sekarang"),
             TellWord::NextStory => choose!(self, "Next question", "Pertanyaan berikutnya"),

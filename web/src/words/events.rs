@@ -331,7 +331,9 @@ impl Language {
         }
     }
 
-    const fn timer(self, timer: Timer) -> &'static str {
+    /// What a timer is called.
+    #[must_use]
+    pub const fn timer(self, timer: Timer) -> &'static str {
         match timer {
             Timer::Election => choose!(self, "election timer", "Timer pemilihan"),
             Timer::Heartbeat => choose!(self, "heartbeat timer", "Timer heartbeat"),

@@ -8,6 +8,7 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::desk;
 use crate::author::Author;
+use crate::futures;
 use crate::story;
 use crate::story::{Action, Request};
 
@@ -42,6 +43,10 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::Intervene(choice) => {
             desk().map(|desk| desk.intervene(model, choice)).unwrap_or_default()
+        }
+        Request::ShowOther => {
+            let other = app::action::Action::Futures(futures::Action::Other);
+            desk().map(|desk| desk.act(model, other)).unwrap_or_default()
         }
         Request::PreferLaboratory(laboratory) => {
             model.preferences.laboratory = laboratory;

@@ -102,6 +102,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(features::film::go_on(model));
+    effects.extend(features::futures::foresee(model));
     effects.extend(features::labs::remember(model));
     if before.branch != (model.run.session.seed(), model.run.scene.branch) {
         model.speech.forget();
@@ -216,6 +217,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
         Action::Metrics(action) => features::metrics::update(model, action),
+        Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),

@@ -14,6 +14,7 @@ use crate::author::Author;
 use crate::branches::Branches;
 use crate::clerk::{Answer, Errand};
 use crate::film::Film;
+use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::first_story;
@@ -181,6 +182,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.selection = None;
     model.timeline = model.timeline.cleared();
     model.metrics = model.metrics.cleared();
+    model.futures = Futures::default();
     model.run.watch = Watch::default();
     let one_way = model.interventions.one_way;
     model.interventions = Interventions { one_way, ..Interventions::default() };

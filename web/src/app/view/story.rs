@@ -1,7 +1,7 @@
 //! The page as a story: a sentence, and a picture that fills the rest.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::scenario::{Answer, Question, Words};
+use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open, Page};
@@ -39,14 +39,16 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let happened = || Some(desk()?.happened(language, &open));
     let lanes = || desk().map(|desk| desk.lanes(model, page)).unwrap_or_default();
     let asked = asked(model, telling, language);
+    let (decided, below) = desk().map(|desk| desk.futures(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
+        below,
     };
     let texts = Texts {
         title: title(model, telling, language),
-        sentence: sentence(model, telling, language),
+        sentence: decided.unwrap_or_else(|| sentence(model, telling, language)),
         question: asked.map(|question| at_its_time(telling, run, language, question)),
     };
     html! {
@@ -113,9 +115,9 @@ fn title(model: &Model, telling: &Telling, language: Language) -> String {
 fn asked(model: &Model, telling: &Telling, language: Language) -> Option<String> {
     match &telling.asked(&model.run)? {
         Question { words: Words::Written(words), .. } => Some(language.text(words).to_owned()),
-        Question { words: Words::Usual, answer: Answer::Run(query) } => {
+        Question { words: Words::Usual, answer } => {
             let lab = model.run.session.config().lab();
-            desk().map(|desk| desk.asks(language, lab, query))
+            desk().map(|desk| desk.asks(language, lab, answer))
         }
         _ => None,
     }

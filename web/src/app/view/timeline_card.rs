@@ -8,6 +8,7 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{Context, lab_page};
 use crate::branches::{compare, notes, view as tree};
+use crate::futures::view as futures;
 use crate::metrics::view as metrics;
 use crate::playback::view as playback;
 use crate::search::view as search;
@@ -36,6 +37,12 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
             { playback::row(&model.run, page, steps, notes) }
             { controls::row(&model.timeline, &model.run, &own, groups.collect(), more) }
             { lanes(model, page) }
+            { futures::card(
+                &model.futures,
+                &model.run,
+                frame.window(),
+                &page.of(Action::Futures),
+            ) }
             { tree::card(
                 &model.branches,
                 &model.run,
