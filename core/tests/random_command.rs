@@ -1,4 +1,4 @@
-//! `lockstep random`'s contract, on the program itself: names, exit codes, shapes.
+//! The contract of `lockstep random` and `odds`, on the program itself: names, exit codes, shapes.
 
 use std::process::{Command, Stdio};
 
@@ -95,4 +95,67 @@ fn what_makes_no_sense_is_refused_in_one_line() {
         assert_eq!(complaint(arguments), format!("lockstep: {words}"));
     }
     assert!(complaint(&["--seeds", "many"]).contains("many"));
+}
+
+/// A write, and a leader that crashes a moment later.
+const TOO_LATE: &str =
+    "ASlWUp4GAAEBBQKAiXoPBdCGAwAEAADQuxsAEQMAAXgBMuBdAAAAwOQdAAEAoMIeABEEAAF5ATEDAwQC";
+
+#[test]
+fn a_curve_is_the_same_on_any_number_of_cores_and_leads_to_the_other_end() {
+    let with = |jobs| {
+        let options = [TOO_LATE, "--of", "kept c1 is no", "--futures", "30", "--jobs", jobs];
+        let (mut lines, code) = run("odds", &options);
+        assert_eq!((code, &lines.pop().expect("a result")["shape"]), (Some(0), &"jump".into()));
+        lines
+    };
+    let lines = with("1");
+    assert_eq!(lines, with("3"));
+    let jump = lines.last().expect("a jump");
+    assert_eq!(jump["decided_by"]["what"], "c1>n1#1");
+    let link = jump["link"].as_str().expect("a link");
+    assert_eq!(run("run", &[link, "--until", "kept c1 is yes"]).1, Some(0));
+}
+
+#[test]
+fn what_can_happen_is_counted_in_stretches_of_seeds_that_add_up() {
+    let kept = |from, futures| {
+        let options = [TOO_LATE, "--ask", "kept c1", "--from", from, "--futures", futures];
+        let (lines, _) = run("odds", &options);
+        let yes = lines.iter().find(|line| line["answer"] == "yes").expect("it can be kept");
+        yes["hits"].as_u64().expect("a number")
+    };
+    assert_eq!(kept("1", "40"), kept("1", "15") + kept("16", "25"));
+}
+
+#[test]
+fn a_search_goes_on_where_another_has_stopped() {
+    let search = |from: u64, seeds: u64| {
+        let [from, seeds] = [from, seeds].map(|number| number.to_string());
+        let fear = [TOO_LATE, "--of", "leaders at least 3 at any time", "--faults", "cuts,clocks"];
+        let (mut lines, code) =
+            run("random", &[&fear[..], &["--from", &from, "--seeds", &seeds]].concat());
+        (lines.pop().expect("a last line"), code)
+    };
+    let (found, code) = search(1, 2_000);
+    let seed = found["seed"].as_u64().expect("it is found");
+    assert!(code == Some(1) && seed > 1);
+    let (nothing, code) = search(1, seed - 1);
+    assert_eq!(
+        (code, &nothing["type"], &nothing["next"]),
+        (Some(0), &"nothing".into(), &seed.into())
+    );
+    assert_eq!(search(seed, 1).0["link"], found["link"]);
+    assert!(complaint(&[TOO_LATE, "--faults", "floods"]).contains("there are crashes, pauses"));
+}
+
+#[test]
+fn people_are_told_in_words() {
+    let options = ["odds", TOO_LATE, "--of", "kept c1 is no", "--futures", "30", "--text"];
+    let output = Command::new(env!("CARGO_BIN_EXE_lockstep")).args(options).output();
+    let text = String::from_utf8(output.expect("the program runs").stdout).expect("UTF-8");
+    assert!(
+        text.contains("Most hung on c1>n1#1, which took 14.") && !text.contains("null"),
+        "{text}"
+    );
 }

@@ -1,95 +1,153 @@
-//! Futures: in how many of them something comes about, and by what it was decided.
+//! Futures: in how many of them something comes about, by what it was decided, what can happen, and
+//! what could go wrong. What is claimed of a future is checked by opening its link.
 
-use lockstep_core::check::Check;
-use lockstep_core::lab::condition::Condition;
-use lockstep_core::lab::odds::curve::Curve;
-use lockstep_core::lab::odds::{Chance, Decider, Odds, Outcome};
+use lockstep_core::lab::condition::search::{Progress, Search};
+use lockstep_core::lab::odds::{Chance, Curve, Fear, Found, Future, Kind, Odds, Outcome, Tally};
+use lockstep_core::lab::weather::{Families, Family};
 use lockstep_core::lab::{Choice, Session};
-use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{Answer, Scenario};
+use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-/// Two clients take two locks in opposite order, and get away with it.
-const LUCKY: &str = "\
-    gRcjZYFtjssJgDAQRBMRLEKELcHfLdUEXUGMRDYBrcBGbMTSNCpEg5eF2YH3JmGcx9G-rTxlcZQx\
-    NWsaoM7z0QhQuhlAU4tkYBFwVYVvjHXXFdRbFECoUBq8_z7eAJcnlBZkZ5GgcoaMP7ryDxrYXju-\
-    Os8P9G9ddYIO";
+/// Three servers, and a write at one second.
+const ONE_WRITE: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "3s",
+    "config": { "servers": 3, "clients": 1 },
+    "choices": [ { "at": "1s", "client": "c1", "put": ["x", "2"] } ] }"#;
 
-/// A run at its end.
-fn played(scenario: &Scenario) -> Session {
-    let mut session = Scenario { cursor: None, ..scenario.clone() }.open();
-    session.go(Goal::Moment(scenario.end()));
+fn story(name: &str) -> Scenario {
+    Story::ALL.into_iter().find(|story| story.name() == name).expect(name).scenario()
+}
+
+fn played(scenario: &Scenario, end: Moment) -> Session {
+    let mut session = scenario.open();
+    session.go(Goal::Moment(end));
     session
 }
 
 fn outcome(session: &Session, text: &str) -> Outcome {
-    let condition = Condition::read(text, session.config().lab(), session.names());
-    condition.ok().and_then(Outcome::of).expect("it can be counted")
+    Outcome::read(text, session.config().lab(), session.names()).expect(text)
 }
 
-fn odds<'a>(session: &'a Session, text: &str) -> Odds<'a> {
-    let (outcome, end) = (outcome(session, text), session.moment());
-    Odds { session, outcome, end, futures: 60, goes_on: true, trouble: 0 }
+/// A story where it asks when it was decided, and what it asks about.
+fn asked(scenario: &Scenario) -> (Session, Outcome) {
+    let asks = scenario.captions.iter().find_map(|said| match &said.ask.as_ref()?.answer {
+        Answer::Decided(goal) => Some((said.at, goal)),
+        _ => None,
+    });
+    let (at, goal) = asks.expect("it asks");
+    let session = played(scenario, at);
+    let outcome = outcome(&session, goal);
+    (session, outcome)
+}
+
+/// A future as whoever is sent its link sees it.
+fn opened(scenario: &Scenario, future: &Future) -> Session {
+    let link = scenario.with_future(future.clone(), "F").encode();
+    let shared = Scenario::decode(&link).expect("a link");
+    let session = played(&shared, shared.end());
+    assert_eq!(Some(session.digest()), shared.digest);
+    session
+}
+
+fn count(curve: &mut Curve, odds: &Odds<'_>, futures: u64) {
+    while curve.work(1..futures + 1, |step, seeds| odds.count(step, seeds)) {}
 }
 
 #[test]
-fn a_jump_is_at_the_message_on_which_it_hung() {
-    let scenario = Scenario::decode(LUCKY).expect("a link");
-    let session = played(&scenario);
-    let odds = odds(&session, "victim is not nobody");
-    assert!(!odds.in_the_run());
-    let mut curve = Curve::new(&session, 10, 24);
-    while curve.work(&odds) {}
-    let (before, after) = curve.jump().expect("it was decided somewhere");
-    assert_eq!(after.step, before.step.map(|step| step + 1), "at one step");
-    assert!(before.hits() > 40 && after.hits() == 0, "{} to {}", before.hits(), after.hits());
-    let Decider { chance, own_us, limit_us, shorter, longer } =
-        odds.decider(before).expect("something was drawn there");
-    let Chance::Message(id) = chance else { panic!("{chance:?}") };
-    assert_eq!(session.names().message(id).to_string(), "c1>n3#2");
-    assert!(own_us < limit_us, "{own_us:?} of {limit_us:?}");
-    assert_eq!((shorter.0, longer.0), (0, longer.1), "in all futures, or in none");
-}
-
-#[test]
-fn a_finer_curve_has_the_same_points_and_more_futures() {
-    let session = played(&Scenario::decode(LUCKY).expect("a link"));
-    let odds = Odds { futures: 20, ..odds(&session, "victim is not nobody") };
-    let mut curve = Curve::new(&session, 4, 8);
-    while curve.work(&odds) {}
-    assert!(!curve.refine(&odds), "it has them all");
-    let steps: Vec<Option<u64>> = curve.points().iter().map(|point| point.step).collect();
-    let more = Odds { futures: 50, ..odds };
-    let mut calls = 1;
-    while curve.refine(&more) {
-        calls += 1;
+fn thirty_futures_find_the_step_that_a_hundred_find_and_the_other_end_is_another() {
+    for (name, time_ms, hung_on) in [
+        ("lock-deadlock-decided", 190, Some("c2>n1#1")),
+        ("lock-near-miss", 432, Some("c1>n3#2")),
+        ("queue-twice-by-chance", 109, Some("n3>c1#1")),
+        ("detector-unlucky-heartbeats", 1_357, Some("n3>n1#14")),
+        ("write-just-too-late", 500, Some("c1>n1#1")),
+        ("write-in-the-minority", 0, Some("n1")),
+        ("fatal-restart", 836, None),
+    ] {
+        let scenario = story(name);
+        let (session, outcome) = asked(&scenario);
+        let odds = Odds::new(&session, &outcome, Kind::first(&outcome));
+        let [rough, fine] = [30, 100].map(|futures| {
+            let mut curve = Curve::new(&odds, 4, 20);
+            count(&mut curve, &odds, futures);
+            assert!(curve.is_sharp(), "{name}");
+            odds.decision(&curve).expect(name)
+        });
+        assert_eq!((rough.step, fine.time_us / 1_000), (fine.step, time_ms), "{name}");
+        let named = fine.decider.map(|decider| match decider.chance {
+            Chance::Message(id) => session.names().message(id).to_string(),
+            Chance::Timer(node, _) => session.names().name(node).to_string(),
+        });
+        assert_eq!(named.as_deref(), hung_on, "{name}");
+        let other = opened(&scenario, &fine.other.expect(name));
+        assert_ne!(Odds { session: &other, ..odds }.in_the_run(), odds.in_the_run(), "{name}");
     }
-    assert_eq!(calls, steps.len(), "one point a call");
-    let anew = steps.iter().map(|step| step.map_or_else(|| more.before_all(), |at| more.at(at)));
+}
+
+#[test]
+fn more_seeds_are_added_to_the_points_that_are_there() {
+    let (session, outcome) = asked(&story("lock-near-miss"));
+    let odds = Odds::new(&session, &outcome, Kind::Luck);
+    let mut curve = Curve::new(&odds, 4, 8);
+    count(&mut curve, &odds, 20);
+    count(&mut curve, &odds, 50);
+    let anew = curve.points().iter().map(|point| odds.count(point.step, 1..51));
     assert_eq!(curve.points(), anew.collect::<Vec<_>>());
 }
 
 #[test]
-fn a_tally_says_what_each_future_answers() {
-    let scenario = Story::MinorityLeader.scenario();
-    let session = played(&scenario);
-    for trouble in [0, 50] {
-        let odds = Odds { futures: 30, trouble, ..odds(&session, "leader is n1") };
-        let tallies = [(None, odds.tally_before_all("leader")), (Some(3), odds.tally(3, "leader"))];
-        for (step, tally) in tallies {
-            let counts: Vec<usize> = tally.answers.iter().map(|(_, seeds)| seeds.len()).collect();
-            assert!(counts.len() > 1 && counts.is_sorted_by(|one, next| one >= next), "{counts:?}");
-            assert_eq!(counts.iter().sum::<usize>(), 30);
-            for (leader, seeds) in &tally.answers {
-                let one =
-                    Odds { outcome: outcome(&session, &format!("leader is {leader}")), ..odds };
-                let point = step.map_or_else(|| one.before_all(), |step| one.at(step));
-                let hits = (1..).zip(&point.futures).filter(|(_, hit)| **hit);
-                assert_eq!(hits.map(|(seed, _)| seed).collect::<Vec<u64>>(), *seeds, "{leader}");
-                assert_eq!((point.step, point.moment), (tally.step, tally.moment));
-            }
+fn any_condition_comes_about_in_a_future_where_a_breakpoint_would_stop_in_it() {
+    let scenario = Scenario::from_json(ONE_WRITE).expect("a scenario");
+    let session = played(&scenario, Moment::before(1_500_000));
+    for text in ["leader is n2 at any time", "leader is nobody for 200ms", "role_change n1 2 times"]
+    {
+        let outcome = outcome(&session, text);
+        assert_eq!(outcome.text(session.names()), text);
+        let point = Odds::new(&session, &outcome, Kind::Luck).count(None, 1..31);
+        assert!((1..30).contains(&point.share().hits), "{text}: some, and not all");
+        for (seed, hit) in point.futures {
+            let run = Scenario { seed, ..scenario.clone() }.open();
+            let mut search = Search::forwards(&run, vec![outcome.condition()]);
+            let stops = matches!(search.work_until(&run, 1_500_000, 9_999), Progress::Found(_));
+            assert_eq!(hit, stops, "{text}, seed {seed}");
         }
+    }
+}
+
+#[test]
+fn what_has_happened_before_a_moment_has_in_all_of_its_futures() {
+    let scenario = Scenario::from_json(ONE_WRITE).expect("a scenario");
+    let session = played(&scenario, scenario.end());
+    let hits = |text| {
+        let outcome = outcome(&session, text);
+        Odds::new(&session, &outcome, Kind::Luck).count(Some(100), 1..11).share().hits
+    };
+    assert_eq!([hits("leader"), hits("leader 2 times")], [10, 0]);
+    assert_eq!([hits("leader is nobody at any time"), hits("leader is nobody")], [10, 0]);
+}
+
+#[test]
+fn luck_that_the_run_chooses_later_does_not_make_its_futures_alike() {
+    let mut scenario = story("write-just-too-late");
+    scenario.choices.insert(0, (Moment::before(1), Choice::Luck(5)));
+    let session = played(&scenario, scenario.end());
+    assert_eq!(Tally::count(&session, Moment::before(1), "kept c1", 1..41).answers.len(), 2);
+}
+
+#[test]
+fn those_are_elected_in_some_future_whose_logs_allow_it() {
+    let scenario = story("who-can-be-elected");
+    let (start, session) = (scenario.open(), played(&scenario, scenario.end()));
+    let tally = Tally::count(&session, Moment::START, "leader", 1..151);
+    for (node, votes) in (0..).map(NodeId).zip([5, 4, 2, 1, 3]) {
+        let support = start.support(node).expect("a server");
+        let leads = tally.share(&start.names().name(node).to_string()).hits > 0;
+        assert_eq!((support.votes, support.is_enough), (votes, leads), "{node:?}");
+    }
+    for (one, example) in tally.answers.iter().zip(tally.examples(&session, Moment::START)) {
+        assert_eq!(opened(&scenario, &example).answer("leader"), one.answer);
     }
 }
 
@@ -111,33 +169,51 @@ fn the_same_seed_has_the_same_future_and_the_own_one_changes_nothing() {
     assert_ne!(digest(Some(77)), digest(None));
 }
 
-#[test]
-fn what_somebody_fears_is_found_with_few_choices() {
-    let scenario = Story::MinorityLeader.scenario();
-    let session = played(&scenario);
-    let odds = Odds { trouble: 300, ..odds(&session, "leader is nobody") };
-    let found = odds.search(20, 1..2_000).expect("everybody can be cut off");
-    let mut run = scenario.clone();
-    run.choices.retain(|(at, _)| *at < found.at);
-    run.choices.extend(found.choices.clone());
-    let mut again = Scenario { cursor: None, ..run }.open();
-    again.go(Goal::Moment(found.end));
-    assert_eq!(again.answer("leader"), "nobody");
+/// What could go wrong with one write, from half a second on.
+fn feared(text: &str, families: &[Family]) -> Option<(Found, Session)> {
+    let scenario = Scenario::from_json(ONE_WRITE).expect("a scenario");
+    let session = played(&scenario, scenario.end());
+    let (outcome, from) = (outcome(&session, text), Moment::before(500_000));
+    let fear = Fear::new(&session, from, &outcome, families.iter().copied().collect(), None);
+    assert_eq!(fear.in_the_run(), None, "{text}");
+    let found = fear.shrunk(fear.first(1..150)?).expect("it comes about again");
+    let future = opened(&scenario, &found.future);
+    assert!(future.holds(&outcome.condition()), "{text}");
+    assert!(found.needed.iter().all(|(at, _)| *at >= from), "{text}");
+    let (_, write) = &scenario.choices[0];
+    assert!(future.choices().iter().any(|(at, it)| at.time_us == 1_000_000 && it == write));
+    Some((found, future))
 }
 
 #[test]
-fn only_an_end_and_a_failure_can_be_counted() {
-    let session = Story::FirstElection.scenario().open();
-    let read = |text: &str| {
-        let condition = Condition::read(text, session.config().lab(), session.names());
-        Outcome::of(condition.expect("a condition"))
-    };
-    let check = Check::all().find(|check| check.name() == "election_safety");
-    let fails = check.map(Outcome::Fails);
-    assert_eq!(read("failure election_safety"), fails);
-    assert_eq!(read("check election_safety is fails"), fails);
-    assert!(matches!(read("leader is not n3"), Some(Outcome::Ends(_))));
-    for other in ["commit", "failure", "leader is n3 for 1s", "leader is n3 2 times"] {
-        assert_eq!(read(other), None, "{other}");
+fn what_somebody_fears_is_found_with_few_faults() {
+    for text in ["leaders at least 2 at any time", "answered c1 is no for 2s", "value x is not 2"] {
+        let (found, _) = feared(text, &[Family::Crashes, Family::Cuts]).expect(text);
+        assert!((1..=7).contains(&found.needed.len()), "{text}: {:?}", found.needed);
+    }
+}
+
+#[test]
+fn only_the_faults_happen_that_are_allowed_and_each_has_its_end() {
+    let (found, end) = feared("outcome c1 1 is uncommitted", &[Family::Crashes]).expect("lost");
+    for (_, choice) in &found.needed {
+        assert!(matches!(choice, Choice::Crash(_) | Choice::Restart(_) | Choice::Luck(_)));
+    }
+    assert!(end.view(0).servers.iter().all(|server| server.up));
+    assert!(feared("role n1 is down at any time", &[Family::Cuts, Family::Pauses]).is_none());
+    assert!(feared("role n1 is down", &[Family::Crashes]).is_none(), "it is restarted");
+}
+
+#[test]
+fn random_faults_of_every_family_can_befall_every_story_and_be_shared() {
+    let all: Families = Family::ALL.into_iter().collect();
+    for (seed, story) in (1..).zip(Story::ALL) {
+        let scenario = story.scenario();
+        let session = played(&scenario, Moment::before(scenario.until_us.min(1_000_000)));
+        let outcome = outcome(&session, "fault 3 times");
+        let fear = Fear::new(&session, Moment::START, &outcome, all, Some(100));
+        let found = fear.first(seed..seed + 200).and_then(|seed| fear.shrunk(seed));
+        let future = opened(&scenario, &found.expect(story.name()).future);
+        assert!(future.holds(&outcome.condition()), "{story:?}");
     }
 }

@@ -12,7 +12,6 @@
 //!
 //! This module is what both sides share, and the clerk's work itself, which knows no browser.
 
-mod decided;
 pub mod futures;
 
 use lockstep_core::lab::Session;
@@ -21,7 +20,6 @@ use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::clerk::futures::Kind;
 use crate::words::Language;
 
 /// How many steps are written down at a time; in between, the clerk tells how far it is.
@@ -59,15 +57,13 @@ pub enum Errand {
         /// A run's link.
         link: String,
     },
-    /// Find out from when on a run was to end so. What is found comes [line by line](futures::Line)
-    /// before the answer, which is empty.
+    /// Play the futures of a run. [What is found](futures::Finding) comes before the answer, which
+    /// is empty.
     Futures {
         /// The run's link; it ends at its cursor.
         link: String,
-        /// What is so then, or has failed, in the language of conditions.
-        goal: String,
-        /// What befalls the futures; `None`: whatever tells most.
-        kind: Option<Kind>,
+        /// The [question](futures::Question), packed.
+        question: String,
     },
 }
 
@@ -88,8 +84,8 @@ impl Errand {
                 vec!["export", format.name(), link, intent]
             }
             Self::Sweep { link } => vec!["sweep", link],
-            Self::Futures { link, goal, kind } => {
-                vec!["futures", link, goal, kind.map_or("", Kind::name)]
+            Self::Futures { link, question } => {
+                vec!["futures", link, question]
             }
         }
     }
@@ -145,8 +141,11 @@ pub fn carry_out(
             }
             Ok(String::new())
         }
-        ["futures", link, goal, kind] => {
-            futures::count(&scenario(language, link)?, goal, Kind::of_name(kind), give)
+        ["futures", link, question] => {
+            let session = at_cursor(&scenario(language, link)?);
+            futures::answer(&session, question, give)
+                .map(|()| String::new())
+                .ok_or_else(String::new)
         }
         _ => Err(String::new()),
     }

@@ -1,15 +1,11 @@
 //! Reading a session: the events of any stretch of any branch, and the indexes of whole branches.
 
-use std::collections::BTreeSet;
-
-use super::raft::view::{MessageKind, RoleView, message_kind};
+use super::raft::view::{MessageKind, message_kind};
 use super::session::{Excess, MOST_STEPS, excess};
 use super::{Event, LabMonitor, Session};
-use crate::check::Check;
 use crate::lab::machine::Machine;
 use crate::raft::Participant;
 use crate::raft::client::Operated;
-use crate::raft::server::Role;
 use crate::sim::density::Density;
 use crate::sim::event::EventId;
 use crate::sim::network::MessageId;
@@ -60,35 +56,6 @@ impl EventReader {
     /// The events in which the messages were sent that may still arrive.
     pub(super) fn sendings(&self) -> impl Iterator<Item = EventId> {
         self.0.run().world.sendings()
-    }
-
-    /// The role of a server, where there is one of this number.
-    pub(super) fn role(&self, node: NodeId) -> Option<RoleView> {
-        let node = self.0.run().world.nodes().get(node.index())?;
-        Some(match node.process.server()?.role() {
-            Role::Follower => RoleView::Follower,
-            Role::PreCandidate { .. } => RoleView::PreCandidate,
-            Role::Candidate { .. } => RoleView::Candidate,
-            Role::Leader { .. } => RoleView::Leader,
-        })
-    }
-
-    /// Whether a node is down.
-    pub(super) fn is_down(&self, node: NodeId) -> bool {
-        !self.0.run().world.node(node).up
-    }
-
-    /// The checks that failed first in this step.
-    pub(super) fn failed_at(&self, step: u64) -> Vec<Check> {
-        let monitor = &self.0.run().monitor;
-        let now = monitor.failures().filter(|(_, failure)| failure.step == step);
-        // Of two clusters, the other may have failed before.
-        let is_first = |check: &Check| {
-            let before = monitor.failures().find(|(other, _)| other == check);
-            before.is_none_or(|(_, failure)| failure.step >= step)
-        };
-        let now: BTreeSet<Check> = now.map(|(check, _)| check).filter(is_first).collect();
-        now.into_iter().collect()
     }
 
     /// The limit that the run has reached where it is, if it has: it goes no further.

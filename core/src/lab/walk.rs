@@ -8,12 +8,17 @@
 //!
 //! The cursor stays where it is. A choice that is made meanwhile ends the walk.
 
+use std::collections::BTreeSet;
+use std::mem::{Discriminant, discriminant, replace};
+
 use super::causality::MOST_NODES;
 use super::query::Witness;
-use super::raft::view::RoleView;
+use super::raft::RaftConfig;
 use super::session::EventReader;
+use super::weather::Directed;
 use super::{Event, Session};
 use crate::check::Check;
+use crate::raft::server::Role;
 use crate::sim::process::NodeId;
 use crate::sim::time::Moment;
 
@@ -41,7 +46,54 @@ pub struct Glance<'a> {
     witness: Witness<'a>,
 }
 
-impl Glance<'_> {
+/// The role of each server, to see which of them has another one after a step.
+#[derive(Clone, Debug)]
+pub(super) struct Roles([Option<Discriminant<Role>>; MOST_NODES]);
+
+impl Roles {
+    pub(super) fn of(run: &Directed) -> Self {
+        Self(std::array::from_fn(|node| role(run, node)))
+    }
+}
+
+fn role(run: &Directed, node: usize) -> Option<Discriminant<Role>> {
+    Some(discriminant(run.world.nodes().get(node)?.process.server()?.role()))
+}
+
+/// The checks that failed first in the last step of a run.
+fn just_failed(run: &Directed) -> Vec<Check> {
+    let (monitor, step) = (&run.monitor, run.world.steps());
+    let now = monitor.failures().filter(|(_, failure)| failure.step == step);
+    // Of two clusters, the other may have failed before.
+    let is_first = |check: &Check| {
+        let before = monitor.failures().find(|(other, _)| other == check);
+        before.is_none_or(|(_, failure)| failure.step >= step)
+    };
+    let now: BTreeSet<Check> = now.map(|(check, _)| check).filter(is_first).collect();
+    now.into_iter().collect()
+}
+
+impl<'a> Glance<'a> {
+    /// The last step of a run, with its events. `roles` are those before it, and are kept up.
+    pub(super) fn after(
+        config: &'a RaftConfig,
+        run: &'a Directed,
+        events: &'a [Event],
+        roles: &mut Roles,
+    ) -> Self {
+        let node = events.first().map_or(NodeId(0), |event| event.node);
+        let role = role(run, node.index());
+        let turned = replace(&mut roles.0[node.index()], role) != role && run.world.node(node).up;
+        Self {
+            step: run.world.steps(),
+            moment: run.world.moment(),
+            events,
+            turned: turned.then_some(node),
+            failed: just_failed(run),
+            witness: Witness::new(config, run),
+        }
+    }
+
     /// What the run says to a query after this step.
     #[must_use]
     pub fn answer(&self, query: &str) -> String {
@@ -75,7 +127,7 @@ pub struct Walk {
     begins: bool,
     reader: EventReader,
     /// What the servers were before the next step; known once the stretch is reached.
-    roles: Option<[Option<RoleView>; MOST_NODES]>,
+    roles: Option<Roles>,
 }
 
 impl Walk {
@@ -153,18 +205,7 @@ impl Walk {
             if self.reader.steps() < step || step % SLICE == 0 && self.reader.excess().is_some() {
                 return Pace::Ended;
             }
-            let node = events.first().map_or(NodeId(0), |event| event.node);
-            let role = self.reader.role(node);
-            let turned = std::mem::replace(&mut roles[node.index()], role) != role;
-            let turned = turned && !self.reader.is_down(node);
-            let glance = Glance {
-                step,
-                moment: self.reader.moment(),
-                events: &events,
-                turned: turned.then_some(node),
-                failed: self.reader.failed_at(step),
-                witness: Witness::new(session.config(), self.reader.run()),
-            };
+            let glance = Glance::after(session.config(), self.reader.run(), &events, roles);
             if see(&glance) {
                 return Pace::Stopped;
             }
@@ -179,11 +220,7 @@ impl Walk {
             let _ = session.read(&mut self.reader, 0, most);
         }
         if self.reader.steps() + 1 >= self.first {
-            let mut roles = [None; MOST_NODES];
-            for (node, role) in (0..).zip(&mut roles) {
-                *role = self.reader.role(NodeId(node));
-            }
-            self.roles = Some(roles);
+            self.roles = Some(Roles::of(self.reader.run()));
         }
         self.reader.steps() - before
     }

@@ -1,6 +1,6 @@
 //! What captions ask, and what they take for granted: see [`crate::lab::query`].
 
-use super::breakpoint::read_condition;
+use super::breakpoint::read_outcome;
 use super::{Answer, Caption, Must, Problem, Question, Scenario, Wrong, check_length};
 use crate::lab::condition::Relation;
 use crate::lab::query::{LONGEST_QUERY, topic};
@@ -27,11 +27,11 @@ impl Scenario {
         let asked = asked.map(|query| ("ask", query, true));
         let granted = caption.expect.iter().map(|(query, _)| ("expect", query, false));
         let possible = match caption.ask.as_ref().map(|question| &question.answer) {
-            Some(Answer::Possible(query)) => Some(("possible", query, true)),
+            Some(Answer::Possible(query)) => Some(("possible", query, false)),
             Some(Answer::Decided(goal)) => {
                 let path = format!("{path}.decided");
                 check_length(&path, goal, LONGEST_QUERY)?;
-                read_condition(&path, goal, lab, names)?;
+                read_outcome(&path, goal, lab, names)?;
                 None
             }
             _ => None,

@@ -9,6 +9,7 @@ use crate::check::Check;
 use crate::format::word::instead;
 use crate::lab::condition::Condition;
 use crate::lab::landmark::{Landmark, OwnMark};
+use crate::lab::odds::Outcome;
 use crate::lab::{Lab, Names};
 use crate::sim::process::NodeId;
 
@@ -61,13 +62,23 @@ pub fn read_condition(
     lab: Lab,
     names: Names,
 ) -> Result<Condition, Problem> {
-    Condition::read(text, lab, names).map_err(|(wrong, forms)| {
-        let near = match forms.as_slice() {
-            [_] => forms,
-            _ => instead(text, &forms.iter().map(String::as_str).collect::<Vec<_>>()),
-        };
-        Problem::new(place, wrong).instead(near)
-    })
+    Condition::read(text, lab, names).map_err(|refusal| problem(place, text, refusal))
+}
+
+/// Reads what may come about in futures.
+///
+/// # Errors
+/// What is wrong with it, and what may have been meant.
+pub fn read_outcome(place: &str, text: &str, lab: Lab, names: Names) -> Result<Outcome, Problem> {
+    Outcome::read(text, lab, names).map_err(|refusal| problem(place, text, refusal))
+}
+
+fn problem(place: &str, text: &str, (wrong, forms): (Wrong, Vec<String>)) -> Problem {
+    let near = match forms.as_slice() {
+        [_] => forms,
+        _ => instead(text, &forms.iter().map(String::as_str).collect::<Vec<_>>()),
+    };
+    Problem::new(place, wrong).instead(near)
 }
 
 impl Scenario {

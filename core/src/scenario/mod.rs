@@ -12,6 +12,7 @@ mod asking;
 mod bookmark;
 pub mod breakpoint;
 pub mod export;
+mod future;
 pub mod gallery;
 pub mod json;
 pub mod link;

@@ -7,6 +7,8 @@
 //! Because several steps may share a microsecond, a time alone does not name a place in a run. A
 //! [`Moment`] does: it is a time together with the number of steps already taken at that time.
 
+use serde::{Deserialize, Serialize};
+
 /// Microseconds in a millisecond.
 pub const MILLISECOND_US: u64 = 1_000;
 /// Microseconds in a second.
@@ -16,7 +18,9 @@ pub const LONGEST_RUN_US: u64 = 3_600 * SECOND_US;
 
 /// A place between two steps of a run: before any step at a later time, and after `taken` steps at
 /// exactly `time_us`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 pub struct Moment {
     /// Microseconds since the run began.
     pub time_us: u64,

@@ -71,8 +71,11 @@ pub trait Desk: Debug + Sync {
     /// What is asked, as a question.
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
 
-    /// What a story's futures say, and the curve below its timeline.
-    fn futures(&self, model: &Model, page: &Context) -> (Option<String>, Option<Html>);
+    /// What a story shows of futures.
+    fn futures(&self, model: &Model, page: &Context) -> Option<Instead>;
+
+    /// What can happen from here, in the nodes.
+    fn shares(&self, model: &Model) -> Option<Html>;
 
     /// The button that opens the form in which a story is written.
     fn pencil(&self, model: &Model, page: &Context) -> Html;
@@ -116,6 +119,17 @@ pub struct Form {
     pub foot: Html,
     /// The timeline.
     pub course: Html,
+}
+
+/// What stands in the place of some parts of a story's page.
+#[derive(Clone, Debug, Default)]
+pub struct Instead {
+    /// The sentence.
+    pub sentence: Option<String>,
+    /// Below the picture.
+    pub foot: Option<Html>,
+    /// The timeline.
+    pub course: Option<Html>,
 }
 
 /// The desk.
@@ -206,8 +220,13 @@ impl Desk for WholeDesk {
         }
     }
 
-    fn futures(&self, model: &Model, page: &Context) -> (Option<String>, Option<Html>) {
-        features::futures::told(model, page)
+    fn futures(&self, model: &Model, page: &Context) -> Option<Instead> {
+        view::story_futures::instead(model, model.story.as_ref()?, page)
+    }
+
+    fn shares(&self, model: &Model) -> Option<Html> {
+        let (asked, is_revealed) = features::futures::here(model)?;
+        asked.query().map(|_| crate::futures::shares::in_nodes(asked, is_revealed, &model.run))
     }
 
     fn pencil(&self, model: &Model, page: &Context) -> Html {
@@ -235,7 +254,8 @@ impl Desk for WholeDesk {
         let Some(telling) = &model.story else { return Html::default() };
         let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
         let signs = view::lab_page(model).signs(page.language);
-        crate::story::what_if::row(telling, &model.run, &own, &command, signs)
+        let offer = view::story_futures::offer(model, telling, page);
+        crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer)
     }
 
     fn questions(&self, language: Language, open: &Callback<Story>) -> Html {

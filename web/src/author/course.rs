@@ -30,7 +30,7 @@ const NARROW_PX: u32 = 600;
 
 /// The line with the sentences below it. `say`: says an intervention.
 pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayChoice<'_>) -> Html {
-    let extent = Extent { end_us: horizon_us(run), seen_us: run.scene.edge.time_us };
+    let extent = Extent { end_us: horizon_us(run), seen_us: run.scene.edge.time_us, pitch: None };
     let axis = Axis::of(extent.end_us, run.window.width_px);
     html! {
         <section class="course hung" aria-label={page.word(Word::Timeline)}>

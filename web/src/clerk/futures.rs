@@ -1,237 +1,186 @@
-//! From when on? The clerk counts futures, and says what it finds line by line.
+//! The clerk plays futures ([`lockstep_core::lab::odds`]), and says what it finds as it goes.
 //!
-//! A page that waits for a picture is given one soon: a few futures of a few moments show where the
-//! run was decided, and more of them then say it more exactly. See [`lockstep_core::lab::odds`].
+//! Each [`Finding`] is all that is known so far, so whoever stops the clerk keeps an answer. A few
+//! futures show soon where a run was decided, and more of them then say it more exactly.
 
-use std::fmt::Write as _;
-
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::lab::Session;
-use lockstep_core::lab::condition::Condition;
-use lockstep_core::lab::odds::curve::Curve;
-use lockstep_core::lab::odds::{Odds, Otherwise, Outcome, Point};
-use lockstep_core::scenario::{Branch, Cursor, Scenario, Wording};
+use lockstep_core::lab::odds::{
+    Curve, Decision, Fear, Found, Future, Kind, Odds, Outcome, Share, Tally,
+};
+use lockstep_core::lab::weather::Families;
+use lockstep_core::sim::time::Moment;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 
-use super::decided::{Side, Verdict};
-use super::{Answer, Piece, at_cursor};
+use super::Piece;
 
-/// How many futures each moment has at first, and in the end.
-const FUTURES: [u32; 2] = [30, 100];
-/// How many moments lie evenly in time, and how many there are at most.
-const POINTS: (usize, usize) = (4, 14);
-/// For how many steps random faults befall a future.
-const TROUBLE: u64 = 200;
+/// How many futures each moment of a curve has at first, and in the end.
+const FUTURES: [u64; 2] = [30, 100];
+/// How many of its moments lie evenly in time, and how many there are at most.
+const POINTS: (usize, usize) = (4, 40);
+/// How many futures answer a query.
+const ANSWERING: u64 = 150;
+/// How many futures a search tries before it asks whether to go on.
+const SEARCHED: u64 = 1_500;
+/// After how many of either the clerk says how far it is.
+const ROUND: u64 = 30;
 
-/// What befalls the futures.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// Other luck: was it bad luck?
-    Luck,
-    /// Random faults, too: when did it become fragile?
-    Faults,
+/// What is asked of a run, which ends at its cursor. A goal is the text of an [`Outcome`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Question {
+    /// From when on was it to end so?
+    FromWhen {
+        /// What comes about, or does not.
+        goal: String,
+        /// What befalls the futures; `None`: whatever tells most.
+        kind: Option<Kind>,
+    },
+    /// What can happen from a moment on?
+    CanHappen {
+        /// What the futures are asked at the end.
+        query: String,
+        /// The moment.
+        from: Moment,
+    },
+    /// What could go wrong from a moment on?
+    GoWrong {
+        /// What somebody fears.
+        goal: String,
+        /// The moment.
+        from: Moment,
+        /// Which faults are allowed.
+        families: Families,
+        /// How many futures were tried before.
+        tried: u64,
+    },
 }
 
-impl Kind {
-    /// Both, in the order in which one asks.
-    pub const ALL: [Self; 2] = [Self::Luck, Self::Faults];
+/// What is known of the answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Finding {
+    /// From when on.
+    Curve(Course),
+    /// What can happen, with a future for each answer.
+    Tally(Tally, Vec<Future>),
+    /// How many futures were tried, and what could go wrong.
+    Search(u64, Option<Found>),
+}
 
-    /// Its name on the way.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Luck => "luck",
-            Self::Faults => "faults",
+/// A curve, as far as it is known.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Course {
+    /// What befalls its futures.
+    pub kind: Kind,
+    /// Whether other luck was tried before, and changed nothing.
+    pub is_beyond_luck: bool,
+    /// Whether the goal comes about in the run itself.
+    pub in_the_run: bool,
+    /// Its moments in microseconds, each with the futures from there on.
+    pub points: Vec<(u64, Share)>,
+    /// What it shows.
+    pub shape: Shape,
+}
+
+/// What a curve shows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Shape {
+    /// Nothing yet.
+    Unknown,
+    /// Every future ends as the run does.
+    Flat,
+    /// No moment stands out.
+    Gradual,
+    /// It was decided in one step.
+    Jump(Box<Decision>),
+}
+
+/// A question or a finding as a text, for the way between page and clerk.
+#[must_use]
+pub fn pack(value: &impl Serialize) -> String {
+    URL_SAFE_NO_PAD.encode(postcard::to_allocvec(value).expect("plain values can be written"))
+}
+
+/// What was packed.
+#[must_use]
+pub fn unpack<T: DeserializeOwned>(text: &str) -> Option<T> {
+    postcard::from_bytes(&URL_SAFE_NO_PAD.decode(text).ok()?).ok()
+}
+
+/// Takes a finding, and how much of the work is done, in percent.
+type Tell<'a> = &'a mut dyn FnMut(Finding, u64);
+
+/// Answers a question. `None`: it means nothing in this run.
+pub(super) fn answer(session: &Session, question: &str, give: &mut dyn FnMut(Piece)) -> Option<()> {
+    let tell = &mut |finding, percent| give((pack(&finding), percent));
+    let outcome = |goal: &str| Outcome::read(goal, session.config().lab(), session.names()).ok();
+    match unpack(question)? {
+        Question::FromWhen { goal, kind } => {
+            let outcome = outcome(&goal)?;
+            let first = kind.unwrap_or(Kind::first(&outcome));
+            let shape = draw(session, &outcome, first, false, tell);
+            if shape == Shape::Flat && first == Kind::Luck && kind.is_none() {
+                draw(session, &outcome, Kind::Faults, true, tell);
+            }
+        }
+        Question::CanHappen { query, from } => {
+            let mut tally = Tally::default();
+            while tally.futures() < ANSWERING {
+                let first = tally.futures() + 1;
+                tally.add(Tally::count(session, from, &query, first..first + ROUND));
+                let finding = Finding::Tally(tally.clone(), tally.examples(session, from));
+                tell(finding, tally.futures() * 100 / ANSWERING);
+            }
+        }
+        Question::GoWrong { goal, from, families, tried } => {
+            search(&Fear::new(session, from, &outcome(&goal)?, families, None), tried, tell);
         }
     }
-
-    /// The kind of this name.
-    #[must_use]
-    pub fn of_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.name() == name)
-    }
+    Some(())
 }
 
-/// In how many futures it comes about from a moment on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spot {
-    /// The moment, in microseconds.
-    pub time_us: u64,
-    /// In how many.
-    pub hits: u32,
-    /// Of how many.
-    pub of: u32,
-}
-
-/// What the clerk says.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Line {
-    /// A curve, as far as it is known. It takes the place of the one before.
-    Curve(Kind, Vec<Spot>),
-    /// What was decided, and when, in microseconds.
-    Verdict(Option<u64>, Wording),
-    /// In how many futures it comes about on one side of what was decided; this run's side first.
-    Side(Wording, Spot),
-    /// A run that ends otherwise, as a link: a branch of this one, or one of its own.
-    Other(String),
-}
-
-impl Line {
-    /// How it is sent: words with tabs between them.
-    #[must_use]
-    pub fn write(&self) -> String {
-        let spot = |Spot { time_us, hits, of }: &Spot| format!("{time_us} {hits} {of}");
-        match self {
-            Self::Curve(kind, spots) => {
-                let mut text = format!("curve\t{}", kind.name());
-                for one in spots {
-                    let _ = write!(text, "\t{}", spot(one));
-                }
-                text
-            }
-            Self::Verdict(time_us, Wording { english, indonesian }) => {
-                let time = time_us.map_or_else(String::new, |time_us| time_us.to_string());
-                format!("verdict\t{time}\t{english}\t{indonesian}")
-            }
-            Self::Side(Wording { english, indonesian }, one) => {
-                format!("side\t{}\t{english}\t{indonesian}", spot(one))
-            }
-            Self::Other(link) => format!("other\t{link}"),
-        }
-    }
-
-    /// Reads what was sent.
-    #[must_use]
-    pub fn read(text: &str) -> Option<Self> {
-        let parts: Vec<&str> = text.split('\t').collect();
-        let spot = |text: &str| {
-            let mut numbers = text.split(' ');
-            let time_us = numbers.next()?.parse().ok()?;
-            let [hits, of] = [numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?];
-            Some(Spot { time_us, hits, of })
-        };
-        let wording = |english: &str, indonesian: &str| Wording {
-            english: english.to_owned(),
-            indonesian: indonesian.to_owned(),
-        };
-        Some(match parts.as_slice() {
-            ["curve", kind, spots @ ..] => {
-                let spots = spots.iter().map(|one| spot(one)).collect::<Option<_>>()?;
-                Self::Curve(Kind::of_name(kind)?, spots)
-            }
-            ["verdict", time, english, indonesian] => {
-                Self::Verdict(time.parse().ok(), wording(english, indonesian))
-            }
-            ["side", one, english, indonesian] => {
-                Self::Side(wording(english, indonesian), spot(one)?)
-            }
-            ["other", link] => Self::Other((*link).to_owned()),
-            _ => return None,
-        })
-    }
-}
-
-/// Counts the futures of a run up to its cursor. Without a kind, luck is tried first, and faults
-/// where it had no part; where a check has failed, a rule was broken, and not luck.
-///
-/// # Errors
-/// That cannot be counted.
-pub(super) fn count(
-    scenario: &Scenario,
-    goal: &str,
-    kind: Option<Kind>,
-    give: &mut dyn FnMut(Piece),
-) -> Answer {
-    let session = at_cursor(scenario);
-    let condition = Condition::read(goal, session.config().lab(), session.names());
-    let outcome = condition.ok().and_then(Outcome::of).ok_or_else(String::new)?;
-    let kinds = match (kind, &outcome) {
-        (Some(kind), _) => vec![kind],
-        (None, Outcome::Fails(_)) => vec![Kind::Faults],
-        (None, _) => Kind::ALL.to_vec(),
+/// Counts a curve, and says what it shows.
+fn draw(
+    session: &Session,
+    outcome: &Outcome,
+    kind: Kind,
+    is_beyond_luck: bool,
+    tell: Tell<'_>,
+) -> Shape {
+    let odds = Odds::new(session, outcome, kind);
+    let mut curve = Curve::new(&odds, POINTS.0, POINTS.1);
+    let mut say = |curve: &Curve, shape: Shape| {
+        let points = curve.points().iter().map(|point| (point.moment.time_us, point.share()));
+        let points: Vec<_> = points.collect();
+        // Most curves are done with half of the moments that they may have.
+        let expected = (POINTS.1 / 2).max(points.len() + 1) as u64 * FUTURES[1];
+        let percent = points.iter().map(|(_, share)| share.of).sum::<u64>() * 100 / expected;
+        let in_the_run = curve.in_the_run();
+        tell(Finding::Curve(Course { kind, is_beyond_luck, in_the_run, points, shape }), percent);
     };
-    let counting = Counting { scenario, session: &session, outcome };
-    for kind in kinds {
-        if counting.is_decided(kind, give) {
-            break;
-        }
+    let count = |step, seeds| odds.count(step, seeds);
+    let jump = |curve: &Curve| odds.decision(curve).map(Box::new).map(Shape::Jump);
+    while !curve.is_sharp() && curve.work(1..FUTURES[0] + 1, count) {
+        say(&curve, Shape::Unknown);
     }
-    Ok(String::new())
+    let rough = jump(&curve).unwrap_or(Shape::Unknown);
+    say(&curve, rough.clone());
+    while curve.work(1..FUTURES[1] + 1, count) {
+        say(&curve, rough.clone());
+    }
+    let shape = jump(&curve).unwrap_or(if curve.is_flat() { Shape::Flat } else { Shape::Gradual });
+    say(&curve, shape.clone());
+    shape
 }
 
-struct Counting<'a> {
-    scenario: &'a Scenario,
-    session: &'a Session,
-    outcome: Outcome,
-}
-
-impl Counting<'_> {
-    /// Draws a curve, and says what it shows. `true`: a moment decided it.
-    fn is_decided(&self, kind: Kind, give: &mut dyn FnMut(Piece)) -> bool {
-        let mut odds = Odds {
-            session: self.session,
-            outcome: self.outcome.clone(),
-            end: self.session.moment(),
-            futures: FUTURES[0],
-            goes_on: kind == Kind::Luck,
-            trouble: if kind == Kind::Luck { 0 } else { TROUBLE },
-        };
-        let mut curve = Curve::new(self.session, POINTS.0, POINTS.1);
-        let whole = POINTS.1 * FUTURES[1] as usize;
-        let mut say = |curve: &Curve, more: &str| {
-            let counted: usize = curve.points().iter().map(|point| point.futures.len()).sum();
-            let drawn = Line::Curve(kind, curve.points().iter().map(spot).collect());
-            give((drawn.write() + more, (counted * 100 / whole).min(99) as u64));
-        };
-        while curve.work(&odds) {
-            say(&curve, "");
-        }
-        say(&curve, &self.judged(&odds, &curve));
-        odds.futures = FUTURES[1];
-        while curve.refine(&odds) {
-            say(&curve, "");
-        }
-        say(&curve, &self.judged(&odds, &curve));
-        curve.jump().is_some()
+/// Tries the futures after those that were tried before.
+fn search(fear: &Fear<'_>, before: u64, tell: Tell<'_>) {
+    let (mut tried, mut found) = (before, fear.in_the_run());
+    while found.is_none() && tried < before + SEARCHED {
+        tell(Finding::Search(tried, None), (tried - before) * 100 / SEARCHED);
+        let seed = fear.first(tried + 1..tried + 1 + ROUND);
+        (tried, found) = (seed.unwrap_or(tried + ROUND), seed.and_then(|seed| fear.shrunk(seed)));
     }
-
-    /// What decided it, and how it would have ended otherwise, in lines that follow the curve's.
-    fn judged(&self, odds: &Odds<'_>, curve: &Curve) -> String {
-        let Verdict { time_us, text, sides } = Verdict::of(self.scenario, odds, curve);
-        let side = |Side { text, hits, of }: Side| {
-            let [hits, of] = [hits, of].map(number);
-            Line::Side(text, Spot { time_us: time_us.unwrap_or(0), hits, of })
-        };
-        let other = curve.jump().and_then(|(before, _)| odds.otherwise(before));
-        let other = other.map(|other| Line::Other(self.with(other).encode()));
-        let sides = sides.into_iter().map(side);
-        let lines = [Line::Verdict(time_us, text)].into_iter().chain(sides).chain(other);
-        lines.map(|line| format!("\n{}", line.write())).collect()
-    }
-
-    /// The run with the other end beside it, opened there.
-    fn with(&self, other: Otherwise) -> Scenario {
-        let mut whole = Scenario { digest: None, ..self.scenario.clone() };
-        let end = self.session.moment();
-        match other {
-            Otherwise::Branch { at, choices } => {
-                let parent = self.session.current_branch();
-                let (name, by_hand) = (String::new(), Vec::new());
-                whole.branches.push(Branch { parent, at, name, choices, by_hand, follows: None });
-                whole.cursor = Some(Cursor { branch: whole.branches.len(), at: end });
-            }
-            Otherwise::Run(seed) => {
-                whole.seed = seed;
-                whole.cursor = Some(Cursor { branch: self.session.current_branch(), at: end });
-            }
-        }
-        whole
-    }
-}
-
-fn spot(point: &Point) -> Spot {
-    let [hits, of] = [point.hits(), point.futures.len()].map(number);
-    Spot { time_us: point.moment.time_us, hits, of }
-}
-
-fn number(count: usize) -> u32 {
-    u32::try_from(count).unwrap_or(u32::MAX)
+    tell(Finding::Search(tried, found), 100);
 }

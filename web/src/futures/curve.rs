@@ -1,67 +1,86 @@
-//! The curve, as paths over a part of time.
+//! The curve, on the time axis of the lanes. It forks where it was decided: the solid line is this
+//! run, the dashed one the other end.
 
 use std::fmt::Write as _;
 
+use lockstep_core::lab::odds::Share;
 use lockstep_core::sim::time::Window;
+use yew::prelude::*;
 
-use crate::clerk::futures::Spot;
-use crate::words::number::{real, tenths};
+use crate::futures::{Action, Asked, Futures};
+use crate::run::Run;
+use crate::ui::Page;
+use crate::words::number::{fraction, real, tenths};
 
 /// The width and the height that the paths are made for; the page stretches them.
-pub(crate) const SIZE: (f64, f64) = (1_000.0, 100.0);
+const WIDTH: f64 = 1_000.0;
+const HEIGHT: f64 = 100.0;
 
-/// How a curve is drawn.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Drawn {
-    /// The share of futures, in steps: it holds from each moment to the next.
-    pub(crate) line: String,
-    /// Between which limits it lies with 95 %.
-    pub(crate) band: String,
-    /// From where it was decided on, how it would have gone otherwise.
-    pub(crate) other: String,
+/// The curve under the laboratory's lanes, which show this part of time. A click leads to its words.
+pub(crate) fn under_lanes(
+    futures: &Futures,
+    run: &Run,
+    window: Window,
+    page: &Page<Action>,
+) -> Html {
+    let asked = futures.asked.as_ref().filter(|asked| asked.course().is_some());
+    let Some(asked) = asked else { return Html::default() };
+    let is_elsewhere = asked.branch(&run.session) != Some(run.scene.branch);
+    let is_stale = is_elsewhere && asked.visited(&run.session).is_none();
+    html! {
+        <div
+            class={classes!("line", "futures-line", is_stale.then_some("stale"))}
+            role="img"
+            aria-label={page.language.finding_of_futures(&run.session, asked)}
+            title={page.language.counted(&run.session, asked)}
+            onclick={page.on::<MouseEvent>(Action::Open)}
+        >
+            { plot(asked, window) }
+        </div>
+    }
 }
 
-/// Draws it up to a time, in microseconds. `decided_us`: where it was decided.
-pub(crate) fn draw(spots: &[Spot], window: Window, end_us: u64, decided_us: Option<u64>) -> Drawn {
-    let (width, height) = SIZE;
+/// The scale, and the curve over a part of time.
+pub(crate) fn plot(asked: &Asked, window: Window) -> Html {
     let x = |time_us: u64| {
         let share = (real(time_us) - real(window.from_us)) / real(window.length_us().max(1));
-        tenths((share * width).clamp(-width, 2.0 * width))
+        tenths(share.clamp(-1.0, 2.0) * WIDTH)
     };
-    let y = |share: f64| tenths((1.0 - share) * height);
-    let mut drawn = Drawn::default();
-    let ends = spots.iter().skip(1).map(|spot| spot.time_us).chain([end_us]);
-    let mut lower = Vec::new();
-    for (spot, to_us) in spots.iter().zip(ends) {
-        let letter = if drawn.line.is_empty() { "M" } else { "L" };
-        let (from, to) = (x(spot.time_us), x(to_us));
-        let (low, high) = limits(*spot);
-        let _ = write!(drawn.line, "{letter}{from} {}H{to}", y(share(*spot)));
-        let _ = write!(drawn.band, "{letter}{from} {}H{to}", y(high));
-        lower.push(format!("L{to} {}H{from}", y(low)));
+    let y = |Share { hits, of }| tenths((1.0 - fraction(0, of, hits)) * HEIGHT);
+    let points = asked.course().map_or(&[][..], |course| &course.points);
+    let end_us = points.last().map_or(0, |(last_us, _)| asked.at.time_us.max(*last_us));
+    // A share holds from its moment to the next; the band says how sure it is.
+    let (mut line, mut band) = (String::new(), String::new());
+    let ends = points.iter().skip(1).map(|(time_us, _)| *time_us).chain([end_us]);
+    for ((from_us, share), to_us) in points.iter().zip(ends) {
+        let (from, to, (low, high)) = (x(*from_us), x(to_us), share.limits());
+        let [low, high] = [low, high].map(|hits| y(Share { hits, of: 1_000 }));
+        let letter = if line.is_empty() { 'M' } else { 'L' };
+        let _ = write!(line, "{letter}{from} {}H{to}", y(*share));
+        let _ = write!(band, "M{from} {low}V{high}H{to}V{low}z");
     }
-    if !spots.is_empty() {
-        drawn.band.extend(lower.into_iter().rev().chain(["Z".to_owned()]));
+    let fork = asked.decision().map(|decision| {
+        let other = decision.decider.map_or(decision.before, |decider| decider.other_side());
+        format!("M{} {}V{}H{}", x(decision.time_us), y(decision.before), y(other), x(end_us))
+    });
+    html! {
+        <>
+            <div class="futures-scale" aria-hidden="true">
+                <span>{ "100%" }</span>
+                <span>{ "0" }</span>
+            </div>
+            // With room for the width of a line at the top and at the bottom.
+            <svg
+                class="futures-curve"
+                viewBox="0 -4 1000 108"
+                preserveAspectRatio="none"
+                aria-hidden="true"
+            >
+                <path class="bounds" d="M0 0H1000M0 100H1000" />
+                <path class="unsure" d={band} />
+                <path class="other-end" d={fork} />
+                <path class="own-end" d={line} />
+            </svg>
+        </>
     }
-    if let (Some(at_us), Some(last)) = (decided_us, spots.last()) {
-        // The other end is where this run's futures are not.
-        let other = if share(*last) > 0.5 { 0.0 } else { 1.0 };
-        let before = spots.iter().rfind(|spot| spot.time_us < at_us).unwrap_or(last);
-        let (at, to) = (x(at_us), x(end_us));
-        drawn.other = format!("M{at} {}V{}H{to}", y(share(*before)), y(other));
-    }
-    drawn
-}
-
-fn share(Spot { hits, of, .. }: Spot) -> f64 {
-    f64::from(hits) / f64::from(of.max(1))
-}
-
-/// Between which limits the true share lies with 95 % (Wilson, 1927).
-fn limits(spot: Spot) -> (f64, f64) {
-    let (share, of, z) = (share(spot), f64::from(spot.of.max(1)), 1.96_f64);
-    let middle = share + z * z / (2.0 * of);
-    let half = z * (share * (1.0 - share) / of + z * z / (4.0 * of * of)).sqrt();
-    let scale = 1.0 + z * z / of;
-    ((middle - half) / scale, (middle + half) / scale)
 }

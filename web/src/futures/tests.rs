@@ -1,107 +1,159 @@
 //! Futures without a browser: what a person asks, what the clerk finds, and where a press leads.
 
-use lockstep_core::lab::condition::Condition;
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::odds::{Kind, Outcome};
+use lockstep_core::lab::weather::Family;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::update::tests::{act, fragment, page, seek, settle};
 use crate::clerk::carry_out;
-use crate::clerk::futures::Kind;
-use crate::futures::{Action, Asked, Verdict};
+use crate::clerk::futures::{Finding, pack};
+use crate::futures::form::fears;
+use crate::futures::{Action, Asked, Mode};
+use crate::story::{Action as Tell, Detour, Telling};
+use crate::words::{Language, words};
 
-/// Two clients take two locks in opposite order, and get away with it.
-const NO_DEADLOCK: &str = "gRcjZYFtjssJgDAQRBMRLEKELcHfLdUEXUGMRDYBrcBGbMTSNCpEg5eF2YH3JmGcx9G-rTxl\
-    cZQxNWsaoM7z0QhQuhlAU4tkYBFwVYVvjHXXFdRbFECoUBq8_z7eAJcnlBZkZ5GgcoaMP7ryDxrYXju-Os8P9G9ddYIO";
+/// Does something, and has the clerk answer at once.
+fn does(model: &mut Model, action: PageAction) {
+    for effect in act(model, [action]) {
+        let Effect::Ask(errand, language) = effect else { continue };
+        let mut give = |(text, percent)| {
+            act(model, [PageAction::Futures(Action::Part(text, percent))]);
+        };
+        let answer = carry_out(language, &errand.parts(), vec![], &mut give);
+        act(model, [PageAction::Futures(Action::Done(answer.is_ok()))]);
+    }
+    settle(model);
+}
 
-/// A server forgets its vote in a crash, and votes twice.
-const VOTE_LOST: &str = "ARgI4EUPAAEBAw8KwMwlAAACiJ4DAAEC6AcABAEAoB8ABAEAwLsBAAAAoJwBAAQCAKCcAQAAAegHAAAC\
-    6AcAAQCA7gUAAQEDAwQCBcCvBcDVCQbwqwEI7gLxFQAAAAnQD5BOCqCWAwuA-gEMmPIBDgERAJ_NMwESbv8tSAC0N0I";
+fn asks(model: &mut Model, actions: impl IntoIterator<Item = Action>) {
+    actions.into_iter().for_each(|action| does(model, PageAction::Futures(action)));
+}
 
-/// A page that shows a link's run at its end.
-fn at_end(link: &str) -> Model {
+/// A story at its question about futures.
+fn told(name: &str) -> Model {
+    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
     let mut model = page();
-    act(&mut model, [PageAction::Open(Open::Link(link.to_owned()))]);
-    let end_us = model.run.until_us;
-    seek(&mut model, end_us);
+    (model.story, model.run.window.calm) = (Some(Telling::default()), true);
+    does(&mut model, PageAction::Open(Open::Story(story)));
+    while !telling(&model).asks_futures(&model.run) {
+        does(&mut model, PageAction::Story(Tell::Next));
+    }
     model
 }
 
-/// Asks, and has the clerk answer at once.
-fn ask(model: &mut Model, action: Action) {
-    let effects = act(model, [PageAction::Futures(action)]);
-    let errand = effects.into_iter().find_map(|effect| match effect {
-        Effect::Ask(errand, language) => Some((errand, language)),
-        _ => None,
-    });
-    let (errand, language) = errand.expect("the clerk is asked");
-    let mut pieces = Vec::new();
-    let answer = carry_out(language, &errand.parts(), vec![], &mut |piece| pieces.push(piece));
-    let parts = pieces.into_iter().map(|(text, percent)| Action::Part(text, percent));
-    let parts = parts.chain([Action::Done(answer.is_ok())]);
-    act(model, parts.map(PageAction::Futures));
-}
-
-fn goal(model: &Model, text: &str) -> Condition {
-    let session = &model.run.session;
-    Condition::read(text, session.config().lab(), session.names()).expect(text)
+fn telling(model: &Model) -> &Telling {
+    model.story.as_ref().expect("a story")
 }
 
 fn asked(model: &Model) -> &Asked {
     model.futures.asked.as_ref().expect("a question")
 }
 
-fn verdict(model: &Model) -> &Verdict {
-    asked(model).verdict.as_ref().expect("an answer")
+fn said(model: &Model) -> String {
+    Language::English.finding_of_futures(&model.run.session, asked(model))
+}
+
+fn goal(model: &Model, text: &str) -> Outcome {
+    Outcome::read(text, Lab::Raft, model.run.session.names()).expect(text)
 }
 
 #[test]
-fn a_deadlock_that_did_not_happen_hung_on_one_request() {
-    let mut model = at_end(NO_DEADLOCK);
-    let goal = goal(&model, "victim is nobody");
-    ask(&mut model, Action::Ask(goal));
-    let Verdict { time_us, text, sides, .. } = verdict(&model);
-    assert_eq!(time_us.map(|time_us| time_us / 1_000), Some(432), "{text:?}");
-    let said = "Decided at 0.432 s: c1's message to n3 (request) took 2.78 ms.";
-    assert_eq!(text.english, said);
-    let counted: Vec<(u32, u32)> = sides.iter().map(|(_, spot)| (spot.hits, spot.of)).collect();
-    assert!(matches!(counted[..], [(own, all), (0, 1..)] if own == all), "{counted:?}");
-    assert_eq!(asked(&model).percent, None, "it is done");
-
-    assert!(verdict(&model).other.is_some(), "no other end");
-    act(&mut model, [PageAction::Futures(Action::Other)]);
-    settle(&mut model);
-    assert_eq!(model.run.session.current_branch(), 1);
-    assert_ne!(model.run.session.answer("victim"), "nobody", "the other end");
-    assert!(!asked(&model).is_outdated(&model.run.session), "the curve is of the first branch");
-    act(&mut model, [PageAction::Futures(Action::Other)]);
-    assert_eq!(model.run.session.branches().len(), 2, "no second one grows");
+fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
+    // The second one is decided before its first step: its other end is a run of another seed.
+    for (name, query) in [("lock-deadlock-decided", "victim"), ("write-in-the-minority", "kept c1")]
+    {
+        let mut model = told(name);
+        let step = |model: &Model| telling(model).step(&model.run).expect("a step");
+        let (at, digest, own) =
+            (step(&model), model.run.scene.digest, model.run.session.answer(query));
+        asks(&mut model, [Action::Tap(290_000)]);
+        let guessed = Language::English.tapped(asked(&model)).expect("a verdict");
+        assert!(guessed.ends_with("ms earlier than you thought."), "{guessed}");
+        does(&mut model, PageAction::Story(Tell::Next));
+        assert_eq!(telling(&model).detour, Detour::Taken, "{name}");
+        assert_ne!(model.run.session.answer(query), own, "{name}");
+        does(&mut model, PageAction::Story(Tell::Back));
+        assert_eq!((step(&model), model.run.scene.digest), (at, digest), "{name}");
+        asks(&mut model, [Action::Show(0)]);
+        does(&mut model, PageAction::Story(Tell::Next));
+        assert_eq!((step(&model), model.run.scene.branch), (at + 1, 0), "{name}");
+        assert!(model.run.scene.branches.len() <= 2, "the same future grows once");
+    }
 }
 
 #[test]
-fn where_a_rule_was_broken_it_is_asked_what_made_it_fragile() {
-    let mut model = at_end(VOTE_LOST);
-    let goal = goal(&model, "failure election_safety");
-    ask(&mut model, Action::Ask(goal));
-    let (kind, _) = asked(&model).curve.as_ref().expect("a curve");
-    assert_eq!(*kind, Kind::Faults, "luck breaks no rule");
-    assert_eq!(verdict(&model).text.english, "From 0.836 s on it was likely. n2 is restarted.");
-    act(&mut model, [PageAction::Futures(Action::Other)]);
-    settle(&mut model);
-    let checks = model.run.session.checks();
-    assert!(checks.iter().all(|report| report.verdict.failure().is_none()), "the other end");
+fn the_sentence_says_what_would_have_had_to_be_otherwise() {
+    let near_miss = said(&told("lock-near-miss"));
+    let end = "took 2.78 ms. Over 2.81 ms, it would have ended otherwise: in 81 of 81 futures.";
+    assert!(near_miss.starts_with("c1's") && near_miss.ends_with(end), "{near_miss}");
+    let restart = said(&told("fatal-restart"));
+    assert!(restart.starts_with("At 0.836 s: n2 is restarted."), "{restart}");
 }
 
 #[test]
-fn who_has_seen_enough_hears_no_more() {
-    let mut model = at_end(NO_DEADLOCK);
-    let goal = goal(&model, "victim is nobody");
-    act(&mut model, [PageAction::Futures(Action::Ask(goal))]);
-    let part = |text: &str| PageAction::Futures(Action::Part(text.to_owned(), 9));
-    act(&mut model, [part("curve\tluck\t0 3 30")]);
-    let stopped = act(&mut model, [PageAction::Futures(Action::Stop)]);
-    assert!(stopped.contains(&Effect::StopFutures));
-    act(&mut model, [part("curve\tluck\t0 3 30\t5 9 30")]);
-    let (kind, spots) = asked(&model).curve.as_ref().expect("what was known stays");
-    assert_eq!((*kind, spots.len()), (Kind::Luck, 1));
+fn who_marks_servers_is_told_whom_they_missed_and_whose_log_forbids_it() {
+    let mut model = told("who-can-be-elected");
+    for node in [0, 2, 3, 3, 4] {
+        does(&mut model, PageAction::Touch(NodeId(node)));
+    }
+    does(&mut model, PageAction::Story(Tell::Next));
+    let verdict = Language::English.marked(asked(&model), &model.run).expect("a verdict");
+    assert!(verdict.contains("You missed n2. Not n3. n3's log gets at most 2 of 5"), "{verdict}");
+    does(&mut model, PageAction::Touch(NodeId(4)));
+    assert_eq!(model.run.session.answer("leader"), "n5");
+}
+
+#[test]
+fn where_luck_had_no_part_random_faults_are_tried() {
+    let mut model = page();
+    seek(&mut model, 1_200_000);
+    let written = goal(&model, "outcome c1 1 is ok");
+    asks(&mut model, [Action::FromWhen(written)]);
+    assert!(said(&model).starts_with("Luck had no part in it. At 0.9"), "{}", said(&model));
+    seek(&mut model, 100_000);
+    asks(&mut model, [Action::Kind(Kind::Luck)]);
+    assert!(said(&model).starts_with("Luck had no part in it: all 100"), "{}", said(&model));
+    assert!(asked(&model).course().is_some_and(|it| it.in_the_run), "it is about the same end");
+}
+
+#[test]
+fn what_is_feared_is_shared_as_a_branch_beside_the_run() {
+    let mut model = page();
+    seek(&mut model, 500_000);
+    asks(&mut model, [Action::Open, Action::Mode(Mode::GoWrong), Action::Ask]);
+    let link = fragment(&act(&mut model, [PageAction::Futures(Action::Share)]));
+    let shared = Scenario::decode(&link).expect("a link");
+    assert_eq!((&shared.choices, shared.branches.len()), (&Story::ALL[0].scenario().choices, 1));
+    assert_eq!(model.run.session.answer("leaders").split(' ').count(), 2);
+}
+
+#[test]
+fn a_search_that_was_stopped_keeps_its_count_and_goes_on_from_there() {
+    let mut model = page();
+    let never = goal(&model, "role n1 is paused");
+    asks(
+        &mut model,
+        [Action::Mode(Mode::GoWrong), Action::Fear(never), Action::Allow(Family::Pauses)],
+    );
+    let part = |tried| Action::Part(pack(&Finding::Search(tried, None)), 9);
+    let actions = [Action::Ask, part(60), Action::Stop, part(90)];
+    assert!(act(&mut model, actions.map(PageAction::Futures)).contains(&Effect::StopFutures));
+    assert_eq!(said(&model), "Nothing in 60 futures of these faults.");
+    asks(&mut model, [Action::GoOn]);
+    assert_eq!(said(&model), "Nothing in 1\u{2009}560 futures of these faults.");
+}
+
+#[test]
+fn every_usual_fear_means_something_in_its_lab() {
+    for lab in Lab::ALL {
+        let mut model = page();
+        act(&mut model, [PageAction::Open(Open::Lab(lab))]);
+        assert_eq!(fears(&model.run.session).len(), words(lab).fears().len() + 1, "{lab:?}");
+    }
 }

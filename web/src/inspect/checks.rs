@@ -5,15 +5,16 @@ use std::rc::Rc;
 use lockstep_core::check::linearizability::Verdict as Linearizability;
 use lockstep_core::check::{Check, Failure, Verdict};
 use lockstep_core::lab::Names;
+use lockstep_core::lab::odds::Outcome;
 use lockstep_core::lab::session::CheckReport;
 use yew::prelude::*;
 
-use crate::futures::view as futures;
+use crate::futures::form::from_when;
 use crate::inspect::{Action, Tab};
 use crate::run;
+use crate::run::history::Judged;
 use crate::run::{Play, Run};
 use crate::search::Search;
-use crate::search::target::failure_of;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
 use crate::words::number::seconds;
@@ -138,6 +139,9 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<Html> {
                     <span class="verdict">{ word }</span>
                 </p>
                 <p class="meaning">{ page.language.check_meaning(check) }</p>
+                if run.watch.last_judged(&run.session).and_then(Judged::conviction).is_some() {
+                    { from_when(Outcome::Fails(Some(check)), &page.of(Action::Futures)) }
+                }
                 if words(run.session.config().lab()).lists_history() {
                     <button class="button" onclick={page.on::<MouseEvent>(see)}>
                         { page.language.see_history() }
@@ -167,6 +171,9 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
                     </p>
                     <p class="meaning">{ page.language.check_meaning(report.check) }</p>
                     <div class="failure-box">{ for missing }{ for failure }</div>
+                    if let Verdict::Fails(_) = report.verdict {
+                        { from_when(Outcome::Fails(Some(report.check)), &page.of(Action::Futures)) }
+                    }
                     { stop_when_fails(search, &page.of(Action::Search), report.check) }
                 </div>
             </li>
@@ -194,7 +201,6 @@ fn failure_line(page: &Page<Action>, names: Names, check: Check, failure: &Failu
             <button class="button" onclick={page.act::<MouseEvent>(show)}>
                 { page.word(Word::ShowFailure) }
             </button>
-            { futures::button(failure_of(check).into(), &page.of(Action::Futures)) }
         </p>
     }
 }

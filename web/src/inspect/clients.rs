@@ -2,15 +2,18 @@
 //! list, with what the judge says of it.
 
 use lockstep_core::check::linearizability::Verdict;
+use lockstep_core::lab::odds::Outcome;
 use lockstep_core::lab::raft::fate::{Fate, Milestone};
 use lockstep_core::lab::raft::view::{ClientView, OperationView, OutcomeView};
 use lockstep_core::sim::time::Window;
 use yew::prelude::*;
 
+use crate::futures::form::from_when;
 use crate::inspect::Action;
 use crate::run;
 use crate::run::history::{Judged, Picked};
 use crate::run::{Play, Run};
+use crate::search::compose::fact;
 use crate::ui::Page;
 use crate::words::Word;
 use crate::words::number::{duration, fraction, seconds, tenths};
@@ -236,10 +239,12 @@ fn picked(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
     };
     let call = button(page.language.to_call(), operation.invoked_us);
     let answer = operation.completed_us.map(|at_us| button(page.language.to_answer(), at_us));
+    let outcome = fact(&run.session, format!("outcome {} {}", operation.client, operation.request));
     html! {
         <div class="chosen-box">
             <code>{ page.language.operated(operation) }</code>
             { for [call].into_iter().chain(answer) }
+            { from_when(Outcome::of(outcome, false), &page.of(Action::Futures)) }
             { for fate.into_iter().map(|fate| became(run, page, operation, fate)) }
         </div>
     }

@@ -36,10 +36,12 @@ pub enum Tab {
     Clients,
     /// The rules of the protocol.
     Rules,
+    /// Questions about futures. It has no tab: a button above the timeline opens it.
+    Futures,
 }
 
 impl Tab {
-    /// Every page, in order.
+    /// Every page with a tab, in order.
     pub const ALL: [Self; 6] =
         [Self::Inspect, Self::Logs, Self::Events, Self::Rules, Self::Checks, Self::Clients];
 }

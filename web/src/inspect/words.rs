@@ -1,5 +1,6 @@
 //! What the side panel's pages are called.
 
+use crate::futures::words::FutureWord;
 use crate::inspect::Tab;
 use crate::words::{Language, Word};
 
@@ -14,6 +15,7 @@ impl Language {
             Tab::Checks => Word::Checks,
             Tab::Clients => Word::Clients,
             Tab::Rules => Word::Rules,
+            Tab::Futures => return self.futures(FutureWord::Futures),
         })
     }
 }

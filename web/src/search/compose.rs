@@ -16,6 +16,34 @@ use crate::search::{Action, Search};
 use crate::ui::Page;
 use crate::words::Word;
 
+/// A change to the condition of a form.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// It is this one now.
+    Whole(Condition),
+    /// It is what the run says to this query.
+    Query(String),
+}
+
+impl Edit {
+    /// The condition after it.
+    pub(crate) fn condition(self, session: &Session) -> Condition {
+        match self {
+            Self::Whole(condition) => condition,
+            Self::Query(query) => fact(session, query),
+        }
+    }
+}
+
+impl From<Edit> for Action {
+    fn from(edit: Edit) -> Self {
+        match edit {
+            Edit::Whole(condition) => Self::Draft(Some(condition)),
+            Edit::Query(query) => Self::Compose(Some(query)),
+        }
+    }
+}
+
 /// A fact to begin with: what the run says at the cursor.
 pub(crate) fn fact(session: &Session, query: String) -> Condition {
     let answer = session.answer(&query);
@@ -47,8 +75,6 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
             </button>
         };
     };
-    let subjects = session.subjects();
-    let (lab, names) = (session.config().lab(), session.names());
     let whole = is_whole(draft, session);
     let button = |word, action: Action| {
         html! {
@@ -61,12 +87,7 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let is_set = search.breakpoints.contains(draft);
     html! {
         <div class="compose" role="group" aria-label={page.language.search(SearchWord::Condition)}>
-            { occasions(draft, run, &subjects, page) }
-            if let Occasion::Fact(fact) = &draft.occasion {
-                { details(draft, fact, run, &subjects, page) }
-            }
-            { span(draft, page) }
-            <output>{ page.language.condition(lab, names, draft) }</output>
+            { fields(draft, run, &page.of(Action::from)) }
             <div class="compose-row">
                 if !is_set {
                     { button(SearchWord::StopThere, Action::Breakpoint(draft.clone())) }
@@ -81,19 +102,35 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
+/// The fields of a condition, and the condition read aloud.
+pub(crate) fn fields(draft: &Condition, run: &Run, page: &Page<Edit>) -> Html {
+    let subjects = run.session.subjects();
+    let (lab, names) = (run.session.config().lab(), run.session.names());
+    html! {
+        <>
+            { occasions(draft, run, &subjects, page) }
+            if let Occasion::Fact(fact) = &draft.occasion {
+                { details(draft, fact, run, &subjects, page) }
+            }
+            { span(draft, page) }
+            <output>{ page.language.condition(lab, names, draft) }</output>
+        </>
+    }
+}
+
 /// What the condition is about: everything that can be asked, and everything that happens.
-fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Action>) -> Html {
+fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit>) -> Html {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let asked = topics(lab).into_iter().filter_map(|topic| {
         let open = format!("{}{}", topic.word, " …".repeat(topic.about.len()));
         let query = first_query(topic, subjects)?;
         let is_it = matches!(&draft.occasion, Occasion::Fact(fact)
             if fact.query.split(' ').next() == Some(topic.word));
-        Some((page.language.question(lab, &open), is_it, Action::Compose(Some(query))))
+        Some((page.language.question(lab, &open), is_it, Edit::Query(query)))
     });
     let happens = breakpoints(lab, names).into_iter().map(|landmark| {
         let is_it = draft.occasion == Occasion::Happening(landmark);
-        let action = Action::Draft(Some(landmark.into()));
+        let action = Edit::Whole(landmark.into());
         (page.language.landmark(names, landmark), is_it, action)
     });
     let (mut facts, mut events, mut actions) = (Vec::new(), Vec::new(), Vec::new());
@@ -120,7 +157,7 @@ fn details(
     fact: &Fact,
     run: &Run,
     subjects: &Subjects,
-    page: &Page<Action>,
+    page: &Page<Edit>,
 ) -> Html {
     let lab = run.session.config().lab();
     let mut words = fact.query.split(' ');
@@ -131,8 +168,11 @@ fn details(
     let about: Vec<String> = words.map(str::to_owned).collect();
     let with = |fact: Fact| Condition { occasion: Occasion::Fact(fact), ..draft.clone() };
     let subject = |(place, subject): (usize, &Subject)| {
-        let known: Vec<String> = subjects.of(*subject).to_vec();
+        let mut known: Vec<String> = subjects.of(*subject).to_vec();
         let name = about.get(place).cloned().unwrap_or_default();
+        if !known.contains(&name) {
+            known.push(name.clone());
+        }
         let (before, begun) = (about.clone(), with(fact.clone()));
         let word = word.to_owned();
         let choose = move |name: String| {
@@ -187,13 +227,7 @@ fn answers(topic: &Topic, fact: &Fact, subjects: &Subjects) -> Vec<String> {
     answers
 }
 
-fn answer(
-    draft: &Condition,
-    fact: &Fact,
-    answers: &[String],
-    lab: Lab,
-    page: &Page<Action>,
-) -> Html {
+fn answer(draft: &Condition, fact: &Fact, answers: &[String], lab: Lab, page: &Page<Edit>) -> Html {
     let (begun, of_fact) = (draft.clone(), fact.clone());
     let say = move |answer: String| {
         let occasion = Occasion::Fact(Fact { answer, ..of_fact.clone() });
@@ -211,7 +245,7 @@ fn answer(
     select(label, answers, &fact.answer, name, say, page)
 }
 
-fn subject_name(subject: Subject, name: &str, page: &Page<Action>) -> String {
+fn subject_name(subject: Subject, name: &str, page: &Page<Edit>) -> String {
     let check = lockstep_core::check::Check::all().find(|check| check.name() == name);
     match check.filter(|_| subject == Subject::Check) {
         Some(check) => page.language.check(check).to_owned(),
@@ -220,7 +254,7 @@ fn subject_name(subject: Subject, name: &str, page: &Page<Action>) -> String {
 }
 
 /// For how long, and how often.
-fn span(draft: &Condition, page: &Page<Action>) -> Html {
+fn span(draft: &Condition, page: &Page<Edit>) -> Html {
     let shown = |number: u64| if number == 0 { String::new() } else { number.to_string() };
     let (one, other) = (draft.clone(), draft.clone());
     let for_long = move |text: String| {
@@ -259,9 +293,9 @@ fn select(
     now: &str,
     name: impl Fn(&str) -> String,
     change: impl Fn(String) -> Option<Condition> + 'static,
-    page: &Page<Action>,
+    page: &Page<Edit>,
 ) -> Html {
-    let onchange = chosen(page, move |value| change(value).map(|draft| Action::Draft(Some(draft))));
+    let onchange = chosen(page, move |value| change(value).map(Edit::Whole));
     html! {
         <select class="field" aria-label={label} {onchange}>
             { for all.iter().map(|one| option(one, name(one), one == now)) }
@@ -274,13 +308,13 @@ fn typed(
     label: &'static str,
     value: String,
     change: impl Fn(String) -> Option<Condition> + 'static,
-    page: &Page<Action>,
+    page: &Page<Edit>,
 ) -> Html {
     let dispatch = page.dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let field = event.target_dyn_into::<HtmlInputElement>();
         if let Some(draft) = field.and_then(|field| change(field.value())) {
-            dispatch.emit(Action::Draft(Some(draft)));
+            dispatch.emit(Edit::Whole(draft));
         }
     });
     html! {

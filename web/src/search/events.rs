@@ -189,11 +189,11 @@ pub(crate) fn option(value: &str, text: String, selected: bool) -> Html {
 }
 
 /// A button that is pressed or not.
-pub(crate) fn toggle(
-    page: &Page<Action>,
+pub(crate) fn toggle<A: Clone + 'static>(
+    page: &Page<A>,
     text: &'static str,
     pressed: bool,
-    action: Action,
+    action: A,
 ) -> Html {
     html! {
         <button
@@ -207,9 +207,9 @@ pub(crate) fn toggle(
 }
 
 /// Does something with what was chosen of a list.
-pub(crate) fn chosen(
-    page: &Page<Action>,
-    action: impl Fn(String) -> Option<Action> + 'static,
+pub(crate) fn chosen<A: 'static>(
+    page: &Page<A>,
+    action: impl Fn(String) -> Option<A> + 'static,
 ) -> Callback<yew::Event> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: yew::Event| {

@@ -1,6 +1,7 @@
 //! Conditions, read aloud: "nobody leads for 500 ms", "commit, for the 3rd time".
 
 use lockstep_core::lab::condition::{Condition, Fact, Occasion, Relation};
+use lockstep_core::lab::query::NOBODY;
 use lockstep_core::lab::{Lab, Names};
 
 use crate::words::number::duration;
@@ -32,6 +33,9 @@ impl Language {
     fn fact(self, lab: Lab, Fact { query, relation, answer }: &Fact) -> String {
         match relation {
             Relation::Is => self.statement(lab, query, answer),
+            Relation::IsNot if answer == NOBODY => {
+                self.statement(lab, query, choose!(self, "somebody", "seseorang"))
+            }
             Relation::IsNot => {
                 let statement = self.statement(lab, query, answer);
                 say!(self, "it is not true that {statement}", "tidak benar bahwa {statement}")

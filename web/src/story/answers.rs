@@ -14,14 +14,13 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<H
     if telling.asked(run)?.words != Words::Sentence {
         return None;
     }
-    let tap = telling.asks_when(run).then(|| page.language.telling(TellWord::TapTimeline));
     let nodes = run.session.names().nodes();
     let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
     let nodes = nodes.map(|name| button(page, name.clone(), Action::Guess(name)));
     let guess = page.language.telling(TellWord::Guess);
     Some(html! {
         <div class="foot-row" role="group" aria-label={guess}>
-            <span class="guess">{ tap.unwrap_or(guess) }</span>
+            <span class="guess">{ guess }</span>
             { for nodes }
             { for buttons(telling, run, page) }
         </div>
@@ -33,8 +32,11 @@ pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
     let tap = match telling.answers(run) {
         Some(Answers::Server) => Some(TellWord::TapServer),
         Some(Answers::Client) => Some(TellWord::TapClient),
-        _ if telling.asks_when(run) => Some(TellWord::TapTimeline),
-        _ => None,
+        _ => match telling.asked(run).map(|question| &question.answer) {
+            Some(Answer::Decided(_)) => Some(TellWord::TapTimeline),
+            Some(Answer::Possible(_)) => Some(TellWord::MarkAll),
+            _ => None,
+        },
     };
     html! {
         <span class="answers" role="group" aria-label={page.language.telling(TellWord::Guess)}>

@@ -44,8 +44,6 @@ pub(crate) struct Drawn<'a> {
     pub(crate) say: SayChoice<'a>,
     /// What the run is asked, and when it answers, in microseconds.
     pub(crate) asked: Option<(u64, String)>,
-    /// Below the lines, on their time axis.
-    pub(crate) below: Option<Html>,
 }
 
 /// The timeline; it can be pulled up.
@@ -53,7 +51,7 @@ pub(crate) fn course(
     telling: &Telling,
     run: &Run,
     page: &Page<Action>,
-    Drawn { lanes, say, asked, below }: Drawn<'_>,
+    Drawn { lanes, say, asked }: Drawn<'_>,
 ) -> Html {
     let is_tall = lanes.is_some();
     let dispatch = page.dispatch.clone();
@@ -80,18 +78,24 @@ pub(crate) fn course(
                 { icon(if is_tall { paths::DOWN } else { paths::UP }) }
             </button>
             { lanes.unwrap_or_else(|| thin(telling, run, page, say, asked)) }
-            { for below }
         </section>
     }
 }
 
 /// Which part of the run the line shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Extent {
     /// Its end, in microseconds.
     pub(crate) end_us: u64,
     /// Up to where it says what happens.
     pub(crate) seen_us: u64,
+    /// From a node's line to the next, in pixels; `None`: as thin as usual.
+    pub(crate) pitch: Option<f64>,
+}
+
+/// How far down the middle of the first line is, in pixels.
+pub(crate) const fn first_middle(pitch: f64) -> f64 {
+    WORDS + pitch * LINE / 2.0
 }
 
 /// A thin line for each node, up to where the run is.
@@ -102,17 +106,14 @@ fn thin(
     say: SayChoice<'_>,
     asked: Option<(u64, String)>,
 ) -> Html {
-    let (end_us, seen_us) = (end_us(telling, run, asked.is_some()), run.scene.moment.time_us);
-    line(run, page.language, Extent { end_us, seen_us }, say, asked)
-}
-
-/// Where the line ends, in microseconds. A story ends soon after its last step, however long its
-/// run is worth watching. There must be room for what is asked of it.
-pub(crate) fn end_us(telling: &Telling, run: &Run, asks: bool) -> u64 {
-    let rest = if asks { 3 } else { 16 };
+    let now_us = run.scene.moment.time_us;
+    // A story ends soon after its last step, however long its run is worth watching. There must be
+    // room for what is asked of it.
+    let rest = if asked.is_some() { 3 } else { 16 };
     let last_us = telling.steps(run).last().map(|step| step.at.time_us + step.at.time_us / rest);
     let horizon_us = horizon_us(run);
-    last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(run.scene.moment.time_us)
+    let end_us = last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(now_us);
+    line(run, page.language, Extent { end_us, seen_us: now_us, pitch: None }, say, asked)
 }
 
 /// A thin line for each node. `asked`: what the run will answer, and when.
@@ -123,12 +124,12 @@ pub(crate) fn line(
     say: SayChoice<'_>,
     asked: Option<(u64, String)>,
 ) -> Html {
-    let Extent { end_us, seen_us } = extent;
+    let Extent { end_us, seen_us, pitch } = extent;
     let place = |time_us: u64| fraction(0, end_us, time_us) * 100.0;
     let percent = |share: f64| format!("{}%", tenths(share));
     let lanes = run.session.lanes(run.focus.line);
     let count = real(lanes.len() as u64);
-    let pitch = PITCH.min(MOST_LINES / count.max(1.0));
+    let pitch = pitch.unwrap_or(PITCH.min(MOST_LINES / count.max(1.0)));
     let height = tenths(WORDS + pitch * count);
     let lane = |(nth, lane): (u64, &Lane<'_>)| {
         let y = tenths(WORDS + pitch * real(nth));
@@ -187,7 +188,7 @@ fn phases(
     run: &Run,
     language: Language,
     lanes: &[Lane<'_>],
-    Extent { end_us, seen_us }: Extent,
+    Extent { end_us, seen_us, .. }: Extent,
     say: SayChoice<'_>,
     asked: Option<(u64, String)>,
 ) -> Vec<Phase> {

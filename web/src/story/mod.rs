@@ -74,16 +74,28 @@ pub struct Telling {
     pub verdict: Option<Verdict>,
     /// The step whose question was answered where it was asked, since no other follows.
     pub answered: Option<usize>,
-    /// When somebody thinks that it was decided, in microseconds.
-    pub tapped_us: Option<u64>,
-    /// Whether a run that ends otherwise is to be seen next.
-    pub offers_other: bool,
+    /// Where the reader is on the way through one of the run's futures.
+    pub detour: Detour,
     /// The step at which the person left the story.
     pub left_at: Option<usize>,
     /// Where a finger was put down on the sentence, in pixels from the left.
     pub pressed: Option<i32>,
     /// Whether the run is here from the laboratory, and goes back there.
     pub from_laboratory: bool,
+}
+
+/// The way from a question about futures through one of them, and back to the story.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Detour {
+    /// There is none.
+    #[default]
+    None,
+    /// The reader has marked answers, and has not been told yet.
+    Guessed,
+    /// The other end comes next.
+    Ahead,
+    /// A future is shown.
+    Taken,
 }
 
 /// What somebody thinks that will be.
@@ -152,8 +164,6 @@ pub enum Action {
     Guess(String),
     /// One of the answers that the author has written.
     Choose(usize),
-    /// The time at which it was decided, in microseconds.
-    When(u64),
     /// The list of all questions opens, or closes.
     List,
     /// The run is to be told from now on, or no longer: then it is in the laboratory.
@@ -177,8 +187,13 @@ pub enum Request {
     Open(Story),
     /// Intervene in the run.
     Intervene(Choice),
-    /// Show a run that ends otherwise.
+    /// Show a future that ends otherwise.
     ShowOther,
+    /// Come back from a future.
+    Return {
+        /// Whether the next step follows at once.
+        goes_on: bool,
+    },
     /// Remember whether the person prefers the laboratory: they have gone there, or have left it.
     PreferLaboratory(bool),
 }
@@ -313,10 +328,11 @@ impl Telling {
         self.steps(run)[step].ask.as_ref()
     }
 
-    /// Whether it is asked from when on the run was to end so.
+    /// Whether its futures answer what is asked.
     #[must_use]
-    pub fn asks_when(&self, run: &Run) -> bool {
-        matches!(self.asked(run), Some(Question { answer: Answer::Decided(_), .. }))
+    pub fn asks_futures(&self, run: &Run) -> bool {
+        let answer = self.asked(run).map(|question| &question.answer);
+        matches!(answer, Some(Answer::Decided(_) | Answer::Possible(_)))
     }
 
     /// When the run answers it, in microseconds.

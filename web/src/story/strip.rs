@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::run::Run;
 use crate::story::source::source;
 use crate::story::words::TellWord;
-use crate::story::{Action, Telling, answers, controls};
+use crate::story::{Action, Detour, Telling, answers, controls};
 use crate::ui::Page;
 
 /// Longer sentences are written a little smaller, so that the strip keeps its height.
@@ -139,7 +139,7 @@ fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
 
 /// Whether a guess is wanted before all else. The page that welcomes wants to be begun.
 pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
-    !telling.is_home && telling.asked(run).is_some()
+    !telling.is_home && telling.asked(run).is_some() && telling.detour != Detour::Guessed
 }
 
 /// The second click of a double click is not heard: it would skip a sentence.
@@ -160,8 +160,10 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let next = match is_left || telling.steps(run).is_empty() {
         _ if telling.is_on_its_way() && telling.is_moving() => TellWord::Skip,
         _ if telling.is_on_its_way() => TellWord::GoOn,
+        _ if telling.detour == Detour::Guessed => TellWord::Check,
+        _ if telling.detour == Detour::Ahead => TellWord::ShowOther,
+        _ if telling.detour == Detour::Taken => TellWord::Next,
         _ if asks => TellWord::ShowMe,
-        false if telling.offers_other => TellWord::ShowOther,
         true => TellWord::GoOn,
         false if telling.is_home => TellWord::Start,
         false if at_end && telling.came_from.is_some() => TellWord::Return,
@@ -170,7 +172,8 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
         false => TellWord::Next,
     };
     // One button that leads back is enough.
-    let returns = is_left || telling.is_at_parting(run) && next != TellWord::Return;
+    let is_away = is_left || telling.detour == Detour::Taken;
+    let returns = is_away || telling.is_at_parting(run) && next != TellWord::Return;
     let back = if returns { TellWord::Return } else { TellWord::Back };
     let at_start = telling.step(run).unwrap_or(0) == 0 && !returns;
     html! {

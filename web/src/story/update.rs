@@ -13,7 +13,7 @@ use crate::interventions::update::parted;
 use crate::playback::update as playback;
 use crate::run::{Origin, Run};
 use crate::story::pace::Pace;
-use crate::story::{Action, Guess, Request, Telling, Truth, Verdict, Way};
+use crate::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict, Way};
 
 /// How far a branch of one's own is played at a time, in microseconds: an election, and a little.
 const STRETCH_US: u64 = 600 * MILLISECOND_US;
@@ -42,7 +42,7 @@ pub(crate) fn update(
     let telling = story.as_mut()?;
     match action {
         Action::Next => return next(telling, run),
-        Action::Back => back(telling, run),
+        Action::Back => return leave_or_back(telling, run),
         Action::Halt => halt(telling, run),
         Action::Again => again(telling, run),
         Action::Tempo(tempo) => run.player.tempo = tempo,
@@ -50,11 +50,6 @@ pub(crate) fn update(
         Action::Branch(branch) => return turn_off(telling, run, branch),
         Action::Guess(answer) => return guess(telling, run, answer),
         Action::Choose(nth) => return choose(telling, run, nth),
-        Action::When(time_us) if telling.asks_when(run) => {
-            telling.tapped_us = Some(time_us);
-            telling.answered = telling.step(run);
-        }
-        Action::When(_) => {}
         Action::RunTimers => run_timers(telling, run),
         Action::CutOff(node) => return cut_off(run, node),
         Action::Press(at) => telling.pressed = Some(at),
@@ -63,7 +58,7 @@ pub(crate) fn update(
             match way.cmp(&0) {
                 _ if way.abs() < SWIPE => {}
                 Ordering::Less => return next(telling, run),
-                _ => back(telling, run),
+                _ => return leave_or_back(telling, run),
             }
         }
         Action::List => telling.lists ^= true,
@@ -184,7 +179,6 @@ fn show_answer(telling: &mut Telling, run: &Run) -> bool {
     let truth = asked.and_then(|question| match &question.answer {
         Answer::Run(query) => Some(Truth::Run(query.clone())),
         Answer::Written { all, right } => Some(Truth::Written(all[*right].clone())),
-        // Futures answer, in the picture and under the timeline.
         Answer::Decided(_) | Answer::Possible(_) => None,
     });
     telling.guess = truth.map(|truth| Guess { said: Wording::default(), truth });
@@ -203,12 +197,15 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         hurry(telling, run);
         return None;
     }
-    if telling.offers_other && !telling.is_left(run) {
-        return Some(Request::ShowOther);
-    }
-    if telling.asks_when(run) {
-        telling.answered = telling.step(run);
-        return None;
+    match std::mem::take(&mut telling.detour) {
+        Detour::Ahead => return Some(Request::ShowOther),
+        Detour::Taken => return Some(Request::Return { goes_on: true }),
+        // Futures answer where they are asked.
+        _ if telling.asks_futures(run) => {
+            (telling.answered, telling.verdict) = (telling.step(run), None);
+            return None;
+        }
+        _ => {}
     }
     if telling.guess.is_none() && show_answer(telling, run) {
         return None;
@@ -281,6 +278,17 @@ fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) 
 /// A branch of one's own, or a run of which nobody tells anything, goes on for a while.
 fn play_on(telling: &mut Telling, run: &mut Run) {
     let to_us = (run.session.moment().time_us + STRETCH_US).min(LONGEST_RUN_US);
+    play_to(telling, run, to_us);
+}
+
+/// A future is played from where it parts to its end.
+pub(crate) fn play_through(telling: &mut Telling, run: &mut Run, from: Moment, to_us: u64) {
+    run.session.go(Goal::Moment(from));
+    run.refresh();
+    play_to(telling, run, to_us);
+}
+
+fn play_to(telling: &mut Telling, run: &mut Run, to_us: u64) {
     if run.window.calm {
         playback::set_out(run, Goal::Moment(Moment::after(to_us)));
     } else {
@@ -289,18 +297,21 @@ fn play_on(telling: &mut Telling, run: &mut Run) {
     }
 }
 
+/// Out of a future, or else one step back.
+fn leave_or_back(telling: &mut Telling, run: &mut Run) -> Option<Request> {
+    if telling.detour == Detour::Taken {
+        return Some(Request::Return { goes_on: false });
+    }
+    back(telling, run);
+    None
+}
+
 fn back(telling: &mut Telling, run: &mut Run) {
     if telling.is_left(run) {
         telling.way = None;
         playback::switch(run, telling.branch);
         let step = telling.left_at.take().unwrap_or(0);
-        let known = (telling.answered, telling.tapped_us);
-        go(telling, run, step);
-        if telling.asks_when(run) {
-            // The curve is still there.
-            (telling.answered, telling.tapped_us) = known;
-        }
-        return;
+        return go(telling, run, step);
     }
     if let Some(from) = telling.came_from.filter(|_| telling.is_at_parting(run)) {
         return return_to(telling, run, from);
@@ -315,7 +326,7 @@ fn back(telling: &mut Telling, run: &mut Run) {
 /// The cursor goes to a step.
 fn go(telling: &mut Telling, run: &mut Run, step: usize) {
     (telling.way, telling.guess, telling.verdict) = (None, None, None);
-    (telling.is_home, telling.answered, telling.tapped_us) = (false, None, None);
+    (telling.is_home, telling.answered) = (false, None);
     set_out(telling, run, step);
 }
 

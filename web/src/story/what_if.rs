@@ -13,13 +13,14 @@ use crate::ui::Page;
 use crate::words::Word;
 
 /// The row below the picture. `command`: intervenes; `signs`: what letters and numbers in the
-/// picture mean.
+/// picture mean; `offer`: what else can be asked here.
 pub(crate) fn row(
     telling: &Telling,
     run: &Run,
     page: &Page<Action>,
     command: &Callback<Command>,
     signs: &'static str,
+    offer: Option<Html>,
 ) -> Html {
     let does = |word, what| button(page.word(word), command.reform(move |_| what));
     let heal = (!run.scene.view.cuts.is_empty()).then(|| does(Word::Heal, Command::Heal));
@@ -32,6 +33,7 @@ pub(crate) fn row(
                 <span class={classes!("hint", later.then_some("known"))}>{ hint }</span>
                 { for heal }
                 { for others(telling, run, page) }
+                { for offer }
                 <span class="hint letters">{ signs }</span>
             </>
         };

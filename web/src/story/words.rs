@@ -38,6 +38,10 @@ pub enum TellWord {
     TapClient,
     /// The same, where a moment is.
     TapTimeline,
+    /// The same, where several answers may be right.
+    MarkAll,
+    /// A button: these are all.
+    Check,
     /// A button: on without a guess.
     ShowMe,
     /// A button: a run that ends otherwise.
@@ -95,11 +99,13 @@ impl Language {
             TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),
             TellWord::TapClient => choose!(self, "Tap a client, or", "Ketuk sebuah klien, atau"),
             TellWord::TapTimeline => {
-                choose!(self, "Tap the timeline, or", "Ketuk lini masa, atau")
+                choose!(self, "Tap the timeline.", "Ketuk lini masa.")
             }
-            TellWord::ShowOther => {
-                choose!(self, "Show me the other end", "Tunjukkan akhir yang lain")
+            TellWord::ShowOther => choose!(self, "Show me the other end", "Tunjukkan akhir lain"),
+            TellWord::MarkAll => {
+                choose!(self, "Mark all that are possible.", "Tandai semua yang mungkin.")
             }
+            TellWord::Check => choose!(self, "Check my guess", "Periksa tebakan"),
             TellWord::ShowMe => choose!(self, "Just show me", "Tunjukkan saja"),
             TellWord::Now => choose!(self, "now", "sekarang"),
             TellWord::NextStory => choose!(self, "Next question", "Pertanyaan berikutnya"),

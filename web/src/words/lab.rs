@@ -23,6 +23,12 @@ pub trait LabWords: Sync {
     /// "Who leads?", "n3 leads".
     fn query(&self, asked: &Asked<'_>) -> [String; 2];
 
+    /// What people usually fear, as [goals](lockstep_core::lab::odds::Outcome). `…` stands for the
+    /// first name that the run has: of a key, say.
+    fn fears(&self) -> &'static [&'static str] {
+        &[]
+    }
+
     /// A bug: what nodes do that have it, and why the rule is needed that it breaks.
     fn bug(&self, _: Language, _: AnyBug) -> [&'static str; 2] {
         [""; 2]

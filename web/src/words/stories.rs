@@ -1,5 +1,6 @@
 //! The gallery: what each scenario asks, and what there is to see in it.
 
+use lockstep_core::lab::odds::Future;
 use lockstep_core::scenario::gallery::{Section, Story};
 
 use crate::words::{Language, choose, say, words};
@@ -42,6 +43,13 @@ const BRANCHES: [(&str, &str); 34] = [
     ("Write back within 20 ms", "Write-back dalam 20 ms"),
 ];
 
+/// The same of the branches that futures grow as.
+const FUTURES: [(&str, &str); 3] = [
+    (Future::OTHER_END, "Akhir lain"),
+    (Future::POSSIBLE, "Satu masa depan"),
+    (Future::FEARED, "Gagal"),
+];
+
 impl Language {
     /// What a branch of a story is called; any other keeps the name that it was given.
     #[must_use]
@@ -49,7 +57,7 @@ impl Language {
         if self == Self::English {
             return name;
         }
-        let told = BRANCHES.iter().find(|(english, _)| *english == name);
+        let told = BRANCHES.iter().chain(&FUTURES).find(|(english, _)| *english == name);
         told.map_or(name, |(_, indonesian)| indonesian)
     }
 

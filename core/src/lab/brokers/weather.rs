@@ -13,7 +13,8 @@ use crate::lab::machine::{Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Apart, Climate, Demand, Dice, Directed, Director, Fault, Often, Shrinker, Weather, network_of,
+    Apart, Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather,
+    network_of,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
@@ -126,6 +127,15 @@ impl Weather for BrokerWeather {
             let can_go = own.features.watched && own.brokers > 1;
             is_client && Some(node) != own.layout().ledger() || can_go && node.0 == 0
         })
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            PUT => Some(Family::Requests),
+            ATTEND | RING => Some(Family::Members),
+            CRASH => Some(Family::Crashes),
+            _ => None,
+        }
     }
 
     fn strike(&self, director: &mut Director, run: &mut Directed, fault: u8) {

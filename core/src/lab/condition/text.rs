@@ -208,7 +208,7 @@ impl Subject {
     fn read(self, text: &str) -> String {
         match self {
             Self::Server | Self::Client => text.to_lowercase(),
-            Self::Name => text.to_owned(),
+            Self::Name | Self::Request => text.to_owned(),
             Self::Check => {
                 let mut checks = Check::all().map(Check::name);
                 checks.find(|name| plain(name) == plain(text)).unwrap_or(text).to_owned()

@@ -10,7 +10,7 @@ use crate::lab::machine::{Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Climate, Demand, Dice, Directed, Director, Fault, Often, Shrinker, Weather, network_of,
+    Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather, network_of,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
@@ -88,6 +88,14 @@ impl Weather for DetectorsWeather {
     /// Anybody: that is what the others are to find out.
     fn spares(&self, _: &RaftConfig, node: NodeId) -> bool {
         node.0 > 0
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            STOP => Some(Family::Pauses),
+            ASK => Some(Family::Requests),
+            _ => None,
+        }
     }
 
     fn strike(&self, director: &mut Director, run: &mut Directed, fault: u8) {

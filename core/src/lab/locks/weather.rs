@@ -10,7 +10,9 @@ use crate::lab::Choice;
 use crate::lab::machine::Own;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
-use crate::lab::weather::{Apart, Climate, Dice, Directed, Director, Fault, Shrinker, Weather};
+use crate::lab::weather::{
+    Apart, Climate, Dice, Directed, Director, Family, Fault, Shrinker, Weather,
+};
 use crate::lock::Resource;
 use crate::lock::bug::Bug;
 use crate::lock::mode::Mode;
@@ -101,6 +103,15 @@ impl Weather for LockWeather {
     fn be_sound(&self, climate: &mut Climate) {
         let fencing = AnySetting::Lock(Setting::Fencing);
         climate.own_settable.retain(|(setting, _)| *setting != fencing);
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            SLEEP | DOZE => Some(Family::Pauses),
+            CRASH => Some(Family::Crashes),
+            ORDER | STOP => Some(Family::Requests),
+            _ => None,
+        }
     }
 
     fn strike(&self, director: &mut Director, run: &mut Directed, fault: u8) {
@@ -332,6 +343,9 @@ fn draw_settable(climate: &mut Climate, dice: &mut Dice) {
 /// Does what happens to lockers.
 fn strike(director: &mut Director, run: &mut Directed, fault: u8) {
     let Some(locks) = director.climate.config.locks().cloned() else { return };
+    if director.climate.config.clients == 0 {
+        return;
+    }
     let lease_us = locks.features.lease_us;
     let client = client(director);
     match fault {

@@ -1,8 +1,10 @@
 //! On what it hung: of all that chance drew in a step, the message or the timer whose length parts
 //! the futures best.
 
-use super::{Odds, Point};
-use crate::lab::Choice;
+use serde::{Deserialize, Serialize};
+
+use super::curve::SURE;
+use super::{Odds, Point, Share};
 use crate::lab::weather::Directed;
 use crate::raft::participant::Timer;
 use crate::sim::network::MessageId;
@@ -13,7 +15,7 @@ use crate::sim::run::Goal;
 const LOST_US: u64 = u64::MAX;
 
 /// Something whose length chance draws.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Chance {
     /// How long a message is on its way.
     Message(MessageId),
@@ -22,7 +24,7 @@ pub enum Chance {
 }
 
 /// The draw on which most depended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Decider {
     /// Which.
     pub chance: Chance,
@@ -30,43 +32,60 @@ pub struct Decider {
     pub own_us: Option<u64>,
     /// Where the futures part, in microseconds; `None`: between those where it is lost and others.
     pub limit_us: Option<u64>,
-    /// In how many futures it came about in which it was shorter, and of how many.
-    pub shorter: (usize, usize),
-    /// The same of those in which it was longer, or lost.
-    pub longer: (usize, usize),
+    /// The futures in which it was shorter.
+    pub shorter: Share,
+    /// Those in which it was longer, or lost.
+    pub longer: Share,
+}
+
+impl Decider {
+    /// Whether it was below the limit in the run.
+    #[must_use]
+    pub fn was_shorter(&self) -> bool {
+        self.own_us.is_some_and(|own_us| self.limit_us.is_none_or(|limit_us| own_us <= limit_us))
+    }
+
+    /// The futures on the side of the limit on which the run is not.
+    #[must_use]
+    pub fn other_side(&self) -> Share {
+        if self.was_shorter() { self.longer } else { self.shorter }
+    }
+}
+
+/// What a chance came to in one future.
+#[derive(Clone, Copy)]
+struct Draw {
+    length_us: u64,
+    /// Whether the outcome came about.
+    hit: bool,
+    /// The seed of the future; `None` for the run itself.
+    seed: Option<u64>,
 }
 
 impl Odds<'_> {
-    /// Of what was drawn in the step after a point, that on which most depended.
-    #[must_use]
-    pub fn decider(&self, before: &Point) -> Option<Decider> {
-        let (run, mut choices, made) = self.fork(before.step.unwrap_or(0));
-        let mut own = run.clone();
-        if let Some(step) = before.step {
-            own.step(self.session.choices(), Goal::Steps(step + 1));
-        }
+    /// Of what was drawn in the step after a point, that on which most depended; and a seed with
+    /// which that is drawn otherwise, and the run ends otherwise.
+    pub(super) fn decider(&self, before: &Point, in_the_run: bool) -> Option<(Decider, u64)> {
+        let fork = self.fork(before.step);
+        let mut own = fork.begin(self.session.seed());
+        own.step(self.session.choices(), Goal::Steps(before.step.map_or(0, |step| step + 1)));
         let own = drawn_now(&own);
-        let mut drawn = vec![Vec::new(); own.len()];
-        for (seed, hit) in (1..).zip(&before.futures) {
-            choices[made].1 = Choice::Luck(seed);
-            let future = if let Some(step) = before.step {
-                let mut future = run.clone();
-                while future.step(&choices, Goal::Steps(step + 2)).is_some() {}
-                future
-            } else {
-                self.session.config().begin(seed, false)
-            };
+        let first =
+            |(_, length_us): &_| Draw { length_us: *length_us, hit: in_the_run, seed: None };
+        let mut draws: Vec<Vec<Draw>> = own.iter().map(|drawn| vec![first(drawn)]).collect();
+        // Futures take one step more: the choice of their luck.
+        let goal = Goal::Steps(before.step.map_or(0, |step| step + 2));
+        for &(seed, hit) in &before.futures {
+            let (mut future, choices) = (fork.begin(seed), fork.with_luck(seed));
+            while future.step(&choices, goal).is_some() {}
             for (chance, length_us) in drawn_now(&future) {
                 if let Some(place) = own.iter().position(|(other, _)| *other == chance) {
-                    drawn[place].push((length_us, *hit));
+                    draws[place].push(Draw { length_us, hit, seed: Some(seed) });
                 }
             }
         }
-        let parted = own.iter().zip(drawn).filter_map(|((chance, own_us), mut drawn)| {
-            drawn.sort_unstable();
-            part(*chance, *own_us, &drawn)
-        });
-        parted.max_by_key(|(weight, _)| *weight).map(|(_, decider)| decider)
+        let parted = own.iter().zip(draws).filter_map(|((chance, _), draws)| part(*chance, draws));
+        parted.max_by_key(|(weight, ..)| *weight).map(|(_, decider, seed)| (decider, seed))
     }
 }
 
@@ -87,20 +106,36 @@ fn drawn_now(run: &Directed) -> Vec<(Chance, u64)> {
     sent.chain(timers).collect()
 }
 
-/// Parts futures, in the order of what was drawn, where the shares on both sides differ most: by
-/// how much of all differences between futures that explains (as a decision tree would).
-fn part(chance: Chance, own_us: u64, drawn: &[(u64, bool)]) -> Option<(u128, Decider)> {
-    let count = |futures: &[(u64, bool)]| futures.iter().filter(|(_, hit)| *hit).count();
-    let known = |length_us: u64| (length_us < LOST_US).then_some(length_us);
-    let places = (1..drawn.len()).filter(|place| drawn[place - 1].0 < drawn[*place].0);
-    let parted = places.map(|place| {
-        let (below, above) = drawn.split_at(place);
-        let [shorter, longer] = [below, above].map(|side| (count(side), side.len()));
-        let apart = (shorter.0 * longer.1).abs_diff(longer.0 * shorter.1) as u128;
-        let weight = apart * apart * 1_000 / (shorter.1 * longer.1) as u128;
-        let limit_us =
-            known(above[0].0).map(|above_us| u64::midpoint(below[place - 1].0, above_us));
-        (weight, Decider { chance, own_us: known(own_us), limit_us, shorter, longer })
+/// Parts the draws, of which the run's own is the first, at the length at which the shares on both
+/// sides differ most, as a decision tree would. Gives by how much, and a seed of the other side.
+/// `None`: they differ by no more than noise.
+fn part(chance: Chance, mut draws: Vec<Draw>) -> Option<(u128, Decider, u64)> {
+    let own = draws[0];
+    draws.sort_by_key(|draw| draw.length_us);
+    let all: Share = draws.iter().map(|draw| draw.hit).collect();
+    let mut below = Share::default();
+    let limits = (1..).zip(draws.windows(2)).filter_map(|(place, pair)| {
+        below = Share { hits: below.hits + u64::from(pair[0].hit), of: below.of + 1 };
+        (pair[0].length_us < pair[1].length_us).then(|| (chi_squared(below, all), place))
     });
-    parted.max_by_key(|(weight, _)| *weight)
+    let (weight, place) = limits.max().filter(|(weight, _)| *weight > SURE.pow(2).into())?;
+    let (below, above) = draws.split_at(place);
+    let [shorter, longer] =
+        [below, above].map(|side| side.iter().filter_map(|it| it.seed.and(Some(it.hit))).collect());
+    let known = |length_us: u64| (length_us < LOST_US).then_some(length_us);
+    let limit_us = known(above[0].length_us).map(|it| it.midpoint(below[place - 1].length_us));
+    let decider = Decider { chance, own_us: known(own.length_us), limit_us, shorter, longer };
+    let others = if decider.was_shorter() { above } else { below };
+    // It explains the run only if the other side ends otherwise more often than futures at large.
+    let [there, at_large] = [decider.other_side(), all].map(|share| share.ending(!own.hit));
+    let seed =
+        others.iter().filter(|draw| draw.hit != own.hit).filter_map(|draw| draw.seed).min()?;
+    (there.hits * at_large.of > at_large.hits * there.of).then_some((weight, decider, seed))
+}
+
+/// How much a part of all futures differs from the rest (Pearson's χ² of a table of two by two).
+fn chi_squared(part: Share, all: Share) -> u128 {
+    let apart = u128::from((part.hits * all.of).abs_diff(all.hits * part.of));
+    let margins = [part.of, all.of - part.of, all.hits, all.of - all.hits].map(u128::from);
+    apart * apart * u128::from(all.of) / margins.iter().product::<u128>().max(1)
 }

@@ -1,8 +1,13 @@
 //! What can be asked about a cluster, and about clients of its store.
 
 use super::view::{ClientView, OutcomeView, RaftView, RoleView, ServerView};
-use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic};
+use crate::lab::{Names, Node, NodeName};
+use crate::raft::client::Outcome;
+use crate::sim::world::World;
+
+/// The query about one request of a client.
+pub(in crate::lab) const OUTCOME: &str = "outcome";
 
 /// What can be asked about servers, whatever they carry.
 pub(in crate::lab) static OF_SERVERS: [Topic; 9] = [
@@ -22,11 +27,13 @@ pub(in crate::lab) static OF_SERVERS: [Topic; 9] = [
 ];
 
 /// What can be asked about the store and its clients.
-pub(in crate::lab) static OF_STORE: [Topic; 4] = [
+pub(in crate::lab) static OF_STORE: [Topic; 6] = [
     Topic::new("kept", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
     Topic::new("copies", &[Subject::Client], Answers::Open),
     Topic::new("told", &[Subject::Client], Answers::Open),
     Topic::new("value", &[Subject::Name], Answers::Open),
+    Topic::new("answered", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
+    Topic::new(OUTCOME, &[Subject::Client, Subject::Request], Answers::Open),
 ];
 
 /// The keys that the store has where most has been applied.
@@ -64,6 +71,10 @@ pub(in crate::lab) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Opt
         }
         "copies" => stored_by(view, client()?).count().to_string(),
         "told" => told(client()?)?,
+        "answered" => {
+            let is_answered = client()?.last.as_ref()?.outcome == OutcomeView::Ok;
+            if is_answered { "yes" } else { "no" }.to_owned()
+        }
         "value" => value(view, about.first()?)?,
         _ => return None,
     })
@@ -105,6 +116,30 @@ fn told(client: &ClientView) -> Option<String> {
         (OutcomeView::Pending, _) => "nothing yet".to_owned(),
         _ => "unknown".to_owned(),
     })
+}
+
+/// What became of a request: its answer, or else what the logs say. A view has only the last
+/// request of a client, so this reads the nodes.
+pub(in crate::lab) fn outcome(world: &World<Node>, names: Names, about: &[&str]) -> Option<String> {
+    let client = names.id(about.first()?.parse().ok()?)?;
+    let request: u64 = about.get(1)?.parse().ok()?;
+    let record = world.node(client).process.client()?.record();
+    if let Outcome::Ok(answer) = &record.iter().find(|one| one.request == request)?.outcome {
+        return Some(answer.of_store().to_string());
+    }
+    let servers = world.nodes().iter().filter_map(|node| node.process.server());
+    let furthest = servers.max_by_key(|server| server.commit_index())?;
+    let log = furthest.log();
+    let is_committed = (log.first_index()..=furthest.commit_index())
+        .filter_map(|index| log.entry(index))
+        .any(|entry| (entry.proposal.client, entry.proposal.request) == (Some(client), request));
+    let outcome = match is_committed {
+        true => "committed",
+        // A snapshot does not say whose entries it stands for.
+        false if log.first_index() > 1 => "unanswered",
+        false => "uncommitted",
+    };
+    Some(outcome.to_owned())
 }
 
 /// What a key holds where most has been applied.

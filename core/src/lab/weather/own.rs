@@ -5,7 +5,7 @@ use super::coverage::prefixed;
 use super::dice::Dice;
 use super::director::{Director, Run};
 use super::shrink::Shrinker;
-use super::{AnyBug, Demand};
+use super::{AnyBug, Demand, Family};
 use crate::lab::machine::{Own, Parcel};
 use crate::lab::raft::RaftConfig;
 use crate::sim::process::NodeId;
@@ -34,6 +34,11 @@ pub(in crate::lab) trait Weather: Sync {
 
     /// Does what a kind of fault comes to that only this lab has.
     fn strike(&self, _: &mut Director, _: &mut Run, _fault: u8) {}
+
+    /// The family of such a fault; none where it changes a setting.
+    fn family(&self, _fault: u8) -> Option<Family> {
+        None
+    }
 
     /// Asks a client for something more. `false`: clients are those of a store.
     fn operate(&self, _: &mut Director, _: &mut Run) -> bool {

@@ -20,7 +20,7 @@ mod tests;
 
 use super::{Problem, Scenario, Unit, Wrong};
 use crate::encoding::decode;
-pub(super) use write::choice_value as write_choice;
+pub use write::choice_value as write_choice;
 
 /// The version of the format.
 const VERSION: u64 = 1;

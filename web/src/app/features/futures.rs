@@ -1,112 +1,198 @@
-//! Futures on the page: the clerk counts them, and a run that ends otherwise is a branch.
+//! Futures on the page: the clerk counts them, the side panel or a story shows what it finds, and a
+//! future that is opened grows as a branch.
 
-use lockstep_core::lab::condition::Condition;
-use lockstep_core::scenario::{Answer, Question};
+use lockstep_core::lab::odds::{Future, Outcome};
+use lockstep_core::scenario::{Answer, Scenario, Wording};
+use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
-use lockstep_core::sim::time::Window;
-use yew::prelude::Html;
 
-use crate::app::action::Action as Act;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::update::{open, playing};
-use crate::app::view::Context;
+use crate::app::update::open::install;
+use crate::app::update::{page, share};
 use crate::clerk::Errand;
-use crate::futures;
-use crate::futures::{Action, Asked, Request, view};
-use crate::run::{Origin, Play, Run};
-use crate::story;
-use crate::story::{Telling, course};
+use crate::clerk::futures::pack;
+use crate::futures::shares::candidates;
+use crate::futures::{Action, Asked, Mode, Request};
+use crate::inspect::Tab;
+use crate::playback::update as playback;
+use crate::run::{Origin, Selection};
+use crate::story::Detour;
+use crate::words::Language;
+use crate::{futures, story};
 
 /// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let language = model.preferences.language;
-    match futures::update::update(&mut model.futures, &mut model.run, language, action) {
-        Some(request) => carry_out(model, request),
-        None => Vec::new(),
+    let asked = futures::update::update(&mut model.futures, &mut model.run, action);
+    asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+}
+
+/// The question that was asked at the cursor, and whether its answer may be seen: a story's reader
+/// guesses first.
+pub(crate) fn here(model: &Model) -> Option<(&Asked, bool)> {
+    let asked = model.futures.asked.as_ref().filter(|asked| asked.is_here(&model.run))?;
+    match &model.story {
+        Some(telling) if telling.is_on_its_way() || model.author.writes() => None,
+        Some(telling) => Some((asked, !telling.asks_futures(&model.run))),
+        None => Some((asked, true)),
     }
 }
 
-/// What a story's futures say: a sentence, and the curve below its timeline. Before somebody has
-/// guessed, that is where one taps.
-pub(crate) fn told(model: &Model, page: &Context) -> (Option<String>, Option<Html>) {
-    let Some(telling) = &model.story else { return (None, None) };
-    let run = &model.run;
-    let to_us = course::end_us(telling, run, false);
-    if telling.asks_when(run) {
-        let tell = page.dispatch.reform(|time_us| Act::Story(story::Action::When(time_us)));
-        return (None, Some(view::tap(to_us, run.scene.moment.time_us, tell)));
-    }
-    let Some(asked) = model.futures.asked.as_ref().filter(|asked| is_told(asked, telling, run))
-    else {
-        return (None, None);
+/// A node is touched: in a story that may be a guess, or the way to a future.
+pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
+    let (asked, is_revealed) = here(model).filter(|_| model.story.is_some())?;
+    let (_, name) = candidates(asked, &model.run).into_iter().find(|(it, _)| *it == node)?;
+    let action = match is_revealed {
+        true => Action::Show(asked.tally()?.answers.iter().position(|one| one.names(&name))?),
+        false => Action::Mark(name),
     };
-    let own = page.of(Act::Futures);
-    let below = view::told(asked, Window::new(0, to_us), telling.tapped_us, &own);
-    let verdict = asked.verdict.as_ref().filter(|_| !telling.is_left(run));
-    let sentence = verdict.map(|verdict| {
-        let text = page.language.text(&verdict.text);
-        let guess = telling.tapped_us.zip(verdict.time_us);
-        match guess.map(|(tapped_us, at_us)| page.language.guessed(tapped_us, at_us, to_us)) {
-            Some(guess) => format!("{guess} {text}"),
-            None => text.to_owned(),
-        }
-    });
-    (sentence, Some(below))
+    Some(update(model, action))
 }
 
-/// Whether a question is of the step that is shown, and its answer may be seen.
-fn is_told(asked: &Asked, telling: &Telling, run: &Run) -> bool {
-    let is_here = || run.scene.moment.time_us == asked.end_us && !telling.is_on_its_way();
-    telling.is_left(run) && asked.is_shown || is_here()
+/// After every action: what a story asks of futures is counted while its reader guesses, and its
+/// large button learns where it leads.
+pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
+    if let Some(form) = model.futures.form.as_mut().filter(|_| model.tab == Tab::Futures) {
+        futures::update::keep_up(form, &model.run);
+    }
+    let actions = question_of_story(model).unwrap_or_default();
+    let effects = actions.into_iter().flat_map(|action| update(model, action)).collect();
+    let is_visited = |asked: &Asked| asked.visited(&model.run.session).is_some();
+    let detour = match here(model) {
+        Some((asked, false)) if !asked.marked.is_empty() => Detour::Guessed,
+        Some((asked, true)) if asked.shown.is_none() && asked.decision().is_some() => Detour::Ahead,
+        None if model.futures.asked.as_ref().is_some_and(is_visited) => Detour::Taken,
+        _ => Detour::None,
+    };
+    if let Some(telling) = &mut model.story {
+        telling.detour = detour;
+    }
+    effects
 }
 
-/// After every action: what a story is about to ask of futures is counted before somebody guesses.
-pub(crate) fn foresee(model: &mut Model) -> Vec<Effect> {
-    let Model { story: Some(telling), run, futures, .. } = model else { return Vec::new() };
-    if run.session.is_travelling() {
-        return Vec::new();
-    }
-    let asked = futures.asked.as_ref();
-    if let Some(Question { answer: Answer::Decided(goal), .. }) = telling.asked(run) {
-        let (lab, names) = (run.session.config().lab(), run.session.names());
-        let is_it = |asked: &Asked| {
-            asked.goal.text(names) == *goal && asked.end_us == run.scene.moment.time_us
-        };
-        if asked.is_some_and(is_it) {
-            return Vec::new();
+/// What it takes to ask what the story asks at the cursor, unless that is done.
+fn question_of_story(model: &Model) -> Option<Vec<Action>> {
+    let (run, session) = (&model.run, &model.run.session);
+    let telling = model.story.as_ref().filter(|_| !model.author.writes())?;
+    let question = telling.asked(run).filter(|_| !session.is_travelling())?;
+    // Whoever comes to the question again guesses again.
+    let known = here(model).map(|(asked, _)| asked).filter(|asked| asked.shown.is_none());
+    match &question.answer {
+        Answer::Decided(goal) => {
+            let outcome = Outcome::read(goal, session.config().lab(), session.names()).ok()?;
+            let is_new = known.is_none_or(|asked| asked.outcome.as_ref() != Some(&outcome));
+            is_new.then(|| vec![Action::FromWhen(outcome)])
         }
-        let goal = Condition::read(goal, lab, names);
-        return goal.map(|goal| update(model, Action::Ask(goal))).unwrap_or_default();
+        Answer::Possible(query) if known.and_then(Asked::query) != Some(query) => Some(vec![
+            Action::Mode(Mode::CanHappen),
+            Action::Query(query.clone()),
+            Action::Later(run.until_us.saturating_sub(session.moment().time_us).max(1)),
+            Action::Ask,
+        ]),
+        _ => None,
     }
-    let asked = asked.filter(|asked| is_told(asked, telling, run) && !asked.is_shown);
-    let verdict = asked.and_then(|asked| asked.verdict.as_ref());
-    telling.offers_other = verdict.is_some_and(|verdict| verdict.other.is_some());
-    Vec::new()
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
-        Request::Count { goal, kind } => {
-            let link = model.scenario().encode();
-            vec![Effect::Ask(Errand::Futures { link, goal, kind }, model.preferences.language)]
+        Request::Count(link, question) => {
+            // The answer takes the place of all that a story said of a guess.
+            if let Some(telling) = model.story.as_mut().filter(|it| !it.asks_futures(&model.run)) {
+                telling.verdict = None;
+            }
+            let errand = Errand::Futures { link, question: pack(&question) };
+            return vec![Effect::Ask(errand, model.preferences.language)];
         }
-        Request::Stop => vec![Effect::StopFutures],
-        Request::Seek(time_us) => playing::play(model, Play::Seek(time_us)),
-        Request::Open(link) => open::decoded(model, &link, Origin::Own),
-        Request::Show { branch, at, end_us } => {
-            let Model { story, run, .. } = model;
-            let Some(telling) = story else {
-                run.session.switch(branch);
-                return playing::play(model, Play::Seek(end_us));
-            };
-            // A story shows how it comes to the other end.
-            telling.left_at = telling.left_at.or(telling.step(run));
-            run.session.switch(branch);
-            run.session.go(Goal::Moment(at));
-            run.refresh();
-            story::update::follow(telling, run);
-            Vec::new()
+        Request::Stop => return vec![Effect::StopFutures],
+        Request::Share => return share(model),
+        Request::Panel(is_open) => {
+            page::show_tab(model, if is_open { Tab::Futures } else { Tab::Inspect });
+            model.sheet_open = is_open && model.story.is_none();
+        }
+        Request::Go(step) => {
+            come_back(model);
+            playback::set_out(&mut model.run, Goal::Steps(step));
+            let event = model.futures.asked.as_ref().and_then(|asked| asked.events.first());
+            model.run.selection = event.map(|event| Selection::Event(event.id));
+        }
+        Request::Show(future, name) => {
+            if come_back(model).is_some() {
+                show(model, future, name);
+            }
+        }
+        Request::Return => _ = come_back(model),
+        Request::Reveal => reveal(model),
+    }
+    Vec::new()
+}
+
+fn reveal(model: &mut Model) {
+    if let Some(telling) = model.story.as_mut().filter(|it| it.asks_futures(&model.run)) {
+        (telling.answered, telling.verdict) = (telling.step(&model.run), None);
+    }
+}
+
+/// Goes to where the question was asked. `None`: that run is gone.
+fn come_back(model: &mut Model) -> Option<()> {
+    if let Some((scenario, origin)) = model.futures.left.take() {
+        replace(model, &scenario, origin);
+    }
+    let Model { run, futures, story, .. } = model;
+    let asked = futures.asked.as_ref()?;
+    playback::switch(run, asked.branch(&run.session)?);
+    run.session.go(Goal::Moment(asked.at));
+    run.player.playing = false;
+    run.refresh();
+    if let Some(telling) = story {
+        (telling.way, telling.detour) = (None, Detour::None);
+    }
+    // On a phone the side panel would cover the run.
+    model.sheet_open = false;
+    reveal(model);
+    Some(())
+}
+
+/// Opens another run, and keeps what is known of futures.
+fn replace(model: &mut Model, scenario: &Scenario, origin: Origin) {
+    let kept = (std::mem::take(&mut model.futures), model.tab);
+    install(model, scenario, origin);
+    (model.futures, model.tab) = kept;
+}
+
+/// Opens a future of the cursor's branch: in the laboratory at its end, and in a story where it
+/// parts, to be played.
+fn show(model: &mut Model, future: Future, name: &str) {
+    let Some(asked) = &mut model.futures.asked else { return };
+    let Future { seed, at, end, .. } = future;
+    asked.shown = Some(future.clone());
+    if let Some(telling) = &mut model.story {
+        telling.left_at = telling.left_at.or(telling.step(&model.run));
+    }
+    let session = &mut model.run.session;
+    if seed == session.seed() {
+        // A story stays as it is, also where one of its futures does the same.
+        let is_free = |branch: &usize| model.story.is_none() || *branch != session.current_branch();
+        let branch = asked.branch_of(&future, session).filter(is_free).unwrap_or_else(|| {
+            session.grow(session.current_branch(), at, future.choices);
+            let branch = session.branch_names().len() - 1;
+            session.rename(branch, name.to_owned());
+            branch
+        });
+        model.run.refresh();
+        playback::switch(&mut model.run, branch);
+    } else {
+        let left = (model.scenario(), model.run.origin);
+        let mut other = left.0.with_future(future, name);
+        let [english, indonesian] = Language::ALL.map(|it| it.branch(name).to_owned());
+        (other.title, other.digest) = (Wording { english, indonesian }, None);
+        replace(model, &other, Origin::Own);
+        model.futures.left = Some(left);
+    }
+    match &mut model.story {
+        Some(telling) => story::update::play_through(telling, &mut model.run, at, end.time_us),
+        None => {
+            model.run.session.go(Goal::Moment(end));
+            model.run.refresh();
         }
     }
 }

@@ -44,9 +44,13 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Intervene(choice) => {
             desk().map(|desk| desk.intervene(model, choice)).unwrap_or_default()
         }
-        Request::ShowOther => {
-            let other = app::action::Action::Futures(futures::Action::Other);
-            desk().map(|desk| desk.act(model, other)).unwrap_or_default()
+        Request::ShowOther => of_futures(model, futures::Action::Show(0)),
+        Request::Return { goes_on } => {
+            let mut effects = of_futures(model, futures::Action::Return);
+            if goes_on {
+                effects.extend(update(model, Action::Next));
+            }
+            effects
         }
         Request::PreferLaboratory(laboratory) => {
             model.preferences.laboratory = laboratory;
@@ -59,4 +63,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             effects
         }
     }
+}
+
+fn of_futures(model: &mut Model, action: futures::Action) -> Vec<Effect> {
+    desk().map(|desk| desk.act(model, app::action::Action::Futures(action))).unwrap_or_default()
 }

@@ -102,7 +102,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(features::film::go_on(model));
-    effects.extend(features::futures::foresee(model));
+    effects.extend(features::futures::keep_up(model));
     effects.extend(features::labs::remember(model));
     if before.branch != (model.run.session.seed(), model.run.scene.branch) {
         model.speech.forget();
@@ -171,6 +171,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Select(selection) => select(model, selection),
         Action::Touch(node) => {
             let answered = features::story::touch(model, node);
+            let answered = answered.or_else(|| features::futures::touch(model, node));
             answered.unwrap_or_else(|| features::interventions::touch(model, node))
         }
         Action::Light(message) => {

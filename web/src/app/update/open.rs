@@ -14,7 +14,6 @@ use crate::author::Author;
 use crate::branches::Branches;
 use crate::clerk::{Answer, Errand};
 use crate::film::Film;
-use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::first_story;
@@ -182,7 +181,10 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.selection = None;
     model.timeline = model.timeline.cleared();
     model.metrics = model.metrics.cleared();
-    model.futures = Futures::default();
+    let was_asked = std::mem::take(&mut model.futures).asked.is_some();
+    if model.tab == Tab::Futures {
+        model.tab = Tab::Inspect;
+    }
     model.run.watch = Watch::default();
     let one_way = model.interventions.one_way;
     model.interventions = Interventions { one_way, ..Interventions::default() };
@@ -201,5 +203,5 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.draw(model.story.is_some());
     features::story::begin(model, scenario.cursor.is_some());
     playback::travel(&mut model.run);
-    Vec::new()
+    if was_asked { vec![Effect::StopFutures] } else { Vec::new() }
 }

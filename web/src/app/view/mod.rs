@@ -13,6 +13,7 @@ pub(crate) mod panel;
 pub(crate) mod picker;
 pub(crate) mod stage_card;
 pub(crate) mod story;
+pub(crate) mod story_futures;
 pub(crate) mod timeline_card;
 
 use yew::prelude::*;

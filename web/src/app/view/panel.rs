@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::view::{Context, about, lab_page};
+use crate::futures;
 use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
 use crate::labs::LabPage;
 use crate::quiz;
@@ -18,6 +19,7 @@ use crate::words::Word;
 
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
+    let has_tab = Tab::ALL.contains(&model.tab);
     let class = classes!("card", "panel", model.sheet_open.then_some("open"));
     html! {
         <aside {class} aria-label={page.word(Word::Panel)}>
@@ -28,7 +30,8 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
                 class="panel-body"
                 role="tabpanel"
                 id="panel"
-                aria-labelledby={tab_id(model.tab)}
+                aria-labelledby={has_tab.then_some(tab_id(model.tab))}
+                aria-label={(!has_tab).then_some(page.language.tab(model.tab))}
                 tabindex="0"
             >
                 { content(model, page) }
@@ -60,6 +63,7 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         }
         Tab::Logs => logs::matrix(&own, &run.scene.view),
         Tab::Events => events::panel(&search.listing, run, &searches),
+        Tab::Futures => futures::panel::page(&model.futures, run, &page.of(Action::Futures)),
         Tab::Rules => rules::panel(run, &own),
         Tab::Checks => html! {
             <>
@@ -106,6 +110,7 @@ const fn tab_id(tab: Tab) -> &'static str {
         Tab::Checks => "tab-checks",
         Tab::Clients => "tab-clients",
         Tab::Rules => "tab-rules",
+        Tab::Futures => "tab-futures",
     }
 }
 
@@ -131,6 +136,8 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], own: &dyn LabPage) -> Html
     let shown = Tab::ALL.into_iter().filter_map(|tab| Some((tab, own.tab(page.language, tab)?)));
     let tab = |(tab, name): (Tab, &'static str)| {
         let selected = tab == current;
+        // The keyboard finds the tabs also where none of them is selected.
+        let is_stop = selected || tab == Tab::ALL[0] && !Tab::ALL.contains(&current);
         let alarm = alarms.contains(&tab);
         html! {
             <button
@@ -140,7 +147,7 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], own: &dyn LabPage) -> Html
                 role="tab"
                 aria-selected={selected.to_string()}
                 aria-controls="panel"
-                tabindex={if selected { "0" } else { "-1" }}
+                tabindex={if is_stop { "0" } else { "-1" }}
                 onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(tab)))}
                 onkeydown={neighbours(page, tab)}
             >

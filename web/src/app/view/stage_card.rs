@@ -61,8 +61,11 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
     stage::view::drawing(&model.run, &model.interventions, &page, &own)
 }
 
-/// What can be tapped to answer. Its author sees which of them is right.
+/// The shares of futures, or what can be tapped to answer. An author sees which answer is right.
 fn marked(model: &Model, page: &Context) -> Html {
+    if let Some(shares) = desk().and_then(|desk| desk.shares(model)) {
+        return shares;
+    }
     match &model.story {
         Some(_) if model.author.writes() => {
             desk().and_then(|desk| desk.right(model, page)).unwrap_or_default()

@@ -39,16 +39,15 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let happened = || Some(desk()?.happened(language, &open));
     let lanes = || desk().map(|desk| desk.lanes(model, page)).unwrap_or_default();
     let asked = asked(model, telling, language);
-    let (decided, below) = desk().map(|desk| desk.futures(model, page)).unwrap_or_default();
+    let instead = desk().and_then(|desk| desk.futures(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
-        below,
     };
     let texts = Texts {
         title: title(model, telling, language),
-        sentence: decided.unwrap_or_else(|| sentence(model, telling, language)),
+        sentence: instead.sentence.unwrap_or_else(|| sentence(model, telling, language)),
         question: asked.map(|question| at_its_time(telling, run, language, question)),
     };
     html! {
@@ -68,9 +67,9 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
                             { happened().unwrap_or_default() }
                         </div>
                     } else {
-                        { foot(model, telling, page) }
+                        { instead.foot.unwrap_or_else(|| foot(model, telling, page)) }
                     }
-                    { course::course(telling, run, &own, drawn) }
+                    { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
                     { notice::shown(model, page) }
                 </main>
             }

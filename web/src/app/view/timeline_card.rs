@@ -8,7 +8,8 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{Context, lab_page};
 use crate::branches::{compare, notes, view as tree};
-use crate::futures::view as futures;
+use crate::futures;
+use crate::inspect::Tab;
 use crate::metrics::view as metrics;
 use crate::playback::view as playback;
 use crate::search::view as search;
@@ -25,7 +26,12 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
         (*group, word, kind)
     });
     let more = match model.run.window.embed {
-        None => metrics::button(model.metrics.is_open, &page.of(Action::Metrics)),
+        None => html! {
+            <>
+                { metrics::button(model.metrics.is_open, &page.of(Action::Metrics)) }
+                { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
+            </>
+        },
         Some(_) => Html::default(),
     };
     let frame = features::timeline::frame(model);
@@ -37,7 +43,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
             { playback::row(&model.run, page, steps, notes) }
             { controls::row(&model.timeline, &model.run, &own, groups.collect(), more) }
             { lanes(model, page) }
-            { futures::card(
+            { futures::curve::under_lanes(
                 &model.futures,
                 &model.run,
                 frame.window(),

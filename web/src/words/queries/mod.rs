@@ -95,6 +95,10 @@ impl Language {
     /// The nodes of an answer in a row: "n1 and n2". `None` if there are none.
     #[must_use]
     pub(crate) fn named(self, answer: &str) -> Option<String> {
+        // "At least 2" counts them, and names none.
+        if answer.split(' ').any(|word| word.parse::<u64>().is_ok()) {
+            return Some(answer.to_owned());
+        }
         let names: Vec<String> = answer.split(' ').map(str::to_owned).collect();
         (!matches!(answer, NOBODY | NOTHING)).then(|| self.listed(&names))
     }

@@ -143,8 +143,36 @@ impl Asked<'_> {
                     }
                 },
             ],
+            "answered" => [
+                say!(language, "Has {of} got an answer?", "Apakah {of} mendapat jawaban?"),
+                language.either(
+                    answer,
+                    say!(language, "{of} has its answer", "{of} mendapat jawaban"),
+                    say!(language, "{of} has no answer", "{of} tidak mendapat jawaban"),
+                ),
+            ],
+            "outcome" => self.outcome(),
             _ => self.value(),
         }
+    }
+
+    /// What became of one request.
+    fn outcome(&self) -> [String; 2] {
+        let Self { language, about: [of, number, _], answer, .. } = *self;
+        let request = say!(language, "request {number} of {of}", "permintaan ke-{number} {of}");
+        let fate = match answer {
+            NOTHING => say!(language, "is not made", "tidak diajukan"),
+            "committed" => {
+                say!(language, "is committed, but not answered", "ter-commit, tetapi tak dijawab")
+            }
+            "uncommitted" => say!(language, "is not committed", "tidak ter-commit"),
+            "unanswered" => say!(language, "is not answered", "tidak dijawab"),
+            _ => say!(language, "is answered: {answer}", "dijawab: {answer}"),
+        };
+        [
+            say!(language, "What became of {request}?", "Bagaimana nasib {request}?"),
+            format!("{request} {fate}"),
+        ]
     }
 
     /// The value of something: "x = 5".

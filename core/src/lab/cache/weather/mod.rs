@@ -27,8 +27,8 @@ use crate::lab::machine::{Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Climate, Demand, Dice, Directed, Director, Fault, Often, Shrinker, USUAL_STEPS, Weather,
-    network_of,
+    Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, USUAL_STEPS,
+    Weather, network_of,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
@@ -86,6 +86,16 @@ pub(in crate::lab) static WEATHER: CacheWeather = CacheWeather;
 impl Weather for CacheWeather {
     fn draw(&self, dice: &mut Dice, demand: Demand) -> Option<Climate> {
         Some(draw(dice, demand))
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            ASK => Some(Family::Requests),
+            CRASH_OWNER | CRASH_HOME => Some(Family::Crashes),
+            CUT_OFF => Some(Family::Cuts),
+            NAP => Some(Family::Pauses),
+            _ => None,
+        }
     }
 
     fn strike(&self, director: &mut Director, run: &mut Directed, fault: u8) {

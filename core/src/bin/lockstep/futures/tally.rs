@@ -1,0 +1,55 @@
+//! `lockstep odds --ask QUERY`: what can happen from here?
+
+use std::process::ExitCode;
+
+use lockstep_core::lab::odds::{Future, Tally};
+use lockstep_core::lab::query::topic;
+use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::sim::time::Moment;
+use serde_json::json;
+
+use super::odds::Options;
+use super::{Threads, link};
+use crate::{Failure, played};
+
+/// Prints what the futures answer at the end, each answer with a link to one that gives it.
+pub(super) fn run(
+    scenario: &Scenario,
+    end: Moment,
+    query: &str,
+    Options { after_us, seeds, jobs, output, .. }: &Options,
+) -> Result<ExitCode, Failure> {
+    topic(scenario.config.lab(), scenario.config.names(), query, false).map_err(
+        |(wrong, forms)| Failure::Input(Problem::new("--ask", wrong).instead(forms).to_string()),
+    )?;
+    let from = Moment::before(after_us.unwrap_or(0));
+    if from.time_us >= end.time_us {
+        let what = "--after: the run is over by then; --until says when the futures answer";
+        return Err(Failure::Input(what.to_owned()));
+    }
+    let session = played(scenario, end)?;
+    let threads = Threads::new(&session, *jobs)?;
+    output.say(&json!({
+        "type": "tally",
+        "ask": query,
+        "from": seeds.start,
+        "after_us": from.time_us,
+        "time_us": end.time_us,
+    }))?;
+    let mut tally = Tally::default();
+    for part in threads.share(seeds.clone(), |run, seeds| Tally::count(run, from, query, seeds)) {
+        tally.add(part);
+    }
+    for (one, example) in tally.answers.iter().zip(tally.examples(&session, from)) {
+        output.say(&json!({
+            "type": "answer",
+            "answer": one.answer,
+            "hits": one.futures,
+            "of": tally.futures(),
+            "seed": one.seed,
+            "link": link(scenario, example, Future::POSSIBLE),
+        }))?;
+    }
+    output.say(&json!({ "type": "result", "futures": tally.futures(), "next": seeds.end }))?;
+    Ok(ExitCode::SUCCESS)
+}

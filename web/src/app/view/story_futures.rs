@@ -1,0 +1,66 @@
+//! What futures put in the place of a story's sentence, foot and timeline.
+
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::odds::Outcome;
+use yew::prelude::*;
+
+use crate::app::action::Action;
+use crate::app::desk::Instead;
+use crate::app::features::futures::here;
+use crate::app::model::Model;
+use crate::app::view::Context;
+use crate::clerk::futures::Question;
+use crate::futures::form::from_when;
+use crate::futures::told::{self, Lines};
+use crate::futures::update::failure;
+use crate::search::compose::fact;
+use crate::story::course::{self, Extent};
+use crate::story::{Detour, Telling};
+
+/// From one node's line to the next, in pixels: there is room for their names.
+const PITCH: f64 = 13.0;
+
+/// The parts of the story's page, where a question about futures is shown.
+pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Option<Instead> {
+    let (run, language, own) = (&model.run, page.language, page.of(Action::Futures));
+    let is_away = telling.detour == Detour::Taken;
+    let (asked, is_revealed) =
+        if is_away { (model.futures.asked.as_ref()?, true) } else { here(model)? };
+    let found = || language.finding_of_futures(&run.session, asked);
+    let sentence = match language.tapped(asked) {
+        _ if is_away => language.in_future(&run.session, asked, !telling.is_on_its_way()),
+        Some(tapped) => format!("{tapped} {}", found()),
+        None => language.marked(asked, run).unwrap_or_else(found),
+    };
+    let (foot, course) = match asked.question {
+        Question::FromWhen { .. } => {
+            let end_us = asked.at.time_us + asked.at.time_us / 32 + 1;
+            let extent = Extent { end_us, seen_us: run.scene.moment.time_us, pitch: Some(PITCH) };
+            let say = |choice: &Choice| Some(language.choice_label(run.session.names(), choice));
+            let drawn = course::line(run, language, extent, &say, None);
+            let lines = Lines { drawn, end_us, top: course::first_middle(PITCH), pitch: PITCH };
+            // The curve needs the room of the foot, unless something is to be done there.
+            let foot = run.selection.is_none().then(Html::default);
+            (foot, Some(told::timeline(asked, is_revealed, &lines, run, &own)))
+        }
+        Question::CanHappen { .. } => {
+            (run.selection.is_none().then(|| told::answers(asked, is_revealed, run, &own)), None)
+        }
+        Question::GoWrong { .. } => return None,
+    };
+    Some(Instead { sentence: is_revealed.then_some(sentence), foot, course })
+}
+
+/// "From when on?", where the run has just answered the story's question, or a check has failed.
+pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
+    let run = &model.run;
+    if run.selection.is_some() || telling.is_on_its_way() {
+        return None;
+    }
+    let answered = || {
+        let before = telling.step(run).filter(|_| !telling.is_left(run))?.checked_sub(1)?;
+        let query = telling.steps(run)[before].ask.as_ref()?.query()?;
+        Some(Outcome::of(fact(&run.session, query.to_owned()), false))
+    };
+    Some(from_when(failure(&run.session).or_else(answered)?, &page.of(Action::Futures)))
+}

@@ -1,0 +1,384 @@
+//! What an answer about futures says, in words.
+//!
+//! Futures are those of this model, with its delays and losses. So a sentence counts them, and
+//! never speaks of causes, probabilities or proofs.
+
+use lockstep_core::lab::condition::Occasion;
+use lockstep_core::lab::odds::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
+use lockstep_core::lab::raft::electable::Support;
+use lockstep_core::lab::raft::view::{message_fields, message_kind};
+use lockstep_core::lab::{Event, Names, Session, What};
+
+use crate::clerk::futures::{Course, Finding, Question, Shape};
+use crate::futures::shares::{candidates, support};
+use crate::futures::words::FutureWord;
+use crate::futures::{Asked, Progress};
+use crate::run::Run;
+use crate::stage::drawn::shortened;
+use crate::words::number::{brief, duration, grouped, seconds};
+use crate::words::{Language, choose, say};
+
+/// A guess is right if it is off by less than such a part of the run.
+const NEAR: u64 = 25;
+/// How much is said of what a request asks for, in characters.
+const LONGEST_COMMAND: usize = 24;
+
+impl Language {
+    /// What may come about, without a full stop.
+    pub(crate) fn goal(self, session: &Session, outcome: &Outcome) -> String {
+        let goal = self.condition(session.config().lab(), session.names(), &outcome.condition());
+        match outcome.is_fact_at_any_time() {
+            true => say!(self, "{goal}, at any time", "{goal}, kapan pun"),
+            false => goal,
+        }
+    }
+
+    /// What is counted.
+    pub(crate) fn counted(self, session: &Session, asked: &Asked) -> String {
+        let goal = asked.outcome.as_ref().map(|it| self.goal(session, it)).unwrap_or_default();
+        let [at, end] = [asked.at, asked.run.end()].map(|moment| brief(moment.time_us));
+        match &asked.question {
+            Question::CanHappen { query, .. } => {
+                let question = self.question(session.config().lab(), query);
+                say!(
+                    self,
+                    "{question} At {end} s, with other luck from {at} s on.",
+                    "{question} Pada {end} s, dengan nasib lain sejak {at} s.",
+                )
+            }
+            Question::GoWrong { .. } => {
+                say!(self, "Feared, from {at} s on: {goal}", "Dikhawatirkan sejak {at} s: {goal}")
+            }
+            _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => say!(
+                self,
+                "Futures of each moment, with random faults: {goal}",
+                "Masa depan tiap saat, dengan gangguan acak: {goal}",
+            ),
+            _ => say!(
+                self,
+                "Futures of each moment, up to {end} s: {goal}",
+                "Masa depan tiap saat, sampai {end} s: {goal}",
+            ),
+        }
+    }
+
+    /// The answer, as far as it is known.
+    pub(crate) fn finding_of_futures(self, session: &Session, asked: &Asked) -> String {
+        let known = match &asked.finding {
+            Some(Finding::Curve(course)) => self.curve(session.names(), course, &asked.events),
+            Some(Finding::Tally(..)) => Some(self.futures(FutureWord::SeeOne).to_owned()),
+            Some(Finding::Search(tried, found)) => Some(self.feared(*tried, found.as_ref())),
+            None => None,
+        };
+        let word = match (asked.progress, known) {
+            (Progress::Failed, _) => FutureWord::Failed,
+            (_, Some(known)) => return known,
+            (Progress::Over, None) => FutureWord::Stopped,
+            (Progress::Counting(_), None) => FutureWord::Counting,
+        };
+        self.futures(word).to_owned()
+    }
+
+    fn feared(self, tried: u64, found: Option<&Found>) -> String {
+        let tried = grouped(tried);
+        match found.map(|found| (brief(found.future.end.time_us), found.needed.is_empty())) {
+            None => say!(
+                self,
+                "Nothing in {tried} futures of these faults.",
+                "Tidak terjadi dalam {tried} masa depan dengan gangguan ini.",
+            ),
+            Some((time, true)) => say!(
+                self,
+                "It takes no fault: it is so in your own run, at {time} s.",
+                "Tak perlu gangguan: ini terjadi dalam simulasi Anda sendiri, pada {time} s.",
+            ),
+            Some((time, false)) => say!(
+                self,
+                "It can happen: it is so at {time} s of future {tried}. What it takes:",
+                "Bisa terjadi: pada {time} s di masa depan ke-{tried}. Yang diperlukan:",
+            ),
+        }
+    }
+
+    fn curve(self, names: Names, course: &Course, events: &[Event]) -> Option<String> {
+        let (_, first) = course.points.first()?;
+        let (all, first) = (first.of, self.share(first.ending(course.in_the_run)));
+        let said = match (&course.shape, course.kind) {
+            (Shape::Unknown, _) => return None,
+            (Shape::Jump(decision), _) => match decision.decider {
+                Some(decider) => self.hung_on(names, course, decision, decider, events),
+                None => self.tipped(names, course, decision, events),
+            },
+            (Shape::Flat, Kind::Luck) => say!(
+                self,
+                "Luck had no part in it: all {all} futures of each moment end as this run does.",
+                "Bukan soal nasib: semua {all} masa depan tiap saat berakhir seperti simulasi ini.",
+            ),
+            (Shape::Flat, Kind::Faults) => say!(
+                self,
+                "Random faults change nothing: all {all} futures of each moment end the same.",
+                "Gangguan acak tak berpengaruh: semua {all} masa depan tiap saat berakhir sama.",
+            ),
+            (Shape::Gradual, _) => say!(
+                self,
+                "No single moment stands out. From the start, {first} futures end as this run does.",
+                "Tak ada satu saat penentu. Dari awal, {first} masa depan berakhir seperti ini.",
+            ),
+        };
+        Some(match course.is_beyond_luck {
+            true => say!(self, "Luck had no part in it. {said}", "Bukan soal nasib. {said}"),
+            false => said,
+        })
+    }
+
+    /// What happened in the step of a jump.
+    fn tipped(self, names: Names, course: &Course, jump: &Decision, events: &[Event]) -> String {
+        let time = seconds(jump.time_us);
+        let what = events.iter().find_map(|event| self.event(names, event));
+        let what = what.filter(|_| jump.step > 0);
+        let what = what.unwrap_or_else(|| say!(self, "The nodes start.", "Semua node mulai."));
+        let [before, after] = [jump.before, jump.after].map(|it| it.ending(course.in_the_run));
+        let (before, after) = (self.share(before), after.hits);
+        say!(
+            self,
+            "At {time} s: {what} Before that, {before} futures end as this run does; after it, \
+             {after}.",
+            "Pada {time} s: {what} Sebelumnya {before} masa depan berakhir seperti ini; \
+             sesudahnya {after}.",
+        )
+    }
+
+    /// The draw on which most hung, and what would have had to be otherwise.
+    fn hung_on(
+        self,
+        names: Names,
+        course: &Course,
+        jump: &Decision,
+        decider: Decider,
+        events: &[Event],
+    ) -> String {
+        let (what, time) = (self.chance(names, decider.chance, events), seconds(jump.time_us));
+        let fate = match (decider.chance, decider.own_us.map(precise)) {
+            (_, None) => {
+                say!(self, "left at {time} s and was lost", "dikirim pada {time} s dan hilang")
+            }
+            (Chance::Message(_), Some(length)) => say!(
+                self,
+                "left at {time} s and took {length}",
+                "dikirim pada {time} s dan butuh {length}",
+            ),
+            (Chance::Timer(..), Some(length)) => {
+                say!(self, "was set to {length} at {time} s", "disetel {length} pada {time} s")
+            }
+        };
+        let other = decider.other_side().ending(!course.in_the_run);
+        let is_clear =
+            other.is_nearly_all() && jump.after.ending(course.in_the_run).is_nearly_all();
+        let besides = if is_clear {
+            ""
+        } else {
+            choose!(self, " Other luck had a part, too.", " Nasib lain juga berperan.")
+        };
+        let (had, other) = (self.other_side(decider), self.share(other));
+        say!(
+            self,
+            "{what} {fate}. {had}, it would have ended otherwise: in {other} futures.{besides}",
+            "{what} {fate}. {had}, akhirnya lain: dalam {other} masa depan.{besides}",
+        )
+    }
+
+    /// A message or a timer, at the beginning of a sentence.
+    fn chance(self, names: Names, chance: Chance, events: &[Event]) -> String {
+        let wanted = match chance {
+            Chance::Message(id) => id,
+            Chance::Timer(node, timer) => {
+                let (node, timer) = (names.name(node), self.timer(timer));
+                return say!(self, "{node}'s {timer}", "{timer} {node}");
+            }
+        };
+        let [from, to] = [wanted.from, wanted.to].map(|node| names.name(node));
+        let says = events.iter().find_map(|event| match &event.what {
+            What::Sent { id, message, .. } if *id == wanted => {
+                let asks = message_fields(message, names).into_iter().find(|it| it.0 == "command");
+                let asks = asks.map(|(_, command)| shortened(&command, LONGEST_COMMAND));
+                Some(asks.unwrap_or_else(|| self.message_kind(message_kind(message)).to_owned()))
+            }
+            _ => None,
+        });
+        let says = says.map(|says| format!(" ({says})")).unwrap_or_default();
+        say!(self, "{from}'s message to {to}{says}", "Pesan {from} ke {to}{says}")
+    }
+
+    /// How a draw would have had to be.
+    fn other_side(self, decider: Decider) -> String {
+        match (decider.limit_us.map(precise), decider.was_shorter()) {
+            (Some(limit), true) => say!(self, "Over {limit}", "Di atas {limit}"),
+            (Some(limit), false) => say!(self, "Under {limit}", "Di bawah {limit}"),
+            (None, true) => say!(self, "Had it been lost", "Andai hilang"),
+            (None, false) => say!(self, "Had it arrived", "Andai sampai"),
+        }
+    }
+
+    /// What stands at the two ends of a curve that forks: at this run's, and at the other one.
+    pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
+        let (own, (had, other)) = match jump.decider {
+            Some(it) => (
+                choose!(self, "As it was", "Seperti adanya"),
+                (self.other_side(it), it.other_side()),
+            ),
+            None => (
+                choose!(self, "After it", "Sesudahnya"),
+                (say!(self, "Before it", "Sebelumnya"), jump.before),
+            ),
+        };
+        [format!("{own}: {}", self.share(jump.after)), format!("{had}: {}", self.share(other))]
+    }
+
+    /// What stands where it was decided.
+    pub(crate) fn decided_by(self, names: Names, asked: &Asked) -> String {
+        let decided = choose!(self, "decided", "penentu");
+        match asked.decision().and_then(|jump| jump.decider).map(|it| it.chance) {
+            Some(Chance::Message(id)) => {
+                format!("{decided}: {} → {}", names.name(id.from), names.name(id.to))
+            }
+            Some(Chance::Timer(node, _)) => format!("{decided}: timer {}", names.name(node)),
+            None => decided.to_owned(),
+        }
+    }
+
+    /// How sure the two shares of a jump are.
+    pub(crate) fn sureness(self, jump: &Decision) -> String {
+        let [before, after] = [jump.before, jump.after].map(|share| {
+            let (low, high) = share.limits();
+            format!("{} ({}–{} %)", self.share(share), low / 10, high.div_ceil(10))
+        });
+        let step = grouped(jump.step);
+        say!(
+            self,
+            "In step {step} the curve jumps from {before} to {after}. In brackets, and as a pale \
+             band: where many more futures would put it, 19 times in 20.",
+            "Pada langkah {step} kurva melompat dari {before} ke {after}. Dalam kurung, dan sebagai \
+             pita pucat: letaknya dengan jauh lebih banyak masa depan, 19 dari 20 kali.",
+        )
+    }
+
+    /// How far off the reader was who said when it was decided.
+    pub(crate) fn tapped(self, asked: &Asked) -> Option<String> {
+        let (tapped_us, decided_us) = (asked.tapped_us?, asked.decision()?.time_us);
+        let off_us = tapped_us.abs_diff(decided_us);
+        let by = duration(off_us);
+        Some(if off_us * NEAR <= asked.at.time_us {
+            say!(self, "✓ Right.", "✓ Tepat.")
+        } else if tapped_us > decided_us {
+            say!(self, "{by} earlier than you thought.", "{by} lebih awal dari dugaan Anda.")
+        } else {
+            say!(self, "{by} later than you thought.", "{by} lebih lambat dari dugaan Anda.")
+        })
+    }
+
+    /// What can happen, what the reader has missed, and who cannot be elected.
+    pub(crate) fn marked(self, asked: &Asked, run: &Run) -> Option<String> {
+        let tally = asked.tally()?;
+        let list = |answers: Vec<&String>| {
+            let told: Vec<String> = answers.iter().map(|answer| self.told_answer(answer)).collect();
+            (!told.is_empty()).then(|| self.listed(&told))
+        };
+        let answers = tally.answers.iter().map(|one| &one.answer);
+        let (all, count) = (list(answers.collect())?, tally.futures());
+        let mut said =
+            vec![say!(self, "In {count} futures: {all}.", "Dalam {count} masa depan: {all}.")];
+        let votes = |(node, name)| Some((name, support(asked, run, node)?));
+        let unelected: Vec<_> = candidates(asked, run).into_iter().filter_map(votes).collect();
+        if !asked.marked.is_empty() {
+            let missed =
+                tally.answers.iter().filter(|one| !asked.marked.iter().any(|it| one.names(it)));
+            let can_be = |name: &&String| {
+                tally.share(name).hits > 0
+                    || unelected.iter().any(|(other, votes)| other == *name && votes.is_enough)
+            };
+            let wrong = list(asked.marked.iter().filter(|name| !can_be(name)).collect());
+            let missed = list(missed.map(|one| &one.answer).collect());
+            if wrong.is_none() && missed.is_none() {
+                said.insert(0, say!(self, "✓ Right.", "✓ Tepat."));
+            }
+            said.extend(missed.map(|it| say!(self, "You missed {it}.", "Anda melewatkan {it}.")));
+            said.extend(wrong.map(|it| say!(self, "Not {it}.", "Bukan {it}.")));
+        }
+        said.extend(unelected.iter().map(|(name, votes)| self.support(name, *votes)));
+        Some(said.join(" "))
+    }
+
+    /// What its log says of a server that leads in no future.
+    pub(crate) fn support(
+        self,
+        name: &str,
+        Support { votes, voters, is_enough }: Support,
+    ) -> String {
+        match is_enough {
+            true => say!(self, "{name}'s log would allow it.", "Log {name} memungkinkannya."),
+            false => say!(
+                self,
+                "{name}'s log gets at most {votes} of {voters} votes.",
+                "Log {name} paling banyak meraih {votes} dari {voters} suara.",
+            ),
+        }
+    }
+
+    /// In a future that was opened: what is different in it, and at its end, how it has ended.
+    pub(crate) fn in_future(self, session: &Session, asked: &Asked, is_over: bool) -> String {
+        let (lab, names) = (session.config().lab(), session.names());
+        let time = seconds(asked.shown.as_ref().map_or(0, |future| future.at.time_us));
+        let differs = match asked.decision().and_then(|jump| jump.decider) {
+            Some(decider) => {
+                let what = self.chance(names, decider.chance, &asked.events);
+                let fate = match (decider.limit_us.map(precise), decider.was_shorter()) {
+                    (Some(limit), true) => say!(self, "takes over {limit}", "lebih dari {limit}"),
+                    (Some(limit), false) => {
+                        say!(self, "takes under {limit}", "kurang dari {limit}")
+                    }
+                    (None, true) => say!(self, "is lost", "hilang"),
+                    (None, false) => say!(self, "arrives", "sampai"),
+                };
+                say!(self, "This time {what} {fate}.", "{what} kali ini {fate}.")
+            }
+            None => say!(
+                self,
+                "The same run up to {time} s, and another future from there.",
+                "Simulasi yang sama sampai {time} s, lalu masa depan yang lain.",
+            ),
+        };
+        let state = |query: &str| self.statement(lab, query, &session.answer(query));
+        let end = match &asked.outcome {
+            _ if !is_over => return differs,
+            None => state(asked.query().unwrap_or_default()),
+            Some(Outcome::Ends(fact)) => state(&fact.query),
+            Some(outcome) if asked.course().is_some_and(|course| course.in_the_run) => {
+                let goal = self.goal(session, outcome);
+                match outcome.condition().occasion {
+                    Occasion::Fact(_) => {
+                        say!(self, "it was never so that {goal}", "tak pernah {goal}")
+                    }
+                    Occasion::Happening(_) => say!(self, "no “{goal}”", "tidak ada “{goal}”"),
+                }
+            }
+            Some(outcome) => self.goal(session, outcome),
+        };
+        say!(self, "{differs} In the end: {end}.", "{differs} Akhirnya: {end}.")
+    }
+
+    /// "81 of 100".
+    pub(crate) fn share(self, Share { hits, of }: Share) -> String {
+        say!(self, "{hits} of {of}", "{hits} dari {of}")
+    }
+}
+
+/// A duration in three digits or more, where so little decides: `2.78 ms`.
+fn precise(time_us: u64) -> String {
+    let (hundredths, tenths) = ((time_us + 5) / 10, (time_us + 50) / 100);
+    match time_us {
+        1_000..10_000 => format!("{}.{:02} ms", hundredths / 100, hundredths % 100),
+        10_000..100_000 => format!("{}.{} ms", tenths / 10, tenths % 10),
+        1_000_000.. => format!("{} s", seconds(time_us)),
+        _ => duration(time_us),
+    }
+}
