@@ -128,6 +128,10 @@ impl Language {
                 choose!(self, "A lease and fast clocks", "Lease dan jam yang cepat")
             }
             Story::Maintenance => choose!(self, "Leader under repair", "Leader dirawat"),
+            Story::WriteJustTooLate
+            | Story::WriteInTheMinority
+            | Story::FatalRestart
+            | Story::WhoCanBeElected => self.raft_futures_story(story)[0],
             Story::Broken(bug) => self.bug_rule(bug),
             _ => "",
         }
@@ -189,6 +193,10 @@ impl Language {
             | Story::AppliedTwice
             | Story::StaleLease
             | Story::Maintenance => self.settings_question(story),
+            Story::WriteJustTooLate
+            | Story::WriteInTheMinority
+            | Story::FatalRestart
+            | Story::WhoCanBeElected => self.raft_futures_story(story)[1],
             Story::Broken(_) => choose!(
                 self,
                 "What if servers break this rule?",
@@ -276,6 +284,10 @@ impl Language {
                 "Keterangannya menjelaskan yang terjadi. Lalu lihat cabang yang lain, dan \
                  bandingkan keduanya: peristiwa pertama yang berbeda ditandai.",
             ),
+            Story::WriteJustTooLate
+            | Story::WriteInTheMinority
+            | Story::FatalRestart
+            | Story::WhoCanBeElected => self.raft_futures_story(story)[2],
             Story::Broken(_) => choose!(
                 self,
                 "The captions say what happens; Checks says which promise is broken, and when. \
@@ -395,6 +407,72 @@ impl Language {
                  menimpanya. Karena itu ia baru ter-commit bersama entri dari term leader \
                  sendiri (§5.4.2).",
             ),
+        }
+    }
+
+    /// Title, question and guide of the stories that ask other futures.
+    const fn raft_futures_story(self, story: Story) -> [&'static str; 3] {
+        match story {
+            Story::WriteJustTooLate => [
+                choose!(self, "A write and a crash", "Menulis saat leader mati"),
+                choose!(
+                    self,
+                    "From when on was the write lost?",
+                    "Sejak kapan data yang ditulis itu pasti hilang?",
+                ),
+                choose!(
+                    self,
+                    "Follow the request of c1 on the timeline. In a future in which it is faster, \
+                     x = 2 is committed together with y = 1, though c1 gets no answer there \
+                     either.",
+                    "Ikuti permintaan c1 di lini masa. Di masa depan yang permintaannya lebih \
+                     cepat, x = 2 ter-commit bersama y = 1, walau di sana pun c1 tidak mendapat \
+                     jawaban.",
+                ),
+            ],
+            Story::WriteInTheMinority => [
+                choose!(self, "A write in the minority", "Menulis di pihak minoritas"),
+                choose!(
+                    self,
+                    "What decides whether a write gets through a split network?",
+                    "Apa yang menentukan nasib data yang ditulis saat jaringan terbelah?",
+                ),
+                choose!(
+                    self,
+                    "The split always cuts off n1 and n2. Go back to the beginning and let n3 \
+                     time out first: then the leader is on the side of the majority.",
+                    "Yang terputus selalu n1 dan n2. Kembalilah ke awal dan buat n3 timeout lebih \
+                     dulu: leader pun berada di pihak mayoritas.",
+                ),
+            ],
+            Story::FatalRestart => [
+                choose!(self, "Two leaders, with a bug", "Dua leader karena bug"),
+                choose!(
+                    self,
+                    "Which of many faults led to two leaders in one term?",
+                    "Gangguan mana yang membuat satu term punya dua leader?",
+                ),
+                choose!(
+                    self,
+                    "The bug: votes are not written to disk. Most crashes and restarts do no \
+                     harm. Follow whom n2 votes for in term 4, and open Checks to see which \
+                     promise is broken.",
+                    "Bug-nya: suara tidak disimpan di disk. Server yang mati lalu hidup lagi \
+                     biasanya tidak berbahaya. Ikuti siapa yang dipilih n2 di term 4, dan buka \
+                     Uji untuk melihat janji mana yang dilanggar.",
+                ),
+            ],
+            _ => [
+                choose!(self, "Five different logs", "Lima log yang berbeda"),
+                choose!(self, "Who can be elected?", "Siapa saja yang bisa terpilih?",),
+                choose!(
+                    self,
+                    "Open Logs and compare the last entries (§5.4.1). Then go back to the \
+                     beginning, let another server time out first, and count its votes.",
+                    "Buka Log dan bandingkan entri terakhirnya (§5.4.1). Lalu kembalilah ke awal, \
+                     buat server lain timeout lebih dulu, dan hitung suaranya.",
+                ),
+            ],
         }
     }
 }

@@ -27,6 +27,8 @@ pub enum BrokerStory {
     HotNode,
     /// Can delivery be exactly once?
     ExactlyOnce,
+    /// Why is a message delivered twice though nobody crashes?
+    TwiceByChance,
     /// What happens where this rule is broken? A check says so.
     Broken(Bug),
 }
@@ -34,7 +36,7 @@ pub enum BrokerStory {
 impl BrokerStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 37] = [
+    pub const ALL: [Self; 38] = [
         Self::FiftyRuns,
         Self::EveryHour,
         Self::TooLate,
@@ -46,6 +48,7 @@ impl BrokerStory {
         Self::Blip,
         Self::HotNode,
         Self::ExactlyOnce,
+        Self::TwiceByChance,
         Self::Broken(Bug::AckBeforeSync),
         Self::Broken(Bug::OneCopyEnough),
         Self::Broken(Bug::GiveAndForget),
@@ -89,6 +92,7 @@ impl BrokerStory {
             Self::Blip => "queue-blip",
             Self::HotNode => "queue-hot-node",
             Self::ExactlyOnce => "queue-exactly-once",
+            Self::TwiceByChance => "queue-twice-by-chance",
             Self::Broken(bug) => broken_name(bug),
         }
     }
@@ -108,6 +112,7 @@ impl BrokerStory {
             Self::Blip => include_str!("stories/queue-blip.json"),
             Self::HotNode => include_str!("stories/queue-hot-node.json"),
             Self::ExactlyOnce => include_str!("stories/queue-exactly-once.json"),
+            Self::TwiceByChance => include_str!("stories/queue-twice-by-chance.json"),
             Self::Broken(bug) => broken_json(bug),
         }
     }

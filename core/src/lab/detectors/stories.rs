@@ -21,6 +21,8 @@ pub enum DetectorStory {
     HeartBeats,
     /// Who is accused when a link fails one way only?
     OneWay,
+    /// Which lost heartbeat set off the false alarm?
+    UnluckyHeartbeats,
     /// What happens where this rule is broken? A check says so.
     Broken(Bug),
 }
@@ -28,7 +30,7 @@ pub enum DetectorStory {
 impl DetectorStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 24] = [
+    pub const ALL: [Self; 25] = [
         Self::DeadSlowCut,
         Self::ThreeEights,
         Self::SickAccuser,
@@ -37,6 +39,7 @@ impl DetectorStory {
         Self::BehindParcel,
         Self::HeartBeats,
         Self::OneWay,
+        Self::UnluckyHeartbeats,
         Self::Broken(Bug::WaitsForSecondBeat),
         Self::Broken(Bug::MaxWithoutAccusers),
         Self::Broken(Bug::DeafToRefutation),
@@ -67,6 +70,7 @@ impl DetectorStory {
             Self::BehindParcel => "detector-behind-parcel",
             Self::HeartBeats => "detector-heart-beats",
             Self::OneWay => "detector-one-way",
+            Self::UnluckyHeartbeats => "detector-unlucky-heartbeats",
             Self::Broken(bug) => broken_name(bug),
         }
     }
@@ -83,6 +87,7 @@ impl DetectorStory {
             Self::BehindParcel => include_str!("stories/detector-behind-parcel.json"),
             Self::HeartBeats => include_str!("stories/detector-heart-beats.json"),
             Self::OneWay => include_str!("stories/detector-one-way.json"),
+            Self::UnluckyHeartbeats => include_str!("stories/detector-unlucky-heartbeats.json"),
             Self::Broken(bug) => broken_json(bug),
         }
     }

@@ -32,6 +32,10 @@ pub enum LockStory {
     Free,
     /// Many clients under load, to look around in.
     BusyShop,
+    /// When was the deadlock decided?
+    DeadlockDecided,
+    /// How close did a good run come to a deadlock?
+    NearMiss,
     /// What happens where this rule is broken? A check says so.
     Broken(Bug),
 }
@@ -39,7 +43,7 @@ pub enum LockStory {
 impl LockStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 33] = [
+    pub const ALL: [Self; 35] = [
         Self::OppositeOrder,
         Self::Ring,
         Self::BothUpgrade,
@@ -52,6 +56,8 @@ impl LockStory {
         Self::Phantom,
         Self::Free,
         Self::BusyShop,
+        Self::DeadlockDecided,
+        Self::NearMiss,
         Self::Broken(Bug::GrantBesideHolders),
         Self::Broken(Bug::TokenPerTerm),
         Self::Broken(Bug::LeaseByOwnClock),
@@ -91,6 +97,8 @@ impl LockStory {
             Self::Phantom => "lock-phantom",
             Self::Free => "lock-free",
             Self::BusyShop => "lock-busy-shop",
+            Self::DeadlockDecided => "lock-deadlock-decided",
+            Self::NearMiss => "lock-near-miss",
             Self::Broken(bug) => broken_name(bug),
         }
     }
@@ -111,6 +119,8 @@ impl LockStory {
             Self::Phantom => include_str!("stories/lock-phantom.json"),
             Self::Free => include_str!("stories/lock-free.json"),
             Self::BusyShop => include_str!("stories/lock-busy-shop.json"),
+            Self::DeadlockDecided => include_str!("stories/lock-deadlock-decided.json"),
+            Self::NearMiss => include_str!("stories/lock-near-miss.json"),
             Self::Broken(bug) => broken_json(bug),
         }
     }

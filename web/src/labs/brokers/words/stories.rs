@@ -22,6 +22,7 @@ impl Language {
                 self.queue_broker_story(story)
             }
             BrokerStory::OneLeaves | BrokerStory::HotNode => self.queue_placement_story(story),
+            BrokerStory::TwiceByChance => self.queue_futures_story(),
             BrokerStory::Broken(_) => [""; 3],
         }
     }
@@ -219,5 +220,24 @@ impl Language {
                 ),
             ],
         }
+    }
+
+    /// What the network loses by chance.
+    const fn queue_futures_story(self) -> [&'static str; 3] {
+        [
+            choose!(self, "Delivered twice", "Diberikan dua kali"),
+            choose!(
+                self,
+                "Why is a message delivered twice though nobody crashes?",
+                "Mengapa pesan diberikan dua kali padahal tidak ada yang crash?",
+            ),
+            choose!(
+                self,
+                "Look at what is lost on the timeline. Copies and acknowledgements are soon sent \
+                 again; a delivery only after the visibility timeout.",
+                "Lihat apa saja yang hilang di lini masa. Salinan dan ack segera dikirim ulang; \
+                 pemberian pesan baru diulang setelah visibility timeout.",
+            ),
+        ]
     }
 }

@@ -22,6 +22,7 @@ impl Language {
             DetectorStory::BehindParcel | DetectorStory::HeartBeats => {
                 self.detector_heartbeat_story(story)
             }
+            DetectorStory::UnluckyHeartbeats => self.detector_futures_story(),
             DetectorStory::Broken(_) => [""; 3],
         }
     }
@@ -168,5 +169,24 @@ impl Language {
                 ),
             ],
         }
+    }
+
+    /// What the network loses by chance.
+    const fn detector_futures_story(self) -> [&'static str; 3] {
+        [
+            choose!(self, "Unlucky heartbeats", "Heartbeat yang sial"),
+            choose!(
+                self,
+                "Which lost heartbeat set off the false alarm?",
+                "Heartbeat hilang mana yang memicu alarm palsu?",
+            ),
+            choose!(
+                self,
+                "Follow the heartbeats from n3 to n1 after 1 s, and compare the detectors: φ as \
+                 in the paper gives n3 up first, then Akka's φ, then the fixed timeout.",
+                "Ikuti heartbeat dari n3 ke n1 setelah detik ke-1, dan bandingkan detektornya: φ \
+                 dari makalah paling dulu menganggap n3 gagal, lalu φ Akka, lalu timeout tetap.",
+            ),
+        ]
     }
 }

@@ -34,6 +34,7 @@ impl Language {
             LockStory::Free => choose!(self, "What a free lock costs", "Harga lock yang bebas"),
             LockStory::Phantom => choose!(self, "Two groups of servers", "Dua kelompok server"),
             LockStory::BusyShop => choose!(self, "A busy shop", "Toko yang ramai"),
+            LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[0],
             LockStory::Broken(bug) => self.lock_bug_rule(bug),
         }
     }
@@ -101,6 +102,7 @@ impl Language {
                 "What does a lock manager do all day?",
                 "Apa pekerjaan sehari-hari pengelola lock?",
             ),
+            LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[1],
             LockStory::Broken(_) => choose!(
                 self,
                 "What if the lock manager breaks this rule?",
@@ -124,6 +126,7 @@ impl Language {
             | LockStory::Phantom
             | LockStory::Free
             | LockStory::BusyShop => self.waiting_guide(story),
+            LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[2],
             LockStory::Broken(_) => choose!(
                 self,
                 "The captions say what happens; Checks says which promise is broken, and when. \
@@ -224,6 +227,42 @@ impl Language {
                 "Matikan server dan klien, bekukan, potong koneksi, ubah kebijakan selagi jalan. \
                  Janji-janjinya diperiksa sepanjang waktu.",
             ),
+        }
+    }
+
+    /// Title, question and guide of the stories that ask other futures.
+    const fn lock_futures_story(self, story: LockStory) -> [&'static str; 3] {
+        match story {
+            LockStory::DeadlockDecided => [
+                choose!(self, "A deadlock by chance", "Deadlock karena kebetulan"),
+                choose!(
+                    self,
+                    "When was the deadlock decided?",
+                    "Sejak kapan deadlock itu pasti terjadi?",
+                ),
+                choose!(
+                    self,
+                    "Find the two requests for stock on the timeline. Delay that of c2: then c1 \
+                     gets both locks, and nobody is aborted.",
+                    "Cari kedua permintaan untuk stock di lini masa. Tunda permintaan c2: c1 pun \
+                     mendapat kedua lock, dan tidak ada yang dibatalkan.",
+                ),
+            ],
+            _ => [
+                choose!(self, "A near miss", "Nyaris deadlock"),
+                choose!(
+                    self,
+                    "How close did a good run come to a deadlock?",
+                    "Seberapa dekat simulasi yang lancar dengan deadlock?",
+                ),
+                choose!(
+                    self,
+                    "Find the two requests for stock that reach n3. Delay that of c1: then each \
+                     client gets one lock, and waits for the other.",
+                    "Cari kedua permintaan untuk stock yang tiba di n3. Tunda permintaan c1: tiap \
+                     klien pun mendapat satu lock, lalu saling menunggu.",
+                ),
+            ],
         }
     }
 }
