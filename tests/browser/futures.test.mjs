@@ -1,0 +1,114 @@
+// Futures: a student guesses when it was decided and who can be elected; an engineer asks from when on a check was to fail,
+// and what could go wrong.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+
+const projector = { width: 1280, height: 720, reducedMotion: "reduce" };
+const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
+
+async function openFile(page, path, told) {
+  await open(page, { told });
+  const text = await readFile(new URL(`../../core/src/${path}.json`, import.meta.url), "utf8");
+  await page.evaluate((text) => globalThis.lockstep.open(text), text);
+  await waitFor(page, () => globalThis.lockstep.state().origin === "file" && !globalThis.lockstep.state().travelling);
+}
+
+const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
+const says = (page, part, text) => page.locator(part, { hasText: text }).waitFor();
+
+for (const [form, window] of Object.entries({ projector, phone })) {
+  test(`a student taps when a deadlock was decided, and sees the other end (${form})`, () =>
+    withPage({ ...window, fresh: true }, async (page) => {
+      await openFile(page, "lab/locks/stories/lock-deadlock-decided", true);
+      await page.locator(".dot").nth(3).click();
+      const line = page.getByRole("slider", { name: "When was it decided?" });
+      const { width } = await line.boundingBox();
+      assert.equal(await page.locator(".futures-curve").count(), 0, "the guess comes first");
+      await assertAccessible(page);
+      await line.click({ position: { x: 0.9 * width, y: 40 } });
+      await says(page, ".sentence", /earlier than you thought\. c2's .* took 2\.35 ms\. Over 2\.89 ms.* 71 of 71/);
+      const [mark, fork] = await Promise.all(
+        [".decisive line", "path.other-end"].map((part) => page.$eval(part, (it) => it.getBoundingClientRect().x)),
+      );
+      assert.ok(Math.abs(mark - fork) < 3, `lanes and curve have one axis: ${mark}, ${fork}`);
+      await assertAccessible(page);
+      await shoot(page, `futures-decided-${form}`);
+      await press(page, "Show me the other end");
+      await says(page, ".sentence", /^This time c2's/);
+      assert.equal((await state(page)).branch, 1);
+      await press(page, "Next");
+      await says(page, ".sentence", /in the same order/);
+    }));
+
+  test(`a student marks who can be elected, and sees one such future (${form})`, () =>
+    withPage({ ...window, fresh: true }, async (page) => {
+      await openFile(page, "scenario/gallery/who-can-be-elected", true);
+      for (const node of ["n1", "n5"]) await page.locator(`[data-node="${node}"]`).click();
+      await press(page, "Check my guess");
+      await says(page, ".sentence", /In 150 futures: n1, n2 and n5\. You missed n2\./);
+      const shares = (await page.locator(".shares .hits").allTextContents()).map(Number);
+      assert.deepEqual(shares.map(Boolean), [true, true, false, false, true]);
+      await assertAccessible(page);
+      await page.locator('[data-node="n5"]').click();
+      await says(page, ".sentence", /n5 leads/);
+      await press(page, "Back to the story");
+      await says(page, ".sentence", /You missed n2/);
+    }));
+}
+
+test("the guess can be made with the keyboard", () =>
+  withPage({ ...projector, fresh: true }, async (page) => {
+    await openFile(page, "lab/locks/stories/lock-deadlock-decided", true);
+    await page.locator(".dot").nth(3).click();
+    await page.getByRole("slider").focus();
+    for (const key of [...Array(5).fill("ArrowRight"), "Enter"]) await page.keyboard.press(key);
+    await says(page, ".sentence", /^✓ Right\./);
+  }));
+
+test("a failed check leads to the step that made the run fragile", () =>
+  withPage(projector, async (page) => {
+    await openFile(page, "scenario/gallery/fatal-restart", false);
+    await seek(page, 0.9);
+    await page.locator("#tab-checks").click();
+    await press(page, "From when on?");
+    await says(page, '.decided[aria-busy="false"]', /n2 is restarted/);
+    await assertAccessible(page);
+    await press(page, "Go there");
+    assert.equal((await state(page)).time_us, 836_000);
+  }));
+
+test("what somebody fears is found, and its link shows it", () =>
+  withPage({ ...projector, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    await open(page);
+    await seek(page, 0.5);
+    await press(page, "Futures");
+    await press(page, "What could go wrong?");
+    await assertAccessible(page);
+    await press(page, "Look for it");
+    await press(page, "Copy link");
+    await waitFor(page, () => location.hash.length > 1);
+    const fragment = new URL(page.url()).hash;
+    await page.goto("about:blank");
+    await open(page, { fragment });
+    const { branch, state: seen } = await state(page);
+    assert.deepEqual([branch, seen.servers.filter(({ role }) => role === "leader").length], [1, 2]);
+  }));
+
+test("a search that finds nothing says so, can be stopped, and goes on", () =>
+  withPage(projector, async (page) => {
+    await open(page);
+    await press(page, "Futures");
+    await press(page, "What could go wrong?");
+    const fears = page.getByRole("combobox", { name: "What you fear" });
+    await fears.selectOption({ index: (await fears.locator("option").count()) - 1 });
+    await press(page, "Look for it");
+    await says(page, ".decided", /Nothing in 1\s500 futures of these faults/);
+    await press(page, "Look further");
+    // At once, or a quick machine would be done first.
+    await page.$eval(".counting button", (stop) => stop.click());
+    await press(page, "Look further");
+    await says(page, '.decided[aria-busy="false"]', /Nothing in [34]\s\d{3} futures/);
+  }));
