@@ -18,14 +18,14 @@ pub struct Replication {
 impl Replication {
     /// From now on a message is missing on these brokers, and on no others.
     pub fn set(&mut self, id: Id, nodes: NodeSet) {
-        let before = self.missing_on(id);
+        let before = if nodes.is_empty() {
+            self.brokers.remove(&id)
+        } else {
+            self.brokers.insert(id, nodes)
+        };
+        let before = before.unwrap_or_default();
         before.minus(nodes).iter().for_each(|node| self.messages[node.index()].remove(&id));
         nodes.minus(before).iter().for_each(|node| self.messages[node.index()].insert(id));
-        if nodes.is_empty() {
-            self.brokers.remove(&id);
-        } else if nodes != before {
-            self.brokers.insert(id, nodes);
-        }
     }
 
     /// A broker has confirmed that it stores a message. `true`: it was the last that had to.
@@ -44,6 +44,12 @@ impl Replication {
     /// The messages that a broker has not confirmed, in order.
     pub fn missing_for(&self, node: NodeId) -> impl Iterator<Item = Id> {
         self.messages[node.index()].iter().copied()
+    }
+
+    /// Whether a broker has confirmed all messages.
+    #[must_use]
+    pub const fn is_complete_on(&self, node: NodeId) -> bool {
+        self.messages[node.index()].is_empty()
     }
 
     /// How many messages have copies that are not confirmed.
