@@ -70,8 +70,9 @@ impl Lock {
         if counts != (other.holder_count(), Ok(other.queue_length())) {
             return false;
         }
-        let is_held = |(owner, grant): (&Owner, &Grant)| other.grant_of(*owner) == Some(*grant);
-        self.holders.iter().all(is_held) && (self.queue.is_empty() || self.is_queue_of(other))
+        let mut holders = self.holders.iter().zip(other.holders());
+        holders.all(|((owner, grant), theirs)| (*owner, *grant) == theirs)
+            && (self.queue.is_empty() || self.is_queue_of(other))
     }
 
     fn is_queue_of(&self, other: &crate::lock::queue::Lock) -> bool {
@@ -111,7 +112,8 @@ pub(super) struct Person {
 /// A table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Shadow {
-    locks: LiteMap<Place, Lock>,
+    /// By place, up to the last one that the journal has named.
+    locks: Vec<Lock>,
     pub people: LiteMap<Owner, Person>,
     pub last_token: Token,
     /// The last entry that aborted somebody for a deadlock who was in none, of any table.
@@ -120,11 +122,15 @@ pub(super) struct Shadow {
 
 impl Shadow {
     pub(super) fn lock(&mut self, place: Place) -> &mut Lock {
-        self.locks.entry(place).or_default()
+        let place = usize::from(place);
+        while self.locks.len() <= place {
+            self.locks.push(Lock::default());
+        }
+        &mut self.locks[place]
     }
 
     pub(super) fn locks(&self) -> impl Iterator<Item = &Lock> {
-        self.locks.values()
+        self.locks.iter()
     }
 
     pub(super) fn person(&mut self, owner: Owner) -> &mut Person {
@@ -133,13 +139,13 @@ impl Shadow {
 
     /// Whether somebody holds anything, or waits for anything.
     pub(super) fn has(&self, owner: Owner) -> bool {
-        let mut locks = self.locks.values();
+        let mut locks = self.locks.iter();
         locks.any(|lock| lock.holders.contains_key(&owner) || lock.position(owner).is_some())
     }
 
     /// Everybody who waits.
     pub(super) fn waiting(&self) -> impl Iterator<Item = Owner> {
-        self.locks.values().flat_map(|lock| lock.queue.iter().map(|waiting| waiting.owner))
+        self.locks.iter().flat_map(|lock| lock.queue.iter().map(|waiting| waiting.owner))
     }
 
     /// For whom somebody waits: who holds the lock in conflict with it, and who waits in conflict
@@ -156,10 +162,11 @@ impl Shadow {
     /// A place at which a table is not so.
     pub(super) fn difference(&self, table: &LockTable) -> Option<Place> {
         let none = Lock::default();
-        let mut locks = table.locks();
-        locks.find_map(|(place, lock)| {
-            let own = self.locks.get(&place).unwrap_or(&none);
-            (!own.is(lock)).then_some(place)
-        })
+        for (place, lock) in table.locks() {
+            if !self.locks.get(usize::from(place)).unwrap_or(&none).is(lock) {
+                return Some(place);
+            }
+        }
+        None
     }
 }
