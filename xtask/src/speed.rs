@@ -18,9 +18,9 @@ use std::fs;
 /// The two generals have no budget: their runs are over after a few steps.
 const BUDGETS: [(&str, u64); 6] = [
     ("raft", 1_976),
-    ("locks", 3_970),
-    ("cache", 2_692),
-    ("queue", 3_733),
+    ("locks", 3_270),
+    ("cache", 2_675),
+    ("queue", 2_947),
     ("detectors", 2_446),
     (COMMITS, 31_772),
 ];
