@@ -132,7 +132,7 @@ fn what_can_happen_is_counted_in_stretches_of_seeds_that_add_up() {
 fn a_search_goes_on_where_another_has_stopped() {
     let search = |from: u64, seeds: u64| {
         let [from, seeds] = [from, seeds].map(|number| number.to_string());
-        let fear = [TOO_LATE, "--of", "leaders at least 3 at any time", "--faults", "cuts,clocks"];
+        let fear = [TOO_LATE, "--of", "term n1 at least 7", "--faults", "cuts"];
         let (mut lines, code) =
             run("random", &[&fear[..], &["--from", &from, "--seeds", &seeds]].concat());
         (lines.pop().expect("a last line"), code)

@@ -61,7 +61,7 @@ fn thirty_futures_find_the_step_that_a_hundred_find_and_the_other_end_is_another
         ("lock-deadlock-decided", 190, Some("c2>n1#1")),
         ("lock-near-miss", 432, Some("c1>n3#2")),
         ("queue-twice-by-chance", 109, Some("n3>c1#1")),
-        ("detector-unlucky-heartbeats", 1_357, Some("n3>n1#14")),
+        ("detector-unlucky-heartbeats", 1_356, Some("n3>n1#14")),
         ("write-just-too-late", 500, Some("c1>n1#1")),
         ("write-in-the-minority", 0, Some("n1")),
         ("fatal-restart", 836, None),
@@ -213,7 +213,7 @@ fn random_faults_of_every_family_can_befall_every_story_and_be_shared() {
         let outcome = outcome(&session, "fault 3 times");
         let fear = Fear::new(&session, Moment::START, &outcome, all, Some(100));
         let found = fear.first(seed..seed + 200).and_then(|seed| fear.shrunk(seed));
-        let future = opened(&scenario, &found.expect(story.name()).future);
+        let future = opened(&scenario, &found.unwrap_or_else(|| panic!("{story:?}")).future);
         assert!(future.holds(&outcome.condition()), "{story:?}");
     }
 }

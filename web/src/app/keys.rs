@@ -5,6 +5,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Page};
 use crate::app::model::Dialog;
 use crate::branches;
+use crate::futures;
 use crate::interventions;
 use crate::interventions::Command;
 use crate::metrics;
@@ -80,6 +81,8 @@ pub enum Shortcut {
     EventAfter,
     /// Metrics, or the stage.
     Metrics,
+    /// Questions about futures.
+    Futures,
     /// Write at this moment.
     Write,
     /// To the next note.
@@ -131,7 +134,7 @@ pub enum Group {
 
 impl Shortcut {
     /// Every shortcut, in the order in which they are listed.
-    pub const ALL: [Self; 60] = [
+    pub const ALL: [Self; 61] = [
         Self::PlayPause,
         Self::StepForward,
         Self::StepBack,
@@ -153,6 +156,7 @@ impl Shortcut {
         Self::EventBefore,
         Self::EventAfter,
         Self::Metrics,
+        Self::Futures,
         Self::Write,
         Self::PreviousNote,
         Self::NextNote,
@@ -223,6 +227,7 @@ impl Shortcut {
             Self::EventBefore => &["<"],
             Self::EventAfter => &[">"],
             Self::Metrics => &["%"],
+            Self::Futures => &["$"],
             Self::Write => &["*"],
             Self::PreviousNote => &["["],
             Self::NextNote => &["]"],
@@ -280,6 +285,7 @@ impl Shortcut {
             Self::EventBefore => "<",
             Self::EventAfter => ">",
             Self::Metrics => "%",
+            Self::Futures => "$",
             Self::Write => "*",
             Self::PreviousNote => "[",
             Self::NextNote => "]",
@@ -326,6 +332,7 @@ impl Shortcut {
             | Self::EventBefore
             | Self::EventAfter
             | Self::Metrics
+            | Self::Futures
             | Self::Write
             | Self::PreviousNote
             | Self::NextNote
@@ -377,6 +384,7 @@ impl Shortcut {
             Self::EventBefore => Action::Timeline(timeline::Action::Walk(-1)),
             Self::EventAfter => Action::Timeline(timeline::Action::Walk(1)),
             Self::Metrics => Action::Metrics(metrics::Action::Toggle),
+            Self::Futures => Action::Futures(futures::Action::Open),
             Self::Write => Action::Branches(branches::Action::Write),
             Self::PreviousNote => Action::Branches(branches::Action::Previous),
             Self::NextNote => Action::Branches(branches::Action::Next),

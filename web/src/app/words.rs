@@ -5,6 +5,7 @@ use lockstep_core::lab::{Lab, Names};
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Notice, SAFE_LINK};
 use crate::branches::words::BranchWord;
+use crate::futures::words::FutureWord;
 use crate::metrics::words::MetricWord;
 use crate::quiz::QuizWord;
 use crate::timeline::words::TimelineWord;
@@ -134,6 +135,7 @@ impl Language {
             Shortcut::EventBefore => self.timeline(TimelineWord::EventBefore),
             Shortcut::EventAfter => self.timeline(TimelineWord::EventAfter),
             Shortcut::Metrics => self.metrics(MetricWord::Metrics),
+            Shortcut::Futures => self.futures(FutureWord::Futures),
             Shortcut::Write => self.branches(BranchWord::Write),
             Shortcut::NextNote => self.branches(BranchWord::Next),
             Shortcut::PreviousNote => self.branches(BranchWord::Previous),

@@ -16,7 +16,7 @@ use crate::words::number::{fraction, real, tenths};
 const WIDTH: f64 = 1_000.0;
 const HEIGHT: f64 = 100.0;
 
-/// The curve under the laboratory's lanes, which show this part of time. A click leads to its words.
+/// The curve under the laboratory's lanes, which show this part of time. A click opens its words.
 pub(crate) fn under_lanes(
     futures: &Futures,
     run: &Run,

@@ -7,7 +7,7 @@ use lockstep_core::lab::condition::Occasion;
 use lockstep_core::lab::odds::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
 use lockstep_core::lab::raft::electable::Support;
 use lockstep_core::lab::raft::view::{message_fields, message_kind};
-use lockstep_core::lab::{Event, Names, Session, What};
+use lockstep_core::lab::{Choice, Event, Names, Session, What};
 
 use crate::clerk::futures::{Course, Finding, Question, Shape};
 use crate::futures::shares::{candidates, support};
@@ -51,13 +51,13 @@ impl Language {
             }
             _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => say!(
                 self,
-                "Futures of each moment, with random faults: {goal}",
-                "Masa depan tiap saat, dengan gangguan acak: {goal}",
+                "In how many futures, with random faults: {goal}?",
+                "Dalam berapa masa depan, dengan gangguan acak: {goal}?",
             ),
             _ => say!(
                 self,
-                "Futures of each moment, up to {end} s: {goal}",
-                "Masa depan tiap saat, sampai {end} s: {goal}",
+                "In how many futures, by {end} s: {goal}?",
+                "Dalam berapa masa depan, sampai {end} s: {goal}?",
             ),
         }
     }
@@ -89,12 +89,12 @@ impl Language {
             ),
             Some((time, true)) => say!(
                 self,
-                "It takes no fault: it is so in your own run, at {time} s.",
-                "Tak perlu gangguan: ini terjadi dalam simulasi Anda sendiri, pada {time} s.",
+                "It takes no fault: it is so in your own run, by {time} s.",
+                "Tak perlu gangguan: ini terjadi dalam simulasi Anda sendiri, hingga {time} s.",
             ),
             Some((time, false)) => say!(
                 self,
-                "It can happen: it is so at {time} s of future {tried}. What it takes:",
+                "It can happen, by {time} s (future no. {tried}). What it takes:",
                 "Bisa terjadi: pada {time} s di masa depan ke-{tried}. Yang diperlukan:",
             ),
         }
@@ -121,7 +121,7 @@ impl Language {
             ),
             (Shape::Gradual, _) => say!(
                 self,
-                "No single moment stands out. From the start, {first} futures end as this run does.",
+                "No moment stands out. From the start, {first} futures end as this run does.",
                 "Tak ada satu saat penentu. Dari awal, {first} masa depan berakhir seperti ini.",
             ),
         };
@@ -222,10 +222,9 @@ impl Language {
     /// What stands at the two ends of a curve that forks: at this run's, and at the other one.
     pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
         let (own, (had, other)) = match jump.decider {
-            Some(it) => (
-                choose!(self, "As it was", "Seperti adanya"),
-                (self.other_side(it), it.other_side()),
-            ),
+            Some(it) => {
+                (choose!(self, "As it was", "Yang terjadi"), (self.other_side(it), it.other_side()))
+            }
             None => (
                 choose!(self, "After it", "Sesudahnya"),
                 (say!(self, "Before it", "Sebelumnya"), jump.before),
@@ -255,10 +254,10 @@ impl Language {
         let step = grouped(jump.step);
         say!(
             self,
-            "In step {step} the curve jumps from {before} to {after}. In brackets, and as a pale \
-             band: where many more futures would put it, 19 times in 20.",
-            "Pada langkah {step} kurva melompat dari {before} ke {after}. Dalam kurung, dan sebagai \
-             pita pucat: letaknya dengan jauh lebih banyak masa depan, 19 dari 20 kali.",
+            "In step {step} the curve jumps from {before} to {after}. Brackets and the pale band \
+             say how sure that is: with 95 % confidence.",
+            "Pada langkah {step} kurva melompat dari {before} ke {after}. Kurung dan pita pucat \
+             menunjukkan selang kepercayaan 95 %.",
         )
     }
 
@@ -341,6 +340,17 @@ impl Language {
                 };
                 say!(self, "This time {what} {fate}.", "{what} kali ini {fate}.")
             }
+            None if let Some(choice) = left_out(session, asked) => {
+                let what = self.choice(names, choice);
+                say!(
+                    self,
+                    "This does not happen now: {what}",
+                    "Kali ini tanpa kejadian ini: {what}"
+                )
+            }
+            None if session.seed() != asked.run.seed => {
+                say!(self, "The same start, with other luck.", "Awal yang sama, dengan nasib lain.")
+            }
             None => say!(
                 self,
                 "The same run up to {time} s, and another future from there.",
@@ -352,13 +362,16 @@ impl Language {
             _ if !is_over => return differs,
             None => state(asked.query().unwrap_or_default()),
             Some(Outcome::Ends(fact)) => state(&fact.query),
+            Some(Outcome::Fails(Some(check))) if Some(*check) != session.history_check() => {
+                state(&format!("check {}", check.name()))
+            }
             Some(outcome) if asked.course().is_some_and(|course| course.in_the_run) => {
                 let goal = self.goal(session, outcome);
                 match outcome.condition().occasion {
                     Occasion::Fact(_) => {
                         say!(self, "it was never so that {goal}", "tak pernah {goal}")
                     }
-                    Occasion::Happening(_) => say!(self, "no “{goal}”", "tidak ada “{goal}”"),
+                    Occasion::Happening(_) => say!(self, "no {goal}", "tidak ada {goal}"),
                 }
             }
             Some(outcome) => self.goal(session, outcome),
@@ -370,6 +383,15 @@ impl Language {
     pub(crate) fn share(self, Share { hits, of }: Share) -> String {
         say!(self, "{hits} of {of}", "{hits} dari {of}")
     }
+}
+
+/// What somebody did in the step that decided it, where the future that is shown does without.
+fn left_out<'a>(session: &Session, asked: &'a Asked) -> Option<&'a Choice> {
+    let event = asked.events.first()?;
+    let What::Chosen(choice) = &event.what else { return None };
+    let is_made =
+        session.choices().iter().any(|(at, it)| (at.time_us, it) == (event.time_us, choice));
+    (!is_made).then_some(choice)
 }
 
 /// A duration in three digits or more, where so little decides: `2.78 ms`.

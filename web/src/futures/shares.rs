@@ -1,5 +1,6 @@
-//! What can happen from here: each answer with its share of the futures, as a list and in the nodes.
+//! What can happen from here: each answer with its share of futures, as a list and in the nodes.
 
+use lockstep_core::lab::NodeName;
 use lockstep_core::lab::odds::{Answered, Share};
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::lab::raft::electable::Support;
@@ -17,12 +18,17 @@ use crate::words::number::{fraction, tenths};
 pub(crate) fn candidates(asked: &Asked, run: &Run) -> Vec<(NodeId, String)> {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let topic = asked.query().and_then(|query| topic(lab, names, query, false).ok());
-    let nodes = match topic.map(|topic| topic.answers) {
-        Some(Answers::Server) => 0..names.servers,
-        Some(Answers::Client) => names.servers..names.servers + names.clients,
-        _ => 0..0,
+    let answers = topic.map(|topic| topic.answers);
+    let can_be = |name: &NodeName| match name {
+        NodeName::Server(_) => answers == Some(Answers::Server),
+        NodeName::Client(_) => answers == Some(Answers::Client),
+        _ => false,
     };
-    nodes.map(NodeId).map(|node| (node, names.name(node).to_string())).collect()
+    names
+        .nodes()
+        .filter(|(_, name)| can_be(name))
+        .map(|(node, it)| (node, it.to_string()))
+        .collect()
 }
 
 /// Where the next leader is asked for: the votes that its log allows a server which leads in none
@@ -111,9 +117,10 @@ fn filled(body: Body, name: String, Share { hits, of }: Share) -> Html {
     let level = radius * (1.0 - 2.0 * fraction(0, of, hits).min(0.999));
     let [x, y, r] = [(radius * radius - level * level).sqrt(), level, radius].map(tenths);
     let below = format!("M{x} {y}A{r} {r} 0 {} 1 -{x} {y}z", u8::from(level < 0.0));
+    let class = classes!("share-of", (hits == 0).then_some("none"));
     let is_named = matches!(body, Body::Disc { .. });
     html! {
-        <g class={classes!("share-of", (hits == 0).then_some("none"))} transform={translate(centre)}>
+        <g {class} transform={translate(centre)}>
             <circle {r} />
             <path class="level" d={below} />
             if is_named {

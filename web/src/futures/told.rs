@@ -20,6 +20,9 @@ use crate::words::number::{brief, fraction, microseconds, real, tenths};
 /// An arrow key moves the guess by such a part of the line.
 const KEY_STEPS: u64 = 50;
 
+/// How much room its words need, in pixels.
+const GUESS_PX: u64 = 190;
+
 /// A story's timeline, as it is drawn above a curve.
 pub(crate) struct Lines {
     /// A line for each node.
@@ -72,8 +75,8 @@ pub(crate) fn timeline(
         html! { <text key={time_us} x={lines.x(time_us)} y="100%" dy="-3">{ text }</text> }
     };
     // The words of the guess stand in the same row.
-    let is_free =
-        |at_us: &u64| asked.tapped_us.is_none_or(|it| it.abs_diff(*at_us) > lines.end_us / 3);
+    let room_us = lines.end_us * GUESS_PX / u64::from(run.window.width_px.max(1));
+    let is_free = |at_us: &u64| asked.tapped_us.is_none_or(|it| it.abs_diff(*at_us) > room_us);
     let ticks = (0..lines.end_us.div_ceil(every_us)).map(|nth| nth * every_us).filter(is_free);
     let guess = language.futures(FutureWord::YourTap);
     let guess = asked.tapped_us.map(|at_us| lines.mark("tapped", at_us, guess.to_owned(), "100%"));

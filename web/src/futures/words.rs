@@ -184,7 +184,7 @@ impl Language {
             Family::Crashes => choose!(self, "crashes", "node mati"),
             Family::Pauses => choose!(self, "pauses", "node beku"),
             Family::Cuts => choose!(self, "cut links", "jaringan putus"),
-            Family::Messages => choose!(self, "lost, late messages", "pesan hilang, telat"),
+            Family::Messages => choose!(self, "loss and delay", "hilang dan telat"),
             Family::Clocks => choose!(self, "wrong clocks", "jam salah"),
             Family::Members => choose!(self, "members change", "anggota berganti"),
             Family::Requests => choose!(self, "more requests", "permintaan baru"),

@@ -159,7 +159,7 @@ impl Layout {
     }
 
     /// The places of so many servers and clients in a story: fewer units fill the page, so that all
-    /// of it is larger. `long`: logs are too long for their entries to say what they are.
+    /// of it is larger. `long`: logs are too long for their entries to say more than their terms.
     #[must_use]
     pub fn told(servers: u8, clients: u8, form: Form, long: bool) -> Self {
         let (frame, entries) = match form {
@@ -172,13 +172,21 @@ impl Layout {
                 Form::Wide => (38.0, 341.0),
                 Form::Narrow => (30.0, 400.0),
             };
-            if !long {
-                (frame.entries, (frame.entry_pitch, frame.entry_height)) = (entries, TOLD_ENTRY);
-            }
+            frame.entry_height = TOLD_ENTRY.1;
+            (frame.entries, frame.entry_pitch) = match form {
+                Form::Wide if long => (9, 14.5),
+                Form::Narrow if long => (7, 12.5),
+                _ => (entries, TOLD_ENTRY.0),
+            };
         }
         let room = frame.width / f64::from(clients.max(1)) - 8.0;
         frame.card_width = room.min(if form == Form::Wide { 172.0 } else { 175.0 });
         frame.with_servers(servers, clients).with_clients(clients)
+    }
+
+    /// Whether an entry of a log has room for more than its term.
+    pub(crate) fn has_wide_entries(&self) -> bool {
+        self.entry_pitch >= TOLD_ENTRY.0
     }
 
     pub(crate) fn wide_frame(servers: u8) -> Self {

@@ -123,12 +123,22 @@ fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let asked = topics(lab).into_iter().filter_map(|topic| {
         let open = format!("{}{}", topic.word, " …".repeat(topic.about.len()));
-        let query = first_query(topic, subjects)?;
-        let is_it = matches!(&draft.occasion, Occasion::Fact(fact)
-            if fact.query.split(' ').next() == Some(topic.word));
+        let query = first_query(topic, subjects);
+        let own = match &draft.occasion {
+            Occasion::Fact(fact) if fact.query.split(' ').next() == Some(topic.word) => Some(fact),
+            _ => None,
+        };
+        // A draft may be about what the run does not have yet.
+        let (query, is_it) = (query.or_else(|| Some(own?.query.clone()))?, own.is_some());
         Some((page.language.question(lab, &open), is_it, Edit::Query(query)))
     });
-    let happens = breakpoints(lab, names).into_iter().map(|landmark| {
+    let mut happens = breakpoints(lab, names);
+    if let Occasion::Happening(landmark) = draft.occasion
+        && !happens.contains(&landmark)
+    {
+        happens.push(landmark);
+    }
+    let happens = happens.into_iter().map(|landmark| {
         let is_it = draft.occasion == Occasion::Happening(landmark);
         let action = Edit::Whole(landmark.into());
         (page.language.landmark(names, landmark), is_it, action)

@@ -198,7 +198,7 @@ pub(crate) fn strip(view: &RaftView, layout: &Layout, server: &ServerView) -> Ve
     (first..=view.last_index).map(|index| cell(server, index)).collect()
 }
 
-/// What these places say, in a story whose logs are short.
+/// What these places say in a story: their entries, or only the terms where logs are long.
 pub(crate) fn sayings(
     language: Language,
     layout: &Layout,
@@ -207,6 +207,10 @@ pub(crate) fn sayings(
 ) -> Vec<Option<String>> {
     if layout.entry_height <= ENTRY_HEIGHT {
         return Vec::new();
+    }
+    if !layout.has_wide_entries() {
+        let entry = |cell: &Cell| server.log.iter().find(|entry| entry.index == cell.index);
+        return strip.iter().map(|cell| Some(entry(cell)?.term.to_string())).collect();
     }
     strip.iter().map(|cell| said(language, server, cell.index)).collect()
 }

@@ -352,6 +352,9 @@ fn strike(director: &mut Director, run: &mut Directed, fault: u8) {
     let keeper = own.layout().keeper();
     let dice = &mut director.dice;
     match fault {
+        // A person may have set up a run without them.
+        PUT if producers == 0 => {}
+        ATTEND if consumers == 0 => {}
         PUT => {
             let node = NodeId(brokers + consumers + dice.small(0, producers - 1));
             let group = dice.once_in(2).then(|| dice.pick(&["red", "blue"]).to_owned());

@@ -44,7 +44,7 @@ impl Odds<'_> {
         })
     }
 
-    /// A future that parts from the run after a point and ends otherwise, as that of this seed does.
+    /// A future that parts from the run after a point and ends otherwise, as this seed's does.
     fn other_end(&self, before: &Point, seed: u64, in_the_run: bool) -> Future {
         let fork = self.fork(before.step);
         let Some(trouble) = self.trouble else {

@@ -12,14 +12,15 @@ use crate::app::update::open::install;
 use crate::app::update::{page, share};
 use crate::clerk::Errand;
 use crate::clerk::futures::pack;
+use crate::futures;
 use crate::futures::shares::candidates;
 use crate::futures::{Action, Asked, Mode, Request};
 use crate::inspect::Tab;
 use crate::playback::update as playback;
 use crate::run::{Origin, Selection};
+use crate::story;
 use crate::story::Detour;
 use crate::words::Language;
-use crate::{futures, story};
 
 /// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

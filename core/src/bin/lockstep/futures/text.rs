@@ -74,7 +74,7 @@ fn jump(line: &Value) -> String {
 fn found(line: &Value) -> String {
     let time = seconds(&line["time_us"]);
     let mut lines = vec![match line["needed"][0].is_null() {
-        true => format!("It is so at {time} without any fault."),
+        true => format!("It is so by {time} without any fault."),
         false => format!("Found with seed {}: it is so at {time}. What it takes:", line["seed"]),
     }];
     for one in line["needed"].as_array().into_iter().flatten() {
