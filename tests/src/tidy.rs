@@ -10,7 +10,7 @@
 pub const MOST_COLUMNS: usize = 100;
 
 /// What may be imported by each module of the core: the modules below it.
-pub const ORDER: [(&str, &[&str]); 13] = [
+pub const ORDER: [(&str, &[&str]); 14] = [
     ("encoding", &[]),
     ("sim", &[]),
     ("raft", &["sim"]),
@@ -19,9 +19,16 @@ pub const ORDER: [(&str, &[&str]); 13] = [
     ("generals", &["sim"]),
     ("broker", &["sim"]),
     ("detector", &["sim"]),
-    ("check", &["broker", "cache", "detector", "generals", "lock", "raft", "sim"]),
+    ("shop", &["broker", "cache", "detector", "lock", "sim"]),
+    ("check", &["broker", "cache", "detector", "generals", "lock", "raft", "shop", "sim"]),
     ("format", &["encoding", "lock", "sim"]),
-    ("lab", &["format", "check", "broker", "cache", "detector", "generals", "lock", "raft", "sim"]),
+    (
+        "lab",
+        &[
+            "format", "check", "broker", "cache", "detector", "generals", "lock", "raft", "shop",
+            "sim",
+        ],
+    ),
     ("scenario", &["format", "encoding", "lab", "check", "cache", "lock", "raft", "sim"]),
     ("bench", &["scenario", "lab", "check", "broker", "cache", "detector", "lock", "raft", "sim"]),
 ];
@@ -58,12 +65,13 @@ pub const PAGE_ORDER: [&str; 25] = [
 
 /// What each lab but Raft's, on which labs may stand, is called: in its folders and in whatever is
 /// of it alone.
-pub const LABS: [&[&str]; 5] = [
+pub const LABS: [&[&str]; 6] = [
     &["lock", "locks", "locker", "lockers"],
     &["cache", "caches"],
     &["generals"],
     &["broker", "brokers"],
     &["detector", "detectors"],
+    &["system", "shop"],
 ];
 
 /// The registers: the only files and folders outside the labs' own that name labs.

@@ -33,7 +33,7 @@ fn every_name_is_in_the_reference() {
     let names = names.chain(AnySetting::all().map(AnySetting::name));
     let names = names.chain(Check::all().map(Check::name));
     let names = names.chain(Pattern::ALL.map(Pattern::name));
-    let names = names.chain(Timer::ALL.iter().map(|timer| timer.name()));
+    let names = names.chain(Timer::ALL[..Timer::PLAIN].iter().map(|timer| timer.name()));
     let names = names.chain(Expected::ALL.map(Expected::name));
     let is_there = |name: &str| {
         REFERENCE.contains(&format!("`{name}`")) || REFERENCE.contains(&format!("\"{name}\""))

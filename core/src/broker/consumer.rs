@@ -425,7 +425,9 @@ impl Consumer {
             let first = done.attempts == 0;
             done.attempts = done.attempts.wrapping_add(1);
             match layout.ledger().filter(|_| !done.is_booked) {
-                Some(ledger) => kernel.send(ledger, Packet::Book { id }),
+                Some(ledger) => {
+                    kernel.send(ledger, Packet::Book { id, content: Rc::clone(content) })
+                }
                 None => {
                     // The broker that delivered the message may be gone: the others pass the
                     // acknowledgement on to its new owner.

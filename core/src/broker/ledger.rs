@@ -52,7 +52,7 @@ impl Ledger {
     }
 
     pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut Kernel<'_>) {
-        let Packet::Book { id } = *packet else { return };
+        let Packet::Book { id, .. } = *packet else { return };
         let before = self.effects(id);
         if before > 0 && self.setup.features.effects_once {
             kernel.note(|| Note::BookedBefore(id));

@@ -203,6 +203,8 @@ pub enum Packet {
     Book {
         /// Its name.
         id: Id,
+        /// The message. Its name stands for it in the digest.
+        content: Rc<Content>,
     },
     /// To a consumer: the effect is booked.
     Booked {
@@ -251,7 +253,7 @@ impl Packet {
             | Self::Nack { id, .. }
             | Self::Extend { id, .. }
             | Self::Extended { id }
-            | Self::Book { id }
+            | Self::Book { id, .. }
             | Self::Booked { id } => Some(*id),
             Self::Copy { replicas, .. } => match &**replicas {
                 [replica] => Some(replica.id),
@@ -336,7 +338,7 @@ impl Encode for Packet {
                 ring.encode(digest);
                 loads.iter().for_each(|load| digest.word(u64::from(*load)));
             }
-            Self::Book { id } => receipt(19, id, 0),
+            Self::Book { id, .. } => receipt(19, id, 0),
             Self::Booked { id } => receipt(20, id, 0),
         }
     }

@@ -37,6 +37,12 @@ pub enum NodeName {
     Keeper,
     /// Where work has its effect.
     Ledger,
+    /// Who packs what shops have sold, counted from 1: `w1`.
+    Worker(u8),
+    /// The vault and the keeper on one node.
+    Store,
+    /// Where workers hand parcels in: the ledger, where there are shops.
+    Post,
 }
 
 impl fmt::Display for NodeName {
@@ -51,6 +57,9 @@ impl fmt::Display for NodeName {
             Self::Producer(number) => write!(formatter, "p{number}"),
             Self::Keeper => formatter.write_str("keeper"),
             Self::Ledger => formatter.write_str("ledger"),
+            Self::Worker(number) => write!(formatter, "w{number}"),
+            Self::Store => formatter.write_str("store"),
+            Self::Post => formatter.write_str("post"),
         }
     }
 }
@@ -80,6 +89,9 @@ impl FromStr for NodeName {
             _ if text == "bus" => Ok(Self::Bus),
             _ if text == "keeper" => Ok(Self::Keeper),
             _ if text == "ledger" => Ok(Self::Ledger),
+            _ if text == "store" => Ok(Self::Store),
+            _ if text == "post" => Ok(Self::Post),
+            Some(("w", digits)) => number(digits).map(Self::Worker),
             Some(("p", digits)) => number(digits).map(Self::Producer),
             Some(("h", digits)) => number(digits).map(Self::Home),
             Some(("n", digits)) => number(digits).map(Self::Server),
@@ -135,7 +147,7 @@ impl FromStr for MessageName {
 }
 
 /// The names of one world: servers or caches first, then clients, then others.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Names {
     /// How many servers, or caches, there are.
     pub servers: u8,
@@ -158,12 +170,45 @@ pub struct Names {
 }
 
 impl Names {
+    /// Whether all protocols share the nodes. Then the clients are workers and, as the last
+    /// `producers` of them, shops; the store and the post follow. Homes are no nodes: they live with
+    /// the first servers, and have numbers past the last node.
+    #[must_use]
+    pub const fn is_shared(self) -> bool {
+        self.vault && self.keeper
+    }
+
+    /// What somebody is called who is no server, where nodes are shared. `place` counts from 0.
+    const fn shared_name(self, place: u8) -> NodeName {
+        let workers = self.clients.saturating_sub(self.producers);
+        match place.checked_sub(self.clients) {
+            None if place < workers => NodeName::Worker(place + 1),
+            None => NodeName::Client(place - workers + 1),
+            Some(0) => NodeName::Store,
+            Some(1) => NodeName::Post,
+            Some(past) => NodeName::Home(past - 1),
+        }
+    }
+
+    /// On which node somebody lives, where nodes are shared.
+    fn shared_id(self, name: NodeName) -> Option<NodeId> {
+        let name = match name {
+            NodeName::Vault | NodeName::Keeper => NodeName::Store,
+            NodeName::Ledger => NodeName::Post,
+            NodeName::Home(number) if number <= self.homes => NodeName::Server(number),
+            other => other,
+        };
+        self.nodes().find(|(_, known)| *known == name).map(|(node, _)| node)
+    }
+
     /// What a node is called.
     #[must_use]
     pub const fn name(self, node: NodeId) -> NodeName {
         let others = self.servers + self.clients;
         if node.0 < self.servers {
             NodeName::Server(node.0 + 1)
+        } else if self.is_shared() {
+            self.shared_name(node.0 - self.servers)
         } else if node.0 >= others && self.keeper {
             let place = node.0 - others;
             if place < self.producers {
@@ -189,6 +234,9 @@ impl Names {
     /// How many nodes there are.
     #[must_use]
     pub const fn count(self) -> u8 {
+        if self.is_shared() {
+            return self.servers + self.clients + 2;
+        }
         let others = self.vault as u8 + self.collector as u8 + self.homes + self.bus as u8;
         let of_queue = self.producers + self.keeper as u8 + self.ledger as u8;
         self.servers + self.clients + others + of_queue
@@ -198,6 +246,8 @@ impl Names {
     #[must_use]
     pub fn id(self, name: NodeName) -> Option<NodeId> {
         match name {
+            _ if self.is_shared() => self.shared_id(name),
+            NodeName::Worker(_) | NodeName::Store | NodeName::Post => None,
             NodeName::Server(number) => {
                 (1..=self.servers).contains(&number).then(|| NodeId(number - 1))
             }

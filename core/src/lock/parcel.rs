@@ -29,6 +29,17 @@ pub struct Access {
     pub mode: Mode,
     /// What is to be written; nothing: it reads.
     pub writes: Option<u64>,
+    /// For which order, if it sells something.
+    pub sale: Option<Sale>,
+}
+
+/// What an order is known by at the vault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Sale {
+    /// The number of its transaction.
+    pub order: u64,
+    /// 0, unless the client wrongly gives each attempt a number of its own.
+    pub attempt: u64,
 }
 
 /// What the vault says to an access.
@@ -118,11 +129,15 @@ impl Encode for Order {
 
 impl Encode for Access {
     fn encode(&self, digest: &mut Digest) {
-        let Self { resource, token, mode, writes } = self;
+        let Self { resource, token, mode, writes, sale } = self;
         digest.word(*mode as u64 | u64::from(writes.is_some()) << 8);
         digest.text(resource);
         digest.word(*token);
         writes.iter().for_each(|value| digest.word(*value));
+        if let Some(Sale { order, attempt }) = sale {
+            digest.word(*order);
+            digest.word(*attempt);
+        }
     }
 }
 

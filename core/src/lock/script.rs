@@ -16,6 +16,8 @@
 //! | `release <resource>`, `release all` | lets go |
 //! | `write [<resource>] [as <token>]` | writes to the vault |
 //! | `read [<resource>] [as <token>]` | reads there |
+//! | `write [<resource>] below <number>` | sells a piece, unless so many are sold; once a script |
+//! | `ask price <resource>`, `ask send` | waits until the till on its node has done that |
 //! | `work <time>` | takes time |
 //! | `repeat [after <time>]` | begins again with a new transaction; only as the last step |
 //!
@@ -122,6 +124,24 @@ pub enum Step {
         /// After how long, in microseconds.
         after_us: Option<u64>,
     },
+    /// Sells a piece: writes to the vault if it has counted fewer so far, and else gives up.
+    Sell {
+        /// Of what; nothing said: what was locked last.
+        resource: Option<Resource>,
+        /// How many there are to be sold.
+        below: u64,
+    },
+    /// Waits until somebody else on its node has done something.
+    Ask(Errand),
+}
+
+/// What a script can ask of the till on its node.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Errand {
+    /// To find out what this costs.
+    Price(Resource),
+    /// To have the order shipped.
+    Send,
 }
 
 impl Step {
@@ -137,6 +157,8 @@ impl Step {
             | Self::Write { .. }
             | Self::Read { .. }
             | Self::Work { .. }
+            | Self::Sell { .. }
+            | Self::Ask(_)
             | Self::Repeat { .. } => None,
         }
     }
@@ -183,6 +205,12 @@ impl fmt::Display for Step {
                 resource.as_ref().map_or(Ok(()), |resource| write!(formatter, " {resource}"))?;
                 token.map_or(Ok(()), |token| write!(formatter, " as {token}"))
             }
+            Self::Sell { resource: None, below } => write!(formatter, "write below {below}"),
+            Self::Sell { resource: Some(item), below } => {
+                write!(formatter, "write {item} below {below}")
+            }
+            Self::Ask(Errand::Price(item)) => write!(formatter, "ask price {item}"),
+            Self::Ask(Errand::Send) => formatter.write_str("ask send"),
             Self::Work { time_us } => write!(formatter, "work {}", Spelled(*time_us)),
             Self::Repeat { after_us } => {
                 formatter.write_str("repeat")?;
@@ -215,13 +243,26 @@ impl Script {
         &self.0
     }
 
+    /// Whether it has steps that only a shop can take.
+    #[must_use]
+    pub fn is_order(&self) -> bool {
+        self.0.iter().any(|step| matches!(step, Step::Sell { .. } | Step::Ask(_)))
+    }
+
+    /// What it sells, if anything.
+    #[must_use]
+    pub fn item(&self) -> Option<&Resource> {
+        self.subject(self.0.iter().position(|step| matches!(step, Step::Sell { .. }))?)
+    }
+
     /// What the step at a place reads or writes: what it names, or else what was locked last.
     #[must_use]
     pub fn subject(&self, place: usize) -> Option<&Resource> {
         match self.0.get(place)? {
             Step::Write { resource: Some(resource), .. }
+            | Step::Sell { resource: Some(resource), .. }
             | Step::Read { resource: Some(resource), .. } => Some(resource),
-            Step::Write { .. } | Step::Read { .. } => {
+            Step::Write { .. } | Step::Read { .. } | Step::Sell { .. } => {
                 self.0[..place].iter().rev().find_map(Step::locks)
             }
             Step::Lock { .. }
@@ -231,6 +272,7 @@ impl Script {
             | Step::Release { .. }
             | Step::ReleaseAll
             | Step::Work { .. }
+            | Step::Ask(_)
             | Step::Repeat { .. } => None,
         }
     }

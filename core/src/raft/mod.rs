@@ -31,6 +31,7 @@ pub mod client;
 pub mod configuration;
 mod election;
 mod follower;
+pub mod host;
 mod install;
 pub mod instruction;
 pub mod leadership;
@@ -52,5 +53,6 @@ pub mod setting;
 pub mod snapshot;
 pub mod state_machine;
 pub mod store;
+mod timer;
 
 pub use participant::Participant;

@@ -80,6 +80,9 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     #[must_use]
     fn recovered(&self) -> Self;
 
+    /// The server on its machine leads this term now, or leads no longer.
+    fn server_leads(&mut self, _term: Option<u64>, _context: &mut ServerContext<'_, S>) {}
+
     /// The party as it comes back after a crash with this on its disk.
     #[must_use]
     fn recovered_from(&self, _durable: &Self::Durable) -> Self {

@@ -98,6 +98,9 @@ impl Timers {
     /// A timer, if it runs.
     #[must_use]
     pub fn get(&self, node: NodeId, timer: u8) -> Option<&Slot> {
+        if usize::from(timer) >= self.per_node {
+            return None;
+        }
         let slot = &self.slots[self.place(node, timer)];
         (slot.due_us != STOPPED).then_some(slot)
     }

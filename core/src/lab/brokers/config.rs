@@ -150,12 +150,20 @@ impl RaftConfig {
     /// What makes it a queue lab, if it is one.
     #[must_use]
     pub const fn brokers(&self) -> Option<&BrokerConfig> {
-        if let OwnConfig::Brokers(brokers) = &self.own { Some(brokers) } else { None }
+        match &self.own {
+            OwnConfig::Brokers(brokers) => Some(brokers),
+            OwnConfig::System(system) => Some(&system.queue),
+            _ => None,
+        }
     }
 
     /// The same, to be changed.
     pub const fn brokers_mut(&mut self) -> Option<&mut BrokerConfig> {
-        if let OwnConfig::Brokers(brokers) = &mut self.own { Some(brokers) } else { None }
+        match &mut self.own {
+            OwnConfig::Brokers(brokers) => Some(brokers),
+            OwnConfig::System(system) => Some(&mut system.queue),
+            _ => None,
+        }
     }
 
     /// The nodes of a queue lab at the beginning, in order.

@@ -16,7 +16,11 @@ impl RaftView {
     /// The queue, if that is what runs.
     #[must_use]
     pub const fn queue(&self) -> Option<&QueueView> {
-        if let Some(OwnView::Queue(queue)) = &self.own { Some(queue) } else { None }
+        match &self.own {
+            Some(OwnView::Queue(queue)) => Some(queue),
+            Some(OwnView::System(system)) => Some(&system.queue),
+            _ => None,
+        }
     }
 }
 

@@ -173,7 +173,7 @@ impl Histories for MemoryHistories {
     fn charge(&self, seen: Seen<'_>, conviction: &Conviction) -> Charge {
         let names = seen.config.names();
         let history = history(names, seen.world);
-        let homes = seen.world.nodes().iter().filter_map(|node| node.process.cache_node()?.home());
+        let homes = seen.world.nodes().iter().filter_map(|node| node.process.home_node()?.home());
         let lost = homes.flat_map(Home::losses).map(|loss| loss.line.to_string()).collect();
         let found = unexplained(history.clone(), conviction, &lost, BUDGET);
         let explained = found.is_none().then_some(Assumption::LinesLost);

@@ -82,8 +82,9 @@ pub struct LineView {
 }
 
 /// What there is to see of a home; nothing, if it is none.
-pub(super) fn home_view(names: Names, (id, name, node): Named<'_>) -> Option<HomeView> {
-    let home = node.process.cache_node()?.home()?;
+pub(super) fn home_view(names: Names, (id, _, node): Named<'_>) -> Option<HomeView> {
+    let home = node.process.home_node()?.home()?;
+    let name = names.name(home.setup().node);
     let losses = home.losses().iter().map(|loss| LossView {
         line: loss.line.to_string(),
         node: names.name(loss.node),

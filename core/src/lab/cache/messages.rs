@@ -34,6 +34,9 @@ pub(in crate::lab) const fn packet_kind(packet: &Packet) -> MessageKind {
 /// What a message of the cache is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct CoherenceView {
+    /// Where homes share their nodes with caches: whether it is from one, and whether to one.
+    #[serde(skip)]
+    pub homes: (bool, bool),
     /// What it says, as the primer calls it.
     pub says: &'static str,
     /// Which line it is about, by its number.
@@ -69,6 +72,7 @@ pub struct Travelling<'a> {
 pub(in crate::lab) fn coherence_view(packet: &Packet, names: Names) -> Option<CoherenceView> {
     match packet.message()? {
         Message::Coherence { line, transaction, what, .. } => Some(CoherenceView {
+            homes: (false, false),
             says: what.name(),
             line: line.0,
             name: line.to_string(),

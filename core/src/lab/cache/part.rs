@@ -6,9 +6,8 @@ use super::fields::packet_fields;
 use super::messages::{about, coherence_view};
 use super::meter::CacheMeter;
 use super::monitor::CacheWatch;
-use super::tally::Tally;
 use crate::check::Check;
-use crate::check::cache::{CacheCheck, CacheMonitor};
+use crate::check::cache::CacheCheck;
 use crate::lab::about::{About, Field};
 use crate::lab::machine::{Ask, Parcel, Party};
 use crate::lab::metrics::Meter;
@@ -136,12 +135,7 @@ impl Part for CachePart {
     }
 
     fn monitor(&self, config: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
-        let cache = own(config);
-        let links = cache.links(config.transport);
-        Some(Box::new(CacheWatch {
-            checks: CacheMonitor::new(cache.placement(), cache.lines, links),
-            tally: Tally::new(cache.caches),
-        }))
+        Some(Box::new(CacheWatch::new(own(config), config.transport)))
     }
 
     fn meter(&self) -> Option<Box<dyn Meter>> {
@@ -161,15 +155,18 @@ impl Part for CachePart {
     }
 
     fn fields(&self, parcel: &Parcel, names: Names) -> Vec<Field> {
-        if let Parcel::Cache(packet) = parcel { packet_fields(packet, names) } else { Vec::new() }
+        parcel.cache_packet().map_or_else(Vec::new, |packet| packet_fields(packet, names))
     }
 
     fn message(&self, parcel: &Parcel, names: Names) -> Option<OwnMessageView> {
-        let Parcel::Cache(packet) = parcel else { return None };
-        coherence_view(packet, names).map(OwnMessageView::Coherence)
+        let mut view = coherence_view(parcel.cache_packet()?, names)?;
+        if let Parcel::Seated(seated) = parcel {
+            view.homes = (seated.from_home, seated.to_home);
+        }
+        Some(OwnMessageView::Coherence(view))
     }
 
     fn about(&self, parcel: &Parcel) -> Option<About> {
-        if let Parcel::Cache(packet) = parcel { about(packet) } else { None }
+        about(parcel.cache_packet()?)
     }
 }

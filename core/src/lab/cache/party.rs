@@ -18,6 +18,12 @@ impl Participant<Machine> {
     pub fn cache_node(&self) -> Option<&Node> {
         self.own()
     }
+
+    /// The same; but its home, where a node has both a cache and a home.
+    #[must_use]
+    pub fn home_node(&self) -> Option<&Node> {
+        self.lodger(1).or_else(|| self.own())
+    }
 }
 
 impl Guest for Node {

@@ -121,7 +121,9 @@ pub fn cache_view(
     let caches: Vec<CacheNodeView> =
         nodes().filter_map(|named| cache_node_view(world, names, named, words, monitor)).collect();
     let lines = (0..first.lines()).filter_map(|line| {
-        let home = world.node(first.setup().placement.home_of(Line(line))).process.cache_node()?;
+        let placement = first.setup().placement;
+        let home =
+            world.node(placement.node_of(placement.home_of(Line(line)))).process.home_node()?;
         Some(line_view(names, (Line(line), words), home, monitor))
     });
     let lines: Vec<LineView> = lines.collect();
@@ -167,7 +169,8 @@ fn seen(world: &World<Participant<Machine>>) -> SeenView {
     let add = |rows: &mut [u32], more: &[u32]| {
         rows.iter_mut().zip(more).for_each(|(row, more)| *row |= more);
     };
-    for process in world.nodes().iter().filter_map(|node| node.process.cache_node()) {
+    let processes = world.nodes().iter().map(|node| &node.process);
+    for process in processes.flat_map(|it| [it.cache_node(), it.lodger(1)]).flatten() {
         let (rows, sound) = match process.cache() {
             Some(_) => (&mut seen.cache, &mut seen.sound_cache),
             None => (&mut seen.directory, &mut seen.sound_directory),

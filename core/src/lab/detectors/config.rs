@@ -90,12 +90,20 @@ impl RaftConfig {
     /// What makes it a lab of failure detectors, if it is one.
     #[must_use]
     pub const fn detectors(&self) -> Option<&DetectorConfig> {
-        if let OwnConfig::Detectors(detectors) = &self.own { Some(detectors) } else { None }
+        match &self.own {
+            OwnConfig::Detectors(detectors) => Some(detectors),
+            OwnConfig::System(system) => Some(&system.detectors),
+            _ => None,
+        }
     }
 
     /// The same, to be changed.
     pub const fn detectors_mut(&mut self) -> Option<&mut DetectorConfig> {
-        if let OwnConfig::Detectors(detectors) = &mut self.own { Some(detectors) } else { None }
+        match &mut self.own {
+            OwnConfig::Detectors(detectors) => Some(detectors),
+            OwnConfig::System(system) => Some(&mut system.detectors),
+            _ => None,
+        }
     }
 
     /// The nodes of this lab at the beginning, in order.

@@ -15,7 +15,11 @@ impl RaftView {
     /// What failure detectors think, if that is what runs.
     #[must_use]
     pub const fn detectors(&self) -> Option<&DetectorsView> {
-        if let Some(OwnView::Detectors(detectors)) = &self.own { Some(detectors) } else { None }
+        match &self.own {
+            Some(OwnView::Detectors(detectors)) => Some(detectors),
+            Some(OwnView::System(system)) => Some(&system.detectors),
+            _ => None,
+        }
     }
 }
 

@@ -180,11 +180,19 @@ impl RaftConfig {
     /// What makes it a lock lab, if it is one.
     #[must_use]
     pub const fn locks(&self) -> Option<&LockConfig> {
-        if let OwnConfig::Locks(locks) = &self.own { Some(locks) } else { None }
+        match &self.own {
+            OwnConfig::Locks(locks) => Some(locks),
+            OwnConfig::System(system) => Some(&system.locks),
+            _ => None,
+        }
     }
 
     /// The same, to be changed.
     pub const fn locks_mut(&mut self) -> Option<&mut LockConfig> {
-        if let OwnConfig::Locks(locks) = &mut self.own { Some(locks) } else { None }
+        match &mut self.own {
+            OwnConfig::Locks(locks) => Some(locks),
+            OwnConfig::System(system) => Some(&mut system.locks),
+            _ => None,
+        }
     }
 }

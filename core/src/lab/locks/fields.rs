@@ -95,7 +95,11 @@ pub fn parcel_fields(parcel: &Parcel) -> Vec<Field> {
             let writes = writes.map(|value| ("writes", value.to_string()));
             let fields =
                 [text("request", number), text("resource", resource), text("token", token)];
-            fields.into_iter().chain(writes).collect()
+            fields
+                .into_iter()
+                .chain(writes)
+                .chain(access.sale.map(|sale| text("order", &sale.order)))
+                .collect()
         }
         Parcel::Judged { number, verdict } => {
             let detail = match verdict {

@@ -19,6 +19,7 @@ use crate::lab::raft::config::{ConfigProblem, Must};
 use crate::lab::raft::view::RaftView;
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::{Lab, Names};
+use crate::lock::parcel::Order;
 use crate::lock::table::LockTable;
 use crate::raft::setting::Features;
 use crate::sim::network::LinkSettings;
@@ -95,6 +96,9 @@ impl Setup for LocksSetup {
     }
 
     fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+        if own(config).scripts.iter().any(|(_, script)| script.is_order()) {
+            return Err(ConfigProblem { field: "scripts", must: Must::BelongToLab });
+        }
         own(config).check(config.servers, config.clients)
     }
 
@@ -103,7 +107,10 @@ impl Setup for LocksSetup {
     }
 
     fn has(&self, _: &RaftConfig, ask: &Ask) -> bool {
-        matches!(ask, Ask::Lock(_))
+        match ask {
+            Ask::Lock(Order::Run(script)) => !script.is_order(),
+            other => matches!(other, Ask::Lock(_)),
+        }
     }
 
     fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {

@@ -37,8 +37,7 @@ pub(in crate::lab) fn view(
         })
         .collect();
     let cuts = links(names, |from, to| !world.link(from, to).up);
-    // Nobody sends to themselves: that link behaves as the network at large.
-    let usual = world.link(NodeId(0), NodeId(0)).settings;
+    let usual = world.network();
     let clogged = links(names, |from, to| world.link(from, to).settings != usual);
     let is_in = |phase: Phase| {
         let up = |node: NodeId| world.node(node).up;

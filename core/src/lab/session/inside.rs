@@ -33,7 +33,7 @@ impl Session {
     /// How links behave at the cursor: every one of them the same.
     #[must_use]
     pub fn network(&self) -> LinkSettings {
-        self.history.run().world.link(NodeId(0), NodeId(0)).settings
+        self.history.run().world.network()
     }
     /// How one link behaves at the cursor.
     #[must_use]

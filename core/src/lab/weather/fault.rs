@@ -68,7 +68,7 @@ pub(in crate::lab) enum Fault {
 }
 
 /// The most kinds of faults that only one lab has.
-const MOST_OWN: u8 = 8;
+const MOST_OWN: u8 = 40;
 
 impl Fault {
     /// Those that may happen in every lab with servers, in sound weather too.

@@ -22,6 +22,8 @@ pub enum Why {
     Aborted(Option<Cause>),
     /// The session is over, and with it the locks.
     LostSession,
+    /// No piece is left to be sold.
+    SoldOut,
 }
 
 impl Why {
@@ -35,6 +37,7 @@ impl Why {
             Self::Aborted(Some(cause)) => cause.name(),
             Self::Aborted(None) => "aborted",
             Self::LostSession => "lost_session",
+            Self::SoldOut => "sold_out",
         }
     }
 }

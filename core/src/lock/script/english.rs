@@ -29,6 +29,8 @@ const fn words(problem: Problem) -> &'static str {
             Expected::ResourceOrAs => {
                 "here must stand the name of a resource, or as and a token, or nothing"
             }
+            Expected::Pieces => "here must stand how many pieces there are: a whole number",
+            Expected::Errand => "here must stand price and an item, or send",
             Expected::After => "here must stand after and a time, or nothing",
         },
         Problem::TimeOutOfBounds => "a time must last between 1us and 3600s",
@@ -36,6 +38,7 @@ const fn words(problem: Problem) -> &'static str {
         Problem::NothingLocked => "nothing was locked before this, so say what",
         Problem::RepeatNotLast => "repeat must come last",
         Problem::NothingToRepeat => "there is nothing to repeat",
+        Problem::SecondSale => "an order sells one piece: write below may stand only once",
         Problem::TooManySteps => "more than the 64 steps allowed",
     }
 }

@@ -5,7 +5,7 @@
 
 use super::super::mode::Mode;
 use super::super::{Resource, Token};
-use super::{LONGEST_TIME_US, MOST_STEPS, Script, Step, is_name};
+use super::{Errand, LONGEST_TIME_US, MOST_STEPS, Script, Step, is_name};
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
 /// What would have been right.
@@ -34,6 +34,10 @@ pub enum Expected {
     ResourceOrAs,
     /// `after`, or nothing more.
     After,
+    /// How many pieces: a whole number.
+    Pieces,
+    /// `price` or `send`.
+    Errand,
 }
 
 /// What is wrong with a script.
@@ -53,6 +57,8 @@ pub enum Problem {
     NothingToRepeat,
     /// There are more than [`MOST_STEPS`] steps.
     TooManySteps,
+    /// An order sells one piece.
+    SecondSale,
 }
 
 impl Expected {
@@ -71,6 +77,8 @@ impl Expected {
             Self::As => "expected_as",
             Self::ResourceOrAs => "expected_resource_or_as",
             Self::After => "expected_after",
+            Self::Pieces => "expected_pieces",
+            Self::Errand => "expected_errand",
         }
     }
 }
@@ -87,6 +95,7 @@ impl Problem {
             Self::RepeatNotLast => "repeat_not_last",
             Self::NothingToRepeat => "nothing_to_repeat",
             Self::TooManySteps => "too_many_steps",
+            Self::SecondSale => "second_sale",
         }
     }
 }
@@ -210,6 +219,21 @@ impl<'a> Words<'a> {
         }
     }
 
+    /// A sale, if what follows `write` is one. Else nothing is read: a resource may be called `below`.
+    fn sale(&mut self) -> Result<Option<Step>, ScriptError> {
+        let mut ahead = self.text.split_whitespace();
+        let resource = match (ahead.next(), ahead.next()) {
+            (_, Some("below")) => Some(self.resource()?),
+            (Some("below"), Some(next)) if next != "as" => None,
+            _ => return Ok(None),
+        };
+        self.next();
+        let word = self.need(Expected::Pieces)?;
+        let below =
+            word.text.parse().map_err(|_| word.wrong(Problem::Expected(Expected::Pieces)))?;
+        Ok(Some(Step::Sell { resource, below }))
+    }
+
     fn token(&mut self) -> Result<Token, ScriptError> {
         let word = self.need(Expected::Token)?;
         if !word.text.bytes().all(|letter| letter.is_ascii_digit()) {
@@ -235,10 +259,18 @@ impl<'a> Words<'a> {
                 Word { text: "all", .. } => Step::ReleaseAll,
                 word => Step::Release { resource: resource(word, Expected::ResourceOrAll)? },
             },
-            "write" => {
-                let (resource, token) = self.access()?;
-                Step::Write { resource, token }
-            }
+            "write" => match self.sale()? {
+                Some(sale) => sale,
+                None => {
+                    let (resource, token) = self.access()?;
+                    Step::Write { resource, token }
+                }
+            },
+            "ask" => match self.need(Expected::Errand)? {
+                Word { text: "price", .. } => Step::Ask(Errand::Price(self.resource()?)),
+                Word { text: "send", .. } => Step::Ask(Errand::Send),
+                word => return Err(word.wrong(Problem::Expected(Expected::Errand))),
+            },
             "read" => {
                 let (resource, token) = self.access()?;
                 Step::Read { resource, token }
@@ -305,8 +337,14 @@ fn check_last(steps: &[Step]) -> Result<(), Problem> {
         Step::Try { resource, .. } | Step::Downgrade { resource } | Step::Release { resource } => {
             (Some(resource), None)
         }
-        Step::ReleaseAll => (None, None),
-        Step::Write { resource, .. } | Step::Read { resource, .. } => {
+        Step::ReleaseAll | Step::Ask(Errand::Send) => (None, None),
+        Step::Ask(Errand::Price(resource)) => (Some(resource), None),
+        Step::Sell { .. } if before.iter().any(|step| matches!(step, Step::Sell { .. })) => {
+            return Err(Problem::SecondSale);
+        }
+        Step::Write { resource, .. }
+        | Step::Read { resource, .. }
+        | Step::Sell { resource, .. } => {
             if resource.is_none() && !before.iter().any(|step| step.locks().is_some()) {
                 return Err(Problem::NothingLocked);
             }

@@ -12,7 +12,7 @@ fn vault() -> Vault {
 }
 
 fn access(token: Token, mode: Mode, writes: Option<u64>) -> Access {
-    Access { resource: "x".into(), token, mode, writes }
+    Access { resource: "x".into(), token, mode, writes, sale: None }
 }
 
 fn write(token: Token, value: u64) -> Access {

@@ -182,6 +182,7 @@ fn draw_config(dice: &mut Dice, wild: bool) -> RaftConfig {
     let cache = CacheConfig {
         caches: if dice.once_in(4) { dice.small(2, 8) } else { dice.pick(&[2, 3, 3, 4, 4, 5]) },
         homes: if !bus && dice.once_in(3) { dice.small(2, 4) } else { 1 },
+        gap: 0,
         interconnect,
         lines: if dice.once_in(6) { dice.small(1, 64) } else { dice.pick(&[1, 1, 2, 3, 4, 6]) },
         words: dice.pick(&[1, 1, 2, 4, 8]),

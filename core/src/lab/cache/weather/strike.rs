@@ -39,7 +39,8 @@ pub(super) fn strike(director: &mut Director, run: &mut Run, fault: u8) {
         CRASH_HOME => {
             let names = config.names();
             let homes = u8::from(config.is_bus()) + names.homes;
-            let home = NodeId(config.caches + director.dice.small(0, homes - 1));
+            let home = NodeId(config.caches + config.gap + director.dice.small(0, homes - 1));
+            let home = config.placement().node_of(home);
             director.act(run, Choice::Crash(home));
             director.passes(run, Choice::Restart(home));
         }
@@ -82,8 +83,8 @@ fn holder(
 /// hears of it any more.
 fn cut_off(director: &mut Director, run: &mut Run, config: &CacheConfig) {
     let Some((node, line)) = holder(director, run, config, CacheState::may_read) else { return };
-    let home = config.placement().home_of(line);
-    if director.dice.once_in(2) {
+    let home = config.placement().node_of(config.placement().home_of(line));
+    if home == node || director.dice.once_in(2) {
         let others = (0..director.nodes()).map(NodeId).filter(|other| *other != node).collect();
         director.fall_apart(run, vec![node], others);
         return;

@@ -68,7 +68,13 @@ fn a_downgrade_is_believed_at_once_and_an_upgrade_when_it_is_granted() {
 #[test]
 fn a_write_reads_first_and_adds_one_to_what_it_found() {
     let mut bench = Bench::holding(7, "lock a x; write; write");
-    let access = |writes| Access { resource: "a".into(), token: 7, mode: Mode::Exclusive, writes };
+    let access = |writes| Access {
+        resource: "a".into(),
+        token: 7,
+        mode: Mode::Exclusive,
+        writes,
+        sale: None,
+    };
     assert_eq!(bench.last.access(), (1, access(None)));
     assert_eq!(bench.client().doing(), Doing::Reading);
     assert_eq!(bench.judge(Verdict::Read { value: 4 }).access(), (2, access(Some(5))));
@@ -100,7 +106,13 @@ fn what_was_read_under_another_grant_is_not_relied_on() {
 #[test]
 fn a_token_that_is_named_is_shown_in_place_of_the_grants() {
     let mut bench = Bench::holding(7, "lock a s; write as 3");
-    let access = |writes| Access { resource: "a".into(), token: 3, mode: Mode::Exclusive, writes };
+    let access = |writes| Access {
+        resource: "a".into(),
+        token: 3,
+        mode: Mode::Exclusive,
+        writes,
+        sale: None,
+    };
     assert_eq!(bench.last.access().1, access(None));
     assert_eq!(bench.judge(Verdict::Read { value: 1 }).access().1, access(Some(2)));
 }

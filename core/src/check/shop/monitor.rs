@@ -1,0 +1,219 @@
+//! Watches the shop: it reads what is new in each record, and keeps what became of each order.
+
+use super::ShopCheck;
+use super::prices::Prices;
+use crate::cache::address::{Line, Word};
+use crate::cache::processor::Processor;
+use crate::check::broker::{BrokerCheck, BrokerMonitor};
+use crate::check::cache::{CacheCheck, CacheMonitor};
+use crate::check::findings::Findings;
+use crate::check::{Assumption, Failure, Now, Verdict};
+use crate::lock::parcel;
+use crate::lock::vault::Vault;
+use crate::shop::order::OrderId;
+use crate::shop::post::Post;
+use crate::shop::till::Till;
+use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
+use crate::sim::shared_map::{SharedMap, SharedSet};
+
+/// What has become of an order outside its shop.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Fate {
+    /// How many writes the vault has accepted for it.
+    pub sales: u32,
+    /// How many parcels the post has shipped for it.
+    pub parcels: u32,
+}
+
+/// What is known of an item.
+#[derive(Clone, Debug, Default)]
+struct Item {
+    pieces: u32,
+    sold: u32,
+    prices: Prices,
+}
+
+/// Watches the shop.
+#[derive(Clone, Debug, Default)]
+pub struct ShopMonitor {
+    /// The number of the node before that of the first shop.
+    before_shops: u8,
+    items: Vec<Item>,
+    fates: SharedMap<OrderId, Fate>,
+    /// Orders that are sold and not shipped, and since when, in microseconds.
+    owed: SharedMap<OrderId, u64>,
+    /// How much was read of the vault's record, of the post's, and of each till's quotes.
+    accesses: usize,
+    parcels: usize,
+    quotes: Vec<usize>,
+    /// By check: the first thing that it rests on and that was taken away.
+    missing: [Option<Assumption>; ShopCheck::ALL.len()],
+    /// When the stretch of calm began that is judged next, and when it ends, in microseconds.
+    calm_since_us: u64,
+    calm_due_us: Option<u64>,
+    was_calm: bool,
+    findings: Findings<ShopCheck>,
+}
+
+impl ShopMonitor {
+    /// Watches so many shops from a node on, which have so many pieces of each item.
+    #[must_use]
+    pub fn new(first: NodeId, shops: u8, pieces: impl Iterator<Item = u32>) -> Self {
+        let items = pieces.map(|pieces| Item { pieces, ..Item::default() }).collect();
+        Self { before_shops: first.0 - 1, items, quotes: vec![0; shops.into()], ..Self::default() }
+    }
+
+    /// What a check says of the run so far.
+    #[must_use]
+    pub fn verdict(&self, check: ShopCheck) -> Verdict {
+        self.findings.verdict(check, check != ShopCheck::SoldIsShipped || self.was_calm)
+    }
+
+    /// The checks that failed, each with its first failure.
+    pub fn failures(&self) -> impl Iterator<Item = (ShopCheck, &Failure)> {
+        self.findings.failures()
+    }
+
+    /// What has become of an order.
+    #[must_use]
+    pub fn fate(&self, order: OrderId) -> Fate {
+        self.fates.get(&order).copied().unwrap_or_default()
+    }
+
+    /// Of each item: how many pieces there were, how many are sold, and what it costs now.
+    pub fn stock(&self) -> impl Iterator<Item = (u32, u32, Word)> {
+        self.items.iter().map(|item| (item.pieces, item.sold, item.prices.now))
+    }
+
+    /// Something was taken away that a check rests on.
+    pub fn lacks(&mut self, check: ShopCheck, assumption: Assumption) {
+        self.missing[check as usize].get_or_insert(assumption);
+        self.findings.void(check, assumption);
+    }
+
+    fn fail(&mut self, check: ShopCheck, nodes: Vec<NodeId>, now: Now) {
+        self.findings.fail_unless(self.missing[check as usize], check, nodes, (None, None), now);
+    }
+
+    /// Looks at the sales that are new.
+    pub fn observe_vault(&mut self, store: NodeId, vault: &Vault, now: Now) {
+        for accessed in unread(vault.record(), &mut self.accesses) {
+            let sale = accessed.access.sale.filter(|_| accessed.verdict == parcel::Verdict::Wrote);
+            let Some((sale, shop)) = sale.zip(accessed.owner.node()) else { continue };
+            let order = OrderId { shop: shop.0 - self.before_shops, number: sale.order };
+            let before = self.fate(order);
+            self.fates.insert(order, Fate { sales: before.sales + 1, ..before });
+            if before.sales > 0 {
+                self.fail(ShopCheck::SoldOnce, vec![shop, store], now);
+            } else if before.parcels == 0 {
+                self.owed.insert(order, accessed.at_us);
+            }
+            let place = vault.shelves().position(|(name, _)| *name == accessed.access.resource);
+            let item = &mut self.items[place.expect("the vault writes only what it has")];
+            item.sold += 1;
+            if item.sold > item.pieces {
+                self.fail(ShopCheck::StockKept, vec![shop, store], now);
+            }
+        }
+    }
+
+    /// Looks at the parcels that are new.
+    pub fn observe_post(&mut self, node: NodeId, post: &Post, now: Now) {
+        for order in unread(post.parcels(), &mut self.parcels) {
+            let before = self.fate(*order);
+            self.fates.insert(*order, Fate { parcels: before.parcels + 1, ..before });
+            self.owed.remove(order);
+            if before.sales == 0 {
+                self.fail(ShopCheck::ShippedWasSold, vec![node], now);
+            }
+            if before.parcels > 0 {
+                self.fail(ShopCheck::ShippedOnce, vec![node], now);
+            }
+        }
+    }
+
+    /// Looks at what stands in the lines now.
+    pub fn observe_prices(&mut self, cache: &CacheMonitor, now_us: u64) {
+        for (line, item) in (0..).map(Line).zip(&mut self.items) {
+            item.prices.observe(cache.latest(line).get(0), now_us);
+        }
+    }
+
+    /// Looks at the prices that the till of a shop has given since the last look.
+    pub fn observe_till(
+        &mut self,
+        shop: NodeId,
+        (till, processor): (&Till, &Processor),
+        cache: &CacheMonitor,
+        now: Now,
+    ) {
+        let place = usize::from(shop.0 - self.before_shops - 1);
+        for quote in unread(till.quotes(), &mut self.quotes[place]) {
+            if let Some(assumption) = cache.verdict(CacheCheck::DataValue).assumption() {
+                self.lacks(ShopCheck::PriceWasTrue, assumption);
+            }
+            if !self.items[quote.line.index()].prices.had(*quote, processor) {
+                self.fail(ShopCheck::PriceWasTrue, vec![shop], now);
+            }
+        }
+    }
+
+    /// Follows the calms of the queue, and judges each stretch of one when it is over.
+    pub fn observe_calm<'a>(
+        &mut self,
+        queue: &BrokerMonitor,
+        till: impl Fn(NodeId) -> &'a Till,
+        now: Now,
+    ) {
+        if queue.calm_due_us() == self.calm_due_us {
+            return;
+        }
+        if self.calm_due_us.is_some_and(|due_us| due_us <= now.moment.time_us) {
+            self.judge_calm(queue, till, now);
+        }
+        (self.calm_since_us, self.calm_due_us) = (now.moment.time_us, queue.calm_due_us());
+    }
+
+    /// Looks for orders that were sold before the calm, and that nobody is going to ship. One that
+    /// waits in the queue is left to the queue's own checks: it may be behind many others.
+    fn judge_calm<'a>(
+        &mut self,
+        queue: &BrokerMonitor,
+        till: impl Fn(NodeId) -> &'a Till,
+        now: Now,
+    ) {
+        self.was_calm = true;
+        let mut waiting = SharedSet::default();
+        for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
+            waiting.insert(OrderId::of_message(&message.content.draft.body));
+        }
+        let check = ShopCheck::SoldIsShipped;
+        let of_queue = self.missing[check as usize]
+            .or_else(|| queue.verdict(BrokerCheck::Kept).assumption())
+            .or((queue.totals().dead > 0).then_some(Assumption::DeadLetter));
+        for (id, sold_us) in self.owed.clone().iter() {
+            if *sold_us > self.calm_since_us || waiting.contains(&Some(*id)) {
+                continue;
+            }
+            let shop = NodeId(self.before_shops + id.shop);
+            let order = till(shop).orders().find(|order| order.id == *id);
+            let order = order.expect("a till has each order of its shop");
+            let missing = match order.sent_us {
+                Some(sent_us) if sent_us <= self.calm_since_us => of_queue,
+                None if order.end.is_some() => Some(Assumption::OrderAbandoned),
+                _ => continue,
+            };
+            self.findings.fail_unless(missing, check, vec![shop], (None, None), now);
+            self.owed.remove(id);
+        }
+    }
+}
+
+/// What a record has past the entries that were read, which count as read from now on.
+fn unread<'a, T: Clone>(
+    record: &'a SharedList<T>,
+    read: &mut usize,
+) -> impl Iterator<Item = &'a T> + use<'a, T> {
+    (std::mem::replace(read, record.len())..record.len()).filter_map(|place| record.get(place))
+}

@@ -1,0 +1,60 @@
+//! What is measured of the whole system: the shop's orders, and all that its layers measure.
+
+use super::LAYERS;
+use super::lodging::Lodging;
+use super::monitor::SystemMonitor;
+use crate::lab::Event;
+use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
+
+static LATENCY: Metric = Metric::duration(
+    "shop_order_latency",
+    "Time from the begin of an order until its message is stored.",
+);
+static SALES: Metric = Metric::count("shop_sales", "Pieces that the store has sold.");
+static PARCELS: Metric = Metric::count("shop_parcels", "Parcels that the post has shipped.");
+
+/// Measures the whole system.
+#[derive(Debug)]
+pub(super) struct SystemMeter {
+    layers: Vec<Box<dyn Meter>>,
+    orders: Ended,
+}
+
+impl SystemMeter {
+    pub(super) fn new() -> Self {
+        Self {
+            layers: LAYERS.iter().filter_map(|lab| lab.part().meter()).collect(),
+            orders: Ended::default(),
+        }
+    }
+}
+
+impl Meter for SystemMeter {
+    fn metrics(&self) -> Vec<&'static Metric> {
+        [&LATENCY, &SALES, &PARCELS]
+            .into_iter()
+            .chain(self.layers.iter().flat_map(|layer| layer.metrics()))
+            .collect()
+    }
+
+    fn see(&mut self, event: &Event, record: &mut Record) {
+        self.layers.iter_mut().for_each(|layer| layer.see(event, record));
+    }
+
+    fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
+        self.layers.iter_mut().for_each(|layer| layer.look(now_us, run, record));
+        let lodgings = || run.world.nodes().iter().filter_map(|node| node.process.own::<Lodging>());
+        for (nth, till) in lodgings().filter_map(Lodging::till).enumerate() {
+            let ended = self.orders.of(nth, till.ended(), |_| true);
+            ended
+                .filter_map(|order| Some(order.sent_us? - order.began_us))
+                .for_each(|took_us| record.took(&LATENCY, took_us));
+        }
+        if let Some(post) = lodgings().find_map(Lodging::post) {
+            record.set(&PARCELS, 0, post.parcels().len() as u64);
+        }
+        if let Some(monitor) = run.monitor.own_as::<SystemMonitor>() {
+            record.set(&SALES, 0, monitor.shop.stock().map(|(_, sold, _)| u64::from(sold)).sum());
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! Stories of the whole system. Their files are in `stories`.
+
+use crate::shop::rules::Bug;
+
+/// A story of this lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum SystemStory {
+    /// What does each layer do when a machine crashes?
+    MachineCrash,
+    /// What happens where this rule of the shop is broken? A check says so.
+    Broken(Bug),
+}
+
+impl SystemStory {
+    /// Every story, in the order in which they are listed: broken rules come last.
+    pub const ALL: [Self; 7] = [
+        Self::MachineCrash,
+        Self::Broken(Bug::LimitIgnored),
+        Self::Broken(Bug::NumberPerAttempt),
+        Self::Broken(Bug::SentFirst),
+        Self::Broken(Bug::PostForgets),
+        Self::Broken(Bug::OldPrice),
+        Self::Broken(Bug::SendNotAwaited),
+    ];
+
+    /// Its name: that of its file.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::MachineCrash => "system-machine-crash",
+            Self::Broken(Bug::LimitIgnored) => "system-bug-limit-ignored",
+            Self::Broken(Bug::NumberPerAttempt) => "system-bug-number-per-attempt",
+            Self::Broken(Bug::SentFirst) => "system-bug-sent-first",
+            Self::Broken(Bug::PostForgets) => "system-bug-post-forgets",
+            Self::Broken(Bug::OldPrice) => "system-bug-old-price",
+            Self::Broken(Bug::SendNotAwaited) => "system-bug-send-not-awaited",
+        }
+    }
+
+    /// Its file.
+    #[must_use]
+    pub const fn json(self) -> &'static str {
+        match self {
+            Self::MachineCrash => include_str!("stories/system-machine-crash.json"),
+            Self::Broken(Bug::LimitIgnored) => {
+                include_str!("stories/system-bug-limit-ignored.json")
+            }
+            Self::Broken(Bug::NumberPerAttempt) => {
+                include_str!("stories/system-bug-number-per-attempt.json")
+            }
+            Self::Broken(Bug::SentFirst) => include_str!("stories/system-bug-sent-first.json"),
+            Self::Broken(Bug::PostForgets) => include_str!("stories/system-bug-post-forgets.json"),
+            Self::Broken(Bug::OldPrice) => include_str!("stories/system-bug-old-price.json"),
+            Self::Broken(Bug::SendNotAwaited) => {
+                include_str!("stories/system-bug-send-not-awaited.json")
+            }
+        }
+    }
+}

@@ -1,0 +1,295 @@
+//! Weather for the whole system, made of the weather of its layers.
+//!
+//! Each layer draws a climate as in its own lab, and is set as that says. One of them *leads*: its
+//! network, its disks and its faults are those of the run, and what only happens in the other
+//! layers comes more seldom. Where a layer's bug is planted, that layer leads.
+
+use super::LAYERS;
+use super::config::{MOST_LINES, Size, own, own_mut};
+use crate::broker::setting::Sync;
+use crate::cache::address::{Address, Line};
+use crate::cache::operation::Operation;
+use crate::check::MOST_DRIFT_PPM;
+use crate::lab::machine::{Own, Parcel};
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::weather::{
+    Climate, Demand, Dice, Directed, Director, Family, Fault, Shrinker, Weather,
+};
+use crate::lab::{Choice, Lab};
+use crate::lock::parcel::Order;
+use crate::shop::note::Note;
+use crate::shop::rules::{Bug, Features, Setting};
+use crate::sim::process::NodeId;
+use crate::sim::time::MILLISECOND_US;
+
+/// How many numbers each layer has for faults of its own. The shop's follow those of all layers.
+const EACH: u8 = 8;
+/// A shop is given an order.
+const ORDER: u8 = 4 * EACH;
+/// A machine changes a price.
+const PRICE: u8 = ORDER + 1;
+/// A shop sleeps past its lease.
+const SLEEP: u8 = ORDER + 2;
+/// A shop crashes, and comes back.
+const CRASH_SHOP: u8 = ORDER + 3;
+/// The post crashes, and comes back.
+const CRASH_POST: u8 = ORDER + 4;
+
+/// The branches of the shop that are counted. Those of a layer are counted in its own lab.
+const BRANCHES: [&str; 8] = [
+    "message:report",
+    "order_began",
+    "order_ended:given_up",
+    "order_ended:sent",
+    "order_ended:sold_out",
+    "order_known",
+    "order_priced",
+    "order_shipped",
+];
+
+/// This lab's weather.
+pub(in crate::lab) struct SystemWeather;
+
+/// What random weather does in this lab.
+pub(in crate::lab) static WEATHER: SystemWeather = SystemWeather;
+
+/// The weather of the layer whose fault this is, unless it is the shop's.
+fn layer_of(fault: u8) -> Option<&'static dyn Weather> {
+    LAYERS.get(usize::from(fault / EACH)).map(|lab| lab.weather())
+}
+
+impl Weather for SystemWeather {
+    fn draw(&self, dice: &mut Dice, demand: Demand) -> Option<Climate> {
+        let mut climate = draw(dice, demand);
+        add_shop(&mut climate, dice, demand);
+        if let Some(AnyBug::Shop(bug)) = demand.bug {
+            lean(bug, &mut climate, dice);
+        }
+        // A layer's bug may need what another layer's checks cannot bear.
+        if !demand.wild && demand.bug.is_none_or(|bug| bug.lab() == Lab::System) {
+            self.be_sound(&mut climate);
+        }
+        Some(climate)
+    }
+
+    /// Machines fail, so the cache needs leases, which trust clocks; and the post knows orders.
+    fn be_sound(&self, climate: &mut Climate) {
+        climate.never(Fault::Jump);
+        climate.never(Fault::DestroyDisk);
+        climate.drift_ppm = climate.drift_ppm.min(MOST_DRIFT_PPM);
+        let own = own_mut(&mut climate.config);
+        if own.cache.features.lease_us == 0 {
+            own.cache.features.lease_us = 1_000 * MILLISECOND_US;
+        }
+        own.queue.features.effects_once = true;
+        let once = AnySetting::Broker(crate::broker::setting::Setting::EffectsOnce);
+        climate.own_settable.retain(|(setting, _)| *setting != once);
+    }
+
+    /// Workers and shops, and the last machine where the others are a majority without it.
+    fn spares(&self, config: &RaftConfig, node: NodeId) -> bool {
+        let first = config.servers - u8::from(config.servers > 2);
+        (first..config.servers + config.clients).contains(&node.0)
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            ORDER | PRICE => Some(Family::Requests),
+            SLEEP => Some(Family::Pauses),
+            CRASH_SHOP | CRASH_POST => Some(Family::Crashes),
+            _ => layer_of(fault)?.family(fault % EACH),
+        }
+    }
+
+    fn strike(&self, director: &mut Director, run: &mut Directed, fault: u8) {
+        match layer_of(fault) {
+            Some(layer) => layer.strike(director, run, fault % EACH),
+            None => strike(director, run, fault),
+        }
+    }
+
+    fn operate(&self, director: &mut Director, run: &mut Directed) -> bool {
+        strike(director, run, ORDER);
+        true
+    }
+
+    /// Where there are fewer clients, workers have gone.
+    fn fit(&self, config: &mut RaftConfig) {
+        let shops = own(config).size().shops;
+        resize(config, Size { machines: config.servers, workers: config.clients - shops, shops });
+    }
+
+    fn shrink(&self, shrinker: &mut Shrinker) {
+        shrinker.try_with(|config| resize(config, Size { shops: 1, ..own(config).size() }));
+        shrinker.try_with(|config| own_mut(config).features = Features::default());
+        LAYERS.iter().for_each(|lab| lab.weather().shrink(shrinker));
+    }
+
+    fn branches(&self) -> &'static [&'static str] {
+        &BRANCHES
+    }
+
+    fn message(&self, parcel: &Parcel) -> Option<&'static str> {
+        matches!(parcel, Parcel::Shop(_)).then_some("message:report")
+    }
+
+    fn note(&self, note: &Own) -> Option<&'static str> {
+        match note {
+            Own::Shop(note @ Note::Ended(_, end)) => self.branch(note.name(), end.name()),
+            Own::Shop(note) => Some(note.name()),
+            _ => None,
+        }
+    }
+}
+
+/// Gives the system another size, and leaves out what was said of nodes that are gone.
+fn resize(config: &mut RaftConfig, size: Size) {
+    config.resize_system(size);
+    config.voters = config.voters.min(size.machines);
+    let queue = &mut own_mut(config).queue;
+    queue.members = queue.members.min(size.machines);
+    Lab::Locks.weather().fit(config);
+}
+
+/// Draws the climate of each layer, and makes one of them.
+fn draw(dice: &mut Dice, demand: Demand) -> Climate {
+    // Raft's bugs and the shop's are looked for in the weather of the lock lab.
+    let leading = match demand.bug {
+        Some(bug) => LAYERS.iter().position(|lab| *lab == bug.lab()).unwrap_or(0),
+        None => dice.place(LAYERS.len()),
+    };
+    let of_layer = |&lab: &Lab| {
+        Climate::draw_near(
+            dice,
+            Demand { lab, bug: demand.bug.filter(|bug| bug.is_of(lab)), ..demand },
+        )
+    };
+    let layers: Vec<Climate> = LAYERS.iter().map(of_layer).collect();
+    let mut climate = layers[leading].clone();
+    climate.config = config_of(&layers, leading, dice);
+    for (first, layer) in (0..).step_by(EACH.into()).zip(&layers) {
+        let seldom = if usize::from(first / EACH) == leading { 1 } else { 8 };
+        for fault in 0..EACH {
+            climate.weights[Fault::Own(first + fault).place()] =
+                layer.weights[Fault::Own(fault).place()] / seldom;
+        }
+    }
+    if demand.bug.is_none() {
+        climate.own_settable = layers.iter().flat_map(|layer| layer.own_settable.clone()).collect();
+    }
+    // Most steps are those of other layers.
+    climate.steps *= 3;
+    climate.gap *= 3;
+    climate
+}
+
+/// The cluster of the lock lab, with each layer's settings, in the surroundings of the one that leads.
+fn config_of(layers: &[Climate], leading: usize, dice: &mut Dice) -> RaftConfig {
+    let RaftConfig { network, transport, sync_min_us, sync_max_us, .. } = layers[leading].config;
+    let mut config = RaftConfig {
+        network,
+        transport,
+        sync_min_us,
+        sync_max_us,
+        own: RaftConfig::of_system().own,
+        ..layers[0].config.clone()
+    };
+    let own = own_mut(&mut config);
+    for layer in layers {
+        match layer.config.own.clone() {
+            OwnConfig::Locks(locks) => own.locks = locks,
+            OwnConfig::Cache(cache) => own.cache = cache,
+            OwnConfig::Brokers(queue) => own.queue = queue,
+            OwnConfig::Detectors(detectors) => own.detectors = detectors,
+            _ => unreachable!("there is no other layer"),
+        }
+    }
+    let items = u8::try_from(own.locks.resources.len()).expect("there are few items");
+    own.cache.lines = own.cache.lines.clamp(items, MOST_LINES);
+    if LAYERS[leading] != Lab::Cache {
+        // Else nearly all steps would be the cache's.
+        own.cache.workload.think_us = dice.scale(50, 800) * MILLISECOND_US;
+        own.cache.features.lease_us = dice.scale(500, 2_000) * MILLISECOND_US;
+    }
+    let machines = layers[leading].config.names().servers.clamp(2, 5);
+    let workers = dice.small(1, 2);
+    let shops = dice.small(1, 3).min(8 - machines - workers);
+    resize(&mut config, Size { machines, workers, shops });
+    config
+}
+
+/// Draws what there is to sell, how the shop is set, and what happens to it.
+fn add_shop(climate: &mut Climate, dice: &mut Dice, demand: Demand) {
+    let own = own_mut(&mut climate.config);
+    for item in &mut own.items[..own.locks.resources.len()] {
+        item.pieces = dice.pick(&[2, 10, 100, 1_000]);
+    }
+    own.features.known_orders = !demand.wild || !dice.once_in(4);
+    if demand.bug.is_none() && dice.once_in(3) {
+        let bounds = Setting::RingBy.bounds();
+        own.features.set(Setting::RingBy, dice.between(bounds.low, bounds.high));
+        climate.own_settable.push((Setting::RingBy.into(), bounds));
+    }
+    for fault in (ORDER..=CRASH_POST).map(Fault::Own) {
+        climate.weights[fault.place()] = if dice.once_in(2) { 0 } else { dice.scale(1, 8) };
+    }
+}
+
+/// Makes a climate one in which a bug of the shop is likely to show.
+fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
+    let own = own_mut(&mut climate.config);
+    let sells_out = matches!(bug, Bug::LimitIgnored | Bug::SentFirst);
+    for item in &mut own.items[..own.locks.resources.len()] {
+        item.pieces = if sells_out { 2 } else { 1_000 };
+    }
+    let fault = match bug {
+        Bug::LimitIgnored | Bug::SentFirst => ORDER,
+        Bug::OldPrice => PRICE,
+        Bug::NumberPerAttempt => {
+            own.locks.features.lease_us = dice.scale(100, 200) * MILLISECOND_US;
+            SLEEP
+        }
+        Bug::PostForgets => {
+            own.queue.features.visibility_us = 40 * MILLISECOND_US;
+            CRASH_POST
+        }
+        Bug::SendNotAwaited => {
+            (own.queue.features.sync, own.queue.features.most_deliveries) = (Sync::Always, 0);
+            climate.calm = true;
+            CRASH_SHOP
+        }
+    };
+    climate.gap = dice.scale(200, 800);
+    climate.favour(&[Fault::Own(fault)]);
+}
+
+/// Does what happens to the shop.
+fn strike(director: &mut Director, run: &mut Directed, fault: u8) {
+    let (own, dice) = (own(&director.climate.config), &mut director.dice);
+    let Size { machines, workers, shops } = own.size();
+    let shop = NodeId(machines + workers + dice.small(0, shops - 1));
+    let item = dice.place(own.locks.resources.len());
+    match fault {
+        ORDER => {
+            let operation =
+                Order::Run(own.orders().nth(item).expect("each item has its order")).into();
+            director.act(run, Choice::Operate { node: shop, operation });
+        }
+        PRICE => {
+            let line = Line(u8::try_from(item).expect("there are few items"));
+            let operation =
+                Operation::Write(Address { line, word: 0 }, dice.small(1, 99).into()).into();
+            let node = NodeId(dice.small(0, machines - 1));
+            director.act(run, Choice::Operate { node, operation });
+        }
+        SLEEP => {
+            let lease_us = own.locks.features.lease_us;
+            let asleep_us = dice.between(lease_us, 2 * lease_us);
+            director.act(run, Choice::Pause(shop));
+            director.later(run, asleep_us, Choice::Resume(shop));
+        }
+        CRASH_SHOP => director.crash_for_a_while(run, shop),
+        _ => director.crash_for_a_while(run, NodeId(director.nodes() - 1)),
+    }
+}

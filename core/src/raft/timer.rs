@@ -1,0 +1,149 @@
+//! The timers of all participants.
+//!
+//! Protocols share a short list of names. Where several run on one node, each of these *lodgers*
+//! has the whole list once more, so that its heartbeat does not stop another's.
+
+use serde::{Deserialize, Serialize};
+
+use crate::sim::process::TimerKind;
+
+/// How many timers one protocol can have.
+const PLAIN: u8 = 12;
+
+/// What the timers of a lodger are called in scenario files.
+macro_rules! of_lodger {
+    ($lodger:literal) => {
+        [
+            concat!($lodger, "_election"),
+            concat!($lodger, "_heartbeat"),
+            concat!($lodger, "_request_timeout"),
+            concat!($lodger, "_retry"),
+            concat!($lodger, "_load"),
+            concat!($lodger, "_duty"),
+            concat!($lodger, "_work"),
+            concat!($lodger, "_renewal"),
+            concat!($lodger, "_retransmission"),
+            concat!($lodger, "_silence"),
+            concat!($lodger, "_probe"),
+            concat!($lodger, "_other_probe"),
+        ]
+    };
+}
+
+/// The names of timers, by lodger.
+const LODGED: [[&str; PLAIN as usize]; 4] =
+    [of_lodger!("queue"), of_lodger!("cache"), of_lodger!("home"), of_lodger!("detector")];
+
+/// The timers of servers and parties. Links name them by number: new ones come last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Timer {
+    /// A follower or candidate begins an election when it runs out (§5.2).
+    Election,
+    /// A leader sends heartbeats, a candidate asks again, when it runs out.
+    Heartbeat,
+    /// A client gives up waiting for an answer.
+    RequestTimeout,
+    /// A client that was refused tries again.
+    Retry,
+    /// A client under load begins its next operation.
+    Load,
+    /// A leader sees to what its machine needs.
+    Duty,
+    /// A party goes on with what it does: it has worked, or rested, for long enough.
+    Work,
+    /// A client says that it is still there.
+    Renewal,
+    /// A reliable link sends again what has not been acknowledged.
+    Retransmission,
+    /// A silence may have lasted for too long.
+    Silence,
+    /// Another node is probed, or the probe is over.
+    Probe,
+    /// The same in a second group of nodes.
+    OtherProbe,
+    /// One of these of a lodger, by its number among all timers.
+    Lodged(u8),
+}
+
+impl Timer {
+    /// The same timer of a lodger. They count from 1; 0 is whoever has the plain timers.
+    #[must_use]
+    pub fn of(self, lodger: usize) -> Self {
+        Self::ALL[lodger * Self::PLAIN + usize::from(self.number())]
+    }
+
+    /// Whose timer it is, and what that lodger calls it.
+    #[must_use]
+    pub fn split(self) -> (usize, Self) {
+        let number = usize::from(self.number());
+        (number / Self::PLAIN, Self::ALL[number % Self::PLAIN])
+    }
+
+    /// Its name in scenario files and results.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Election => "election",
+            Self::Heartbeat => "heartbeat",
+            Self::RequestTimeout => "request_timeout",
+            Self::Retry => "retry",
+            Self::Load => "load",
+            Self::Duty => "duty",
+            Self::Work => "work",
+            Self::Renewal => "renewal",
+            Self::Retransmission => "retransmission",
+            Self::Silence => "silence",
+            Self::Probe => "probe",
+            Self::OtherProbe => "other_probe",
+            Self::Lodged(number) => {
+                LODGED[(number / PLAIN - 1) as usize][(number % PLAIN) as usize]
+            }
+        }
+    }
+}
+
+impl TimerKind for Timer {
+    const ALL: &'static [Self] = &{
+        let plain = [
+            Self::Election,
+            Self::Heartbeat,
+            Self::RequestTimeout,
+            Self::Retry,
+            Self::Load,
+            Self::Duty,
+            Self::Work,
+            Self::Renewal,
+            Self::Retransmission,
+            Self::Silence,
+            Self::Probe,
+            Self::OtherProbe,
+        ];
+        let mut all = [Self::Election; Self::PLAIN * (1 + LODGED.len())];
+        let mut number = 0;
+        while (number as usize) < all.len() {
+            all[number as usize] =
+                if number < PLAIN { plain[number as usize] } else { Self::Lodged(number) };
+            number += 1;
+        }
+        all
+    };
+    const PLAIN: usize = PLAIN as usize;
+
+    fn number(self) -> u8 {
+        match self {
+            Self::Election => 0,
+            Self::Heartbeat => 1,
+            Self::RequestTimeout => 2,
+            Self::Retry => 3,
+            Self::Load => 4,
+            Self::Duty => 5,
+            Self::Work => 6,
+            Self::Renewal => 7,
+            Self::Retransmission => 8,
+            Self::Silence => 9,
+            Self::Probe => 10,
+            Self::OtherProbe => 11,
+            Self::Lodged(number) => number,
+        }
+    }
+}
