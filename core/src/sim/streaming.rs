@@ -33,6 +33,12 @@ impl<P: Process> World<P> {
         signals.map(|((due_us, _), _)| due_us).max().unwrap_or(0)
     }
 
+    /// Whether a message is held on a stream: then all that follows it there waits, as if at a cut.
+    #[must_use]
+    pub fn is_stream_held(&self) -> bool {
+        self.has_streams() && self.flights().any(|flight| flight.held_us.is_some())
+    }
+
     /// Whether messages travel on connections.
     pub(super) const fn has_streams(&self) -> bool {
         matches!(self.surroundings.transport, Transport::Streams)

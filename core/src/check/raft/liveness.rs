@@ -110,21 +110,22 @@ impl Liveness {
     ) {
         let members = configuration.members();
         self.settled = None;
-        self.calm =
-            is_in_peace(world, self.watched, (members, committed), circumstances).then(|| {
-                let settings = settings(world);
-                let bound_us = settings.map_or(0, |settings| BOUND * settings.election_max_us);
-                // What was sent before may yet disturb.
-                let flights = world.flights().filter(|flight| flight.held_us.is_none());
-                let since_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
-                let sound = settings.is_some_and(|settings| is_sound(world, members, settings));
-                let lossy = (!sound).then_some(Assumption::NetworkLossy);
-                let missing = circumstances.stray().or(lossy);
-                let quiet_us = since_us.max(world.now_us());
-                let network = settings.map(|settings| Network::of(world, members, settings));
-                let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
-                Calm { until_us, missing, target: None, quiet_us, network }
-            });
+        let is_calm = !world.is_stream_held()
+            && is_in_peace(world, self.watched, (members, committed), circumstances);
+        self.calm = is_calm.then(|| {
+            let settings = settings(world);
+            let bound_us = settings.map_or(0, |settings| BOUND * settings.election_max_us);
+            // What was sent before may yet disturb.
+            let flights = world.flights().filter(|flight| flight.held_us.is_none());
+            let since_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
+            let sound = settings.is_some_and(|settings| is_sound(world, members, settings));
+            let lossy = (!sound).then_some(Assumption::NetworkLossy);
+            let missing = circumstances.stray().or(lossy);
+            let quiet_us = since_us.max(world.now_us()).max(world.connections_settle_us());
+            let network = settings.map(|settings| Network::of(world, members, settings));
+            let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
+            Calm { until_us, missing, target: None, quiet_us, network }
+        });
     }
 
     /// Looks at the world after a step of a server.
