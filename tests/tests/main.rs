@@ -49,6 +49,8 @@ mod scenario_reference;
 mod settings;
 mod silence;
 mod situation;
+mod system;
+mod system_weather;
 mod thesis_elections;
 mod thesis_joint;
 mod thesis_membership;

@@ -29,7 +29,7 @@ const PAIRS: usize = 5;
 const KEPT: usize = 4;
 
 /// The labs that are measured. A revision that does not have one says so.
-const LABS: &[&str] = &["raft", "locks", "cache", "queue", "detectors"];
+const LABS: &[&str] = &["raft", "locks", "cache", "queue", "detectors", "system"];
 
 /// A piece of work that the program knows.
 struct Work {

@@ -171,8 +171,8 @@ pub struct Names {
 
 impl Names {
     /// Whether all protocols share the nodes. Then the clients are workers and, as the last
-    /// `producers` of them, shops; the store and the post follow. Homes are no nodes: they live with
-    /// the first servers, and have numbers past the last node.
+    /// `producers` of them, shops; the store and the post follow. Homes are no nodes: they live
+    /// with the first servers, and have numbers past the last node.
     #[must_use]
     pub const fn is_shared(self) -> bool {
         self.vault && self.keeper

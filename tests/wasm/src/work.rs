@@ -12,12 +12,13 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
 /// The workload of each lab, the same as `bench::workload` says.
-const WORKLOADS: [(&str, &str); 5] = [
+const WORKLOADS: [(&str, &str); 6] = [
     ("raft", include_str!("../workloads/raft.json")),
     ("locks", include_str!("../workloads/locks.json")),
     ("cache", include_str!("../workloads/cache.json")),
     ("queue", include_str!("../workloads/queue.json")),
     ("detectors", include_str!("../workloads/detectors.json")),
+    ("system", include_str!("../workloads/system.json")),
 ];
 
 /// What a piece of work came to.

@@ -184,7 +184,8 @@ fn draw(dice: &mut Dice, demand: Demand) -> Climate {
     climate
 }
 
-/// The cluster of the lock lab, with each layer's settings, in the surroundings of the one that leads.
+/// The cluster of the lock lab, with each layer's settings, in the surroundings of the one that
+/// leads.
 fn config_of(layers: &[Climate], leading: usize, dice: &mut Dice) -> RaftConfig {
     let RaftConfig { network, transport, sync_min_us, sync_max_us, .. } = layers[leading].config;
     let mut config = RaftConfig {

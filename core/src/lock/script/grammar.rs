@@ -219,7 +219,8 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// A sale, if what follows `write` is one. Else nothing is read: a resource may be called `below`.
+    /// A sale, if what follows `write` is one. Else nothing is read: a resource may be called
+    /// `below`.
     fn sale(&mut self) -> Result<Option<Step>, ScriptError> {
         let mut ahead = self.text.split_whitespace();
         let resource = match (ahead.next(), ahead.next()) {
