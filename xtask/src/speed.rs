@@ -16,12 +16,13 @@ use std::fs;
 /// measures that and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
-const BUDGETS: [(&str, u64); 6] = [
+const BUDGETS: [(&str, u64); 7] = [
     ("raft", 1_976),
     ("locks", 3_270),
     ("cache", 2_675),
     ("queue", 2_947),
     ("detectors", 2_446),
+    ("system", 4_080),
     (COMMITS, 31_772),
 ];
 

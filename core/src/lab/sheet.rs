@@ -17,7 +17,6 @@ use super::reader::EventReader;
 use super::{Event, Session, What};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::message::Message;
-use crate::raft::participant::Timer;
 use crate::raft::store;
 use crate::sim::choice::Choice;
 use crate::sim::event::{EventId, LossReason};
@@ -226,7 +225,7 @@ impl Sheet {
                     self.echoes.push(event.id);
                 }
             }
-            What::TimedOut(Timer::Election | Timer::RequestTimeout) => {
+            What::TimedOut(timer) if timer.awaits_others() => {
                 self.dot(event, DotKind::Timer);
             }
             What::TimedOut(_) => self.dot(event, DotKind::Beat),

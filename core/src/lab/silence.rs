@@ -97,7 +97,7 @@ pub enum Hindrance {
 /// by itself was set then, and who counts as failed was last heard then.
 pub(super) fn awaited_since(session: &Session, event: &Event) -> Option<EventId> {
     match (&event.what, &event.causes[..]) {
-        (What::TimedOut(Timer::Election | Timer::RequestTimeout), &[since]) => {
+        (What::TimedOut(timer), &[since]) if timer.awaits_others() => {
             Some(since).filter(|since| since.step() < event.id.step())
         }
         (What::Noted(Note::Own(note)), &[_, since]) => {

@@ -72,6 +72,12 @@ impl Timer {
         Self::ALL[lodger * Self::PLAIN + usize::from(self.number())]
     }
 
+    /// Whether it runs out only where somebody else was waited for in vain.
+    #[must_use]
+    pub fn awaits_others(self) -> bool {
+        matches!(self.split().1, Self::Election | Self::RequestTimeout)
+    }
+
     /// Whose timer it is, and what that lodger calls it.
     #[must_use]
     pub fn split(self) -> (usize, Self) {

@@ -183,7 +183,16 @@ fn fact(text: &str, lab: Lab, names: Names) -> Result<Option<Fact>, (Wrong, Vec<
     let mut words = text.splitn(2, ' ');
     let word = plain(words.next().unwrap_or_default());
     let after = words.next().unwrap_or_default();
-    let Some(topic) = topics.iter().find(|topic| plain(topic.word) == word) else {
+    // Where a lab is made of others, several topics may have the same word: the one that fits
+    // counts.
+    let known = topics.iter().filter(|topic| plain(topic.word) == word);
+    let read = known.map(|topic| fact_about(topic, after, names));
+    let best = read.min_by_key(|read| match read {
+        Ok(Some(_)) => 0,
+        Err(_) => 1,
+        Ok(None) => 2,
+    });
+    let Some(best) = best else {
         let parts: Vec<&str> = text.split(' ').collect();
         let relates = |part: &&str| RELATIONS.iter().any(|(name, _)| name == part);
         if !parts.iter().any(relates) {
@@ -191,6 +200,15 @@ fn fact(text: &str, lab: Lab, names: Names) -> Result<Option<Fact>, (Wrong, Vec<
         }
         return Err((Wrong::NoSuchName(shortened(text)), forms(lab).collect()));
     };
+    best
+}
+
+/// Reads what follows the word of a topic.
+fn fact_about(
+    topic: &Topic,
+    after: &str,
+    names: Names,
+) -> Result<Option<Fact>, (Wrong, Vec<String>)> {
     let parts: Vec<&str> = after.splitn(topic.about.len() + 1, ' ').collect();
     let rest = parts.get(topic.about.len()).copied().unwrap_or_default();
     let about = topic.about.iter().zip(&parts).map(|(subject, part)| subject.read(part));
