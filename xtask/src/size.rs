@@ -30,6 +30,9 @@ const LAB_BUDGET_BYTES: usize = 150_000;
 /// The parts of the program that everybody is sent, if not at first.
 const FOR_ALL: [&str; 2] = ["desk", "judge"];
 
+/// The lab that is made of others and loads them first: what it shares is counted with them.
+const COMPOSED: &str = "system";
+
 /// The quality of hosts that compress ahead of time.
 const BEST: i32 = 11;
 
@@ -101,7 +104,8 @@ fn labs(loader: &str) -> BTreeMap<String, Vec<String>> {
         let own = file.split_once("_split_").and_then(|(_, part)| part.strip_suffix(".wasm"));
         let parts: Vec<&str> = own.map_or_else(|| users.split(", ").collect(), |own| vec![own]);
         if !parts.iter().any(|part| FOR_ALL.contains(part)) {
-            for lab in parts {
+            let is_shared = parts.len() > 1;
+            for lab in parts.into_iter().filter(|lab| !(is_shared && *lab == COMPOSED)) {
                 labs.entry(lab.to_string()).or_default().push(file.to_string());
             }
         }

@@ -9,9 +9,10 @@
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
 
-use std::future::Future;
+use std::future::{Future, poll_fn};
 use std::pin::Pin;
 use std::sync::OnceLock;
+use std::task::Poll;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::linearizability::Histories;
@@ -122,6 +123,20 @@ pub type Coming = Pin<Box<dyn Future<Output = bool>>>;
 /// Fetches a part and puts it in its place.
 #[derive(Clone, Copy, Debug)]
 pub struct Fetch(pub fn(Part) -> Coming);
+
+impl Fetch {
+    /// Fetches the labs that a lab is made of, all at once. `None`: one could not be had.
+    pub fn layers(self, lab: Lab) -> impl Future<Output = Option<()>> {
+        let mut layers: Vec<_> = lab.layers().iter().map(|lab| self.0(Part::Lab(*lab))).collect();
+        let mut have_come = true;
+        poll_fn(move |context| {
+            layers.retain_mut(|layer| {
+                layer.as_mut().poll(context).map(|came| have_come &= came).is_pending()
+            });
+            if layers.is_empty() { Poll::Ready(have_come.then_some(())) } else { Poll::Pending }
+        })
+    }
+}
 
 impl PartialEq for Fetch {
     /// The page has one, and never another.

@@ -20,8 +20,7 @@ pub fn share(message: &MessageView, now_us: u64) -> f64 {
 /// Where a message is drawn.
 #[must_use]
 pub fn place(message: &MessageView, layout: &Layout, now_us: u64) -> Point {
-    let (from, to) = (message.id.from.index(), message.id.to.index());
-    layout.lane(from, to).at(share(message, now_us))
+    layout.way(message).at(share(message, now_us))
 }
 
 /// Whether there are so many messages that they are drawn together.

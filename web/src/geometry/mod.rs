@@ -20,6 +20,7 @@ use crate::geometry::directions::directions;
 use crate::geometry::lane::shifted;
 
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::raft::view::MessageView;
 
 use crate::words::number::real;
 
@@ -92,6 +93,9 @@ impl Body {
     }
 }
 
+/// Where a node stands that has no part in the layer that is shown.
+const OFF_STAGE: Body = Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
+
 /// The places of a cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
@@ -123,6 +127,8 @@ pub struct Layout {
     pub(crate) cluster: usize,
     /// Where only some of the nodes begin to talk, how many: the first of all.
     pub(crate) speakers: Option<usize>,
+    /// How many of the last cards are no nodes, but parts of nodes that have another card.
+    pub(crate) lodgers: usize,
     /// Whose stage it is.
     pub(crate) lab: Lab,
     /// What else stands on it.
@@ -211,6 +217,7 @@ impl Layout {
             others: Vec::new(),
             cluster: usize::MAX,
             speakers: None,
+            lodgers: 0,
             lab: Lab::Raft,
             own: None,
         }
@@ -238,6 +245,7 @@ impl Layout {
             others: Vec::new(),
             cluster: usize::MAX,
             speakers: None,
+            lodgers: 0,
             lab: Lab::Raft,
             own: None,
         }
@@ -329,11 +337,15 @@ impl Layout {
         self.body(node).centre()
     }
 
+    /// How many discs and cards there are.
+    pub(crate) const fn bodies(&self) -> usize {
+        self.servers.len() + self.clients.len() + self.others.len()
+    }
+
     /// The node that stands at a place, with its ring.
     #[must_use]
     pub fn node_at(&self, place: Point) -> Option<usize> {
-        let nodes = self.servers.len() + self.clients.len() + self.others.len();
-        (0..nodes).find(|node| match self.body(*node) {
+        (0..self.bodies() - self.lodgers).find(|node| match self.body(*node) {
             Body::Disc { centre, radius } => centre.distance(place) <= radius.max(22.0) + RING_GAP,
             Body::Card { centre, half_width, half_height } => {
                 (centre.x - place.x).abs() <= half_width
@@ -365,7 +377,7 @@ impl Layout {
                     half_width: self.card_width / 2.0,
                     half_height: self.card_height / 2.0,
                 },
-                None => self.others[node - servers - self.clients.len()],
+                None => *self.others.get(node - servers - self.clients.len()).unwrap_or(&OFF_STAGE),
             },
         }
     }
@@ -395,6 +407,13 @@ impl Layout {
         }
         let (from, to) = (self.body(from), self.body(to));
         Lane::straight(from.edge(to.centre()), to.edge(from.centre()))
+    }
+
+    /// Where a message flies.
+    #[must_use]
+    pub fn way(&self, message: &MessageView) -> Lane {
+        let usual = || self.lane(message.id.from.index(), message.id.to.index());
+        STAGES.of(self.lab).way(self, message).unwrap_or_else(usual)
     }
 
     /// Where messages of one direction fly: beside the middle, on the right as one looks ahead, so

@@ -200,10 +200,12 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
         let left = duration(due_us.saturating_sub(now_us));
         let whole = duration(due_us.saturating_sub(set_us));
         let name = page.language.running_timer(timer);
+        let whose = page.language.lodger(timer.split().0);
+        let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));
         let fire = page.language.fire();
         html! {
-            <div key={timer.name()} class="timer">
-                <dt>{ name }</dt>
+            <div key={name.clone()} class="timer">
+                <dt>{ name.clone() }</dt>
                 <dd>{ format!("{left} / {whole}") }</dd>
                 <dd class="remark">
                     <button

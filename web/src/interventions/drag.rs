@@ -133,8 +133,8 @@ impl Drag {
     fn aim_message(&self, view: &RaftView, layout: &Layout, id: MessageId) -> Aim {
         let message = view.messages.iter().find(|message| message.id == id);
         let Some(message) = message else { return Aim::Nothing };
-        let (from, to) = (id.from.index(), id.to.index());
-        let share = layout.lane(from, to).nearest(self.at).max(0.02);
+        let to = id.to.index();
+        let share = layout.way(message).nearest(self.at).max(0.02);
         if share >= ARRIVES || layout.node_at(self.at) == Some(to) {
             return Aim::Deliver(id);
         }

@@ -167,7 +167,7 @@ impl Language {
 
     /// The name of a timer.
     #[must_use]
-    pub const fn running_timer(self, timer: Timer) -> &'static str {
+    pub fn running_timer(self, timer: Timer) -> &'static str {
         match timer {
             Timer::Election => choose!(self, "election timer", "timer pemilihan"),
             Timer::Heartbeat => choose!(self, "next heartbeat", "heartbeat berikutnya"),
@@ -181,6 +181,7 @@ impl Language {
             Timer::Silence => choose!(self, "a silence is too long", "diam terlalu lama"),
             Timer::Probe => choose!(self, "next in SWIM", "berikutnya di SWIM"),
             Timer::OtherProbe => choose!(self, "next in Lifeguard", "berikutnya di Lifeguard"),
+            Timer::Lodged(_) => self.running_timer(timer.split().1),
         }
     }
 

@@ -92,7 +92,8 @@ impl NewRun {
             value.map(|value| Blank::Field(field).write(value)).unwrap_or_default()
         };
         let lab = config.lab();
-        let own = AnySetting::all().filter(|setting| setting.lab() == lab && lab != Lab::Raft);
+        let own =
+            AnySetting::all().filter(|setting| setting.is_of(lab) && setting.lab() != Lab::Raft);
         let own = own.filter_map(|setting| Some((setting, config.setting(setting)?.to_string())));
         let voters = if config.voters == 0 { String::new() } else { config.voters.to_string() };
         Self {
@@ -176,7 +177,7 @@ impl NewRun {
     }
 
     /// A number; `None` where there is no load.
-    fn value(&self, field: Field) -> Result<Option<i64>, Fault> {
+    pub(crate) fn value(&self, field: Field) -> Result<Option<i64>, Fault> {
         let place = Field::ALL.iter().position(|other| *other == field);
         let text = place.and_then(|place| self.texts.get(place)).map_or("", |text| text.trim());
         if field == Field::Load && text.is_empty() {

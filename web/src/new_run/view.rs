@@ -80,7 +80,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                         }
                     </div>
                     <h3>{ page.language.bugs() }</h3>
-                    { parts.own_bugs() }
+                    { for [lab].iter().chain(lab.layers()).map(|lab| parts.own_bugs(*lab)) }
                     if lab.has_raft() {
                         { for Area::ALL.map(|area| parts.bugs(area)) }
                     }
@@ -120,8 +120,7 @@ impl Parts<'_> {
     }
 
     /// The bugs that only this lab has.
-    pub(crate) fn own_bugs(&self) -> Html {
-        let lab = self.new_run.lab;
+    pub(crate) fn own_bugs(&self, lab: Lab) -> Html {
         let own = AnyBug::all().filter(|bug| bug.lab() == lab && lab != Lab::Raft);
         let own: Vec<Html> = own.map(|bug| self.own_bug(bug)).collect();
         if own.is_empty() {

@@ -48,7 +48,7 @@ impl Target {
         match self {
             Self::Commit | Self::Leader | Self::Role | Self::RoleHere => lab.has_raft(),
             Self::Message | Self::Fault | Self::Failure => true,
-            Self::Own(mark) => mark.lab() == lab,
+            Self::Own(mark) => mark.lab() == lab || lab.layers().contains(&mark.lab()),
         }
     }
 
@@ -82,7 +82,7 @@ pub fn breakpoints(lab: Lab, names: Names) -> Vec<Landmark> {
     let of_raft = [Landmark::Leader, Landmark::Commit, Landmark::RoleChange(None)];
     let mut all: Vec<_> = of_raft.into_iter().filter(|_| has_roles).collect();
     all.extend([Landmark::Fault, Landmark::Failure(None)]);
-    all.extend(OwnMark::all().filter(|mark| mark.lab() == lab).map(Landmark::Own));
+    all.extend(OwnMark::all().filter(|mark| Target::Own(*mark).is_of(lab)).map(Landmark::Own));
     let servers = names.nodes().filter(|(node, _)| has_roles && node.0 < names.servers);
     all.extend(servers.map(|(node, _)| Landmark::RoleChange(Some(node))));
     all.extend(names.nodes().map(|(node, _)| Landmark::MessageTo(node)));

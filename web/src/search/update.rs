@@ -164,7 +164,9 @@ fn look_on(search: &mut Search, run: &mut Run) -> Vec<Request> {
         return vec![Request::Hush, Request::Inspect];
     }
     let event = found.event.and_then(|event| event_of(run, event));
-    if let Some(line) = event.as_ref().and_then(|event| STAGES.of(run.scene.lab).line_of(event)) {
+    if let Some(line) =
+        event.as_ref().and_then(|event| STAGES.of(run.scene.layout.lab).line_of(event))
+    {
         run.focus.line = line;
     }
     playback::set_out(run, found.goal());

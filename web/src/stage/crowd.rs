@@ -41,7 +41,7 @@ pub fn flocks(
     for message in view.messages.iter().filter(|message| !apart(message)) {
         let of_kind = flocks.iter_mut().find(|flock| flock.kind == message.kind);
         let Some(flock) = of_kind else { continue };
-        let lane = layout.lane(message.id.from.index(), message.id.to.index());
+        let lane = layout.way(message);
         let share = share(message, view.time_us);
         let [at, behind] = [lane.at(share), lane.behind(share, TRAIL)].map(|at| (at.x, at.y));
         strokes::line(&mut flock.trails, behind, at);
@@ -60,7 +60,7 @@ pub fn crosses(view: &RaftView, layout: &Layout) -> String {
     let mut path = String::new();
     for message in &view.messages {
         let Some(breaks_us) = message.breaks_us else { continue };
-        let lane = layout.lane(message.id.from.index(), message.id.to.index());
+        let lane = layout.way(message);
         let at =
             lane.at(crate::words::number::fraction(message.sent_us, message.due_us, breaks_us));
         strokes::mark(&mut path, (at.x, at.y), CROSS);
@@ -106,7 +106,7 @@ mod tests {
         assert_eq!(crosses(&view, &layout), "");
         let message = &mut view.messages[0];
         message.breaks_us = Some(message.due_us);
-        let end = layout.lane(message.id.from.index(), message.id.to.index()).to;
+        let end = layout.way(message).to;
         let mut cross = String::new();
         strokes::mark(&mut cross, (end.x, end.y), CROSS);
         assert_eq!(crosses(&view, &layout), cross);

@@ -55,7 +55,7 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     };
     // What those say to each other who begin to talk is little; lines between all of them would be
     // many.
-    let count = usize::from(names.count());
+    let count = layout.bodies();
     let (first, others) = match layout.speakers {
         Some(speakers) if speakers == count => (count, 0..count),
         Some(speakers) => (speakers, speakers..count),

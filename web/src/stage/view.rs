@@ -75,6 +75,7 @@ pub(crate) fn drawing(
     let apart: Vec<_> = view.messages.iter().filter(|message| is_apart(run, message)).collect();
     let chips: Vec<_> =
         apart.iter().map(|message| chip(run, message, (own.says)(message))).collect();
+    let servers = view.servers.iter().take(layout.server_count());
     let lifts = lifts(&chips);
     let marks = apart.into_iter().zip(lifts);
     let marks = marks.map(|(message, lift)| stage.message(message, lift));
@@ -105,7 +106,7 @@ pub(crate) fn drawing(
             </g>
             <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
             <g>{ own.backdrop.clone() }</g>
-            <g>{ for view.servers.iter().map(|server| stage.server(server)) }</g>
+            <g>{ for servers.map(|server| stage.server(server)) }</g>
             <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
             <path class="cross" d={crowd::crosses(view, layout)} />
@@ -173,8 +174,7 @@ impl Stage<'_> {
     fn message(&self, message: &MessageView, lift: f64) -> Html {
         let Self { run, page, own, .. } = *self;
         let scene = &run.scene;
-        let (from, to) = (message.id.from.index(), message.id.to.index());
-        let lane = scene.layout.lane(from, to);
+        let lane = scene.layout.way(message);
         let share = flight::share(message, scene.view.time_us);
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
         // Rounded: else it would differ, by nothing that can be seen, in every frame.

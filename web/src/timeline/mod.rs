@@ -203,7 +203,7 @@ impl Timeline {
     pub fn input<'a>(&'a self, run: &'a Run, frame: Frame, cone: Option<&'a Cone>) -> Input<'a> {
         Input {
             session: &run.session,
-            line: run.focus.line,
+            line: run.aspect(),
             branch: run.session.current_branch(),
             frame,
             sheet: self.reading.sheet(),

@@ -265,8 +265,9 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame, branch: Option<
             | NodeName::Client(_)
             | NodeName::Producer(_)
             | NodeName::Home(_)
+            | NodeName::Worker(_)
             | NodeName::Bus => (name.to_string(), None),
-            NodeName::Vault => (name.to_string(), Some("small")),
+            NodeName::Vault | NodeName::Store | NodeName::Post => (name.to_string(), Some("small")),
             NodeName::Collector => ("coll.".to_owned(), Some("small")),
             NodeName::Keeper => ("keep.".to_owned(), Some("small")),
             NodeName::Ledger => ("ledg.".to_owned(), Some("small")),

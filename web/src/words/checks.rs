@@ -203,6 +203,26 @@ impl Language {
                 "It rests on client sessions, which were off.",
                 "Uji ini bertumpu pada sesi klien, yang sedang mati.",
             ),
+            Assumption::KnownOrdersOff => choose!(
+                self,
+                "It rests on a store that knows orders by their numbers, which was off.",
+                "Uji ini bertumpu pada gudang yang mengenali nomor pesanan, yang sedang mati.",
+            ),
+            Assumption::EffectsOnceOff => choose!(
+                self,
+                "It rests on a post that knows orders by their numbers, which was off.",
+                "Uji ini bertumpu pada pos yang mengenali nomor pesanan, yang sedang mati.",
+            ),
+            Assumption::OrderAbandoned => choose!(
+                self,
+                "An order ended between its sale and its message: its shop crashed or gave up.",
+                "Pesanan terhenti di antara penjualan dan pesannya: tokonya mati atau menyerah.",
+            ),
+            Assumption::DeadLetter => choose!(
+                self,
+                "The queue gave a message up after too many deliveries.",
+                "Antrean menyerah pada sebuah pesan yang terlalu sering diberikan.",
+            ),
             Assumption::CheckQuorumOff => choose!(
                 self,
                 "It rests on check quorum, which was off.",

@@ -333,8 +333,9 @@ impl Language {
 
     /// What a timer is called.
     #[must_use]
-    pub const fn timer(self, timer: Timer) -> &'static str {
+    pub fn timer(self, timer: Timer) -> &'static str {
         match timer {
+            Timer::Lodged(_) => self.timer(timer.split().1),
             Timer::Election => choose!(self, "election timer", "Timer pemilihan"),
             Timer::Heartbeat => choose!(self, "heartbeat timer", "Timer heartbeat"),
             Timer::RequestTimeout => choose!(self, "request timeout", "Timeout permintaan"),

@@ -13,6 +13,7 @@ use crate::branches;
 use crate::interventions;
 use crate::interventions::view::Offer;
 use crate::interventions::{Action, Command, Deed, Request};
+use crate::labs;
 use crate::run::{Reason, Selection};
 use crate::story;
 use crate::words::Language;
@@ -43,7 +44,11 @@ pub(crate) fn deed(model: &Model, command: Command) -> Result<Deed, Reason> {
 /// What it comes to in a lab that has rules of its own.
 fn own_deed(model: &Model, command: Command) -> Option<Result<Deed, Reason>> {
     // While the run travels nothing can be done, whatever the lab: the shared rules say so.
-    if model.run.session.is_travelling() { None } else { lab_page(model).deed(&model.run, command) }
+    if model.run.session.is_travelling() {
+        None
+    } else {
+        labs::page(model.run.scene.lab).deed(&model.run, command)
+    }
 }
 
 /// An intervention as it is offered now.

@@ -28,9 +28,9 @@ use crate::words::Language;
 /// What every component may need.
 pub type Context = Page<Action>;
 
-/// What the lab whose run is shown adds to the page.
+/// What the lab on the stage adds to the page: the run's own, or one of its layers.
 pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
-    page_of(model.run.session.config().lab())
+    page_of(model.run.scene.layout.lab)
 }
 
 /// What is said of this moment: the story's sentence, a caption, or what is going on.

@@ -9,6 +9,7 @@ use crate::app::model::Model;
 use crate::app::parts::desk;
 use crate::app::view::{Context, lab_page, notice};
 use crate::interventions;
+use crate::labs;
 use crate::metrics;
 use crate::run::embed::{Control, shows};
 use crate::saved;
@@ -55,7 +56,7 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
         marks: marked(model, page),
         menu: desk().map(|desk| desk.menu(model, page)).unwrap_or_default(),
         says: &|message| lab.says(&shown, message, lit),
-        is_dim: &|message| lit.is_some() && lab.transaction(&model.run, message) != lit,
+        is_dim: &|message| lab.is_dim(&model.run, message, lit),
     };
     let page = page.of(Action::Interventions);
     stage::view::drawing(&model.run, &model.interventions, &page, &own)
@@ -79,7 +80,9 @@ fn marked(model: &Model, page: &Context) -> Html {
 fn actions(model: &Model, page: &Context) -> Html {
     let own = page.of(Action::Interventions);
     let offer = |command| features::interventions::offer(model, command, page.language);
-    let form = |form: &Own| lab_page(model).tool(&model.shown(), &page.of(Action::from), form);
+    let form = |form: &Own| {
+        labs::page(model.run.scene.lab).tool(&model.shown(), &page.of(Action::from), form)
+    };
     interventions::view::bar(&model.interventions, &model.run, &own, offer, form)
 }
 
@@ -104,6 +107,7 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
                 </h2>
                 <p class="subline">{ remark }</p>
             </div>
+            { labs::page(model.run.scene.lab).layers(&model.run, &page.of(Action::from)) }
             { own.legend(&page.of(Action::from)) }
             if embedded {
                 <button

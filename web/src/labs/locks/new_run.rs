@@ -140,6 +140,7 @@ impl Parts<'_> {
         let Some(text) = locks.scripts.get(place) else { return Html::default() };
         let shown = crate::labs::locks::form::resources(shown);
         let editor = Editor {
+            sells: false,
             name: &name,
             label: self.page.language.script_of(&name),
             text,

@@ -40,6 +40,9 @@ pub(crate) fn ordered(run: &Run, tool: &mut Tool, ordered: Ordered) -> Vec<Reque
 pub(crate) fn start(run: &Run, tool: &mut Tool, at_once: bool) -> Vec<Request> {
     let Some(form) = tool.own::<ScriptForm>() else { return Vec::new() };
     let Ok(script) = form.script() else { return Vec::new() };
+    if !form.can_run(&run.session) {
+        return Vec::new();
+    }
     let client = form.client;
     if run.session.is_travelling() {
         return vec![Request::Say(Reason::Travelling)];

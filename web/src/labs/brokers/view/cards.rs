@@ -1,6 +1,5 @@
 //! Everybody on the stage of the queue lab: a card each, and on it what they have.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::lab::brokers::QueueView;
 use lockstep_core::lab::brokers::view::{
     BrokerView, ConsumerView, KeeperView, LedgerView, MessageItem, MessageState, ProducerView,
@@ -223,7 +222,7 @@ impl Stage<'_> {
     }
 
     fn keeper(&self, keeper: &KeeperView) -> Html {
-        let name = NodeName::Keeper.to_string();
+        let name = self.shown.run.session.names().name(keeper.node).to_string();
         let who = Who { node: keeper.node, name, up: keeper.up, paused: keeper.paused };
         let ring =
             format!("{} {}", self.page.language.queue(QueueWord::Ring), self.view.ring.epoch);
@@ -232,7 +231,7 @@ impl Stage<'_> {
     }
 
     fn ledger(&self, ledger: &LedgerView) -> Html {
-        let name = NodeName::Ledger.to_string();
+        let name = self.shown.run.session.names().name(ledger.node).to_string();
         let who = Who { node: ledger.node, name, up: ledger.up, paused: ledger.paused };
         let second = self.page.language.queue_effects(ledger.effects, ledger.messages);
         self.card(&who, classes!("small"), String::new(), Self::line(second))

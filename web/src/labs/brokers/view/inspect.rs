@@ -177,7 +177,11 @@ impl Inside<'_> {
         }
         facts.extend(ring.shares.iter().map(share));
         let state = condition(keeper.up, keeper.paused, LaneState::Idle);
-        self.whole((keeper.node, NodeName::Keeper.to_string(), state), facts, Html::default())
+        self.whole(
+            (keeper.node, self.shown.run.session.names().name(keeper.node).to_string(), state),
+            facts,
+            Html::default(),
+        )
     }
 
     fn ledger(&self, ledger: &LedgerView) -> Html {
@@ -186,6 +190,10 @@ impl Inside<'_> {
             self.fact(QueueWord::OfMessages, ledger.messages.to_string()),
         ];
         let state = condition(ledger.up, ledger.paused, LaneState::Idle);
-        self.whole((ledger.node, NodeName::Ledger.to_string(), state), facts, Html::default())
+        self.whole(
+            (ledger.node, self.shown.run.session.names().name(ledger.node).to_string(), state),
+            facts,
+            Html::default(),
+        )
     }
 }

@@ -19,7 +19,10 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
     let language = page.language;
     let word = |word| language.queue(word);
     let longest = usize::try_from(LONGEST_TEXT).unwrap_or(usize::MAX);
-    let producers = names.nodes().filter(|(_, name)| matches!(name, NodeName::Producer(_)));
+    let producers = names.nodes().filter(|(_, name)| match name {
+        NodeName::Client(_) => names.is_shared(),
+        name => matches!(name, NodeName::Producer(_)),
+    });
     let producers = producers.map(|(node, name)| (node.0, name.to_string()));
     let fates = (0..).zip(Fate::ALL).map(|(nth, fate)| (nth, language.queue_fate(fate).to_owned()));
     let changed = |change: fn(&mut PutForm, String)| {

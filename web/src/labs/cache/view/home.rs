@@ -144,7 +144,7 @@ impl Props {
 fn HomeCard(props: &Props) -> Html {
     let page = &props.page;
     let Props { node, name, layout, condition, head, selected, armed, .. } = props;
-    let area = layout.card(node.index());
+    let area = layout.home_card(*node);
     let is_wide = area.width >= COLUMNS_FROM;
     let state = match condition {
         (false, _) => Some(("down", Word::Down)),
@@ -242,7 +242,7 @@ fn line_row(
     is_wide: bool,
 ) -> Html {
     let Props { layout, node, .. } = props;
-    let area = layout.card(node.index());
+    let area = layout.home_card(*node);
     let places = layout.cache().map(|places| (places.home_head, places.home_row));
     let (head, pitch) = places.unwrap_or_default();
     let top = head + pitch * real(nth as u64);

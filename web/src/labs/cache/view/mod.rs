@@ -60,7 +60,7 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
     let messages = shown.run.scene.view.messages.iter();
     let of_lit = messages.filter(|message| lit.is_some() && transaction(shown.run, message) == lit);
     let way = |message: &MessageView| {
-        let lane = layout.lane(message.id.from.index(), message.id.to.index());
+        let lane = layout.way(message);
         line("way-of", lane, message.name.to_string())
     };
     let card = |one| node::card(shown, page, cache, one, flags, chosen);

@@ -45,7 +45,10 @@ pub(in crate::labs::detectors) fn figures(
                 <thead><tr>{ for heads.map(head) }</tr></thead>
                 <tbody>{ for view.metrics.iter().map(row) }</tbody>
             </table>
-            { tradeoff(shown, page) }
+            // A sweep replays faults on detectors alone, which have no other nodes.
+            if shown.run.scene.lab.layers().is_empty() {
+                { tradeoff(shown, page) }
+            }
         </div>
     }
 }

@@ -7,7 +7,9 @@ use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::interventions::{Action as Act, view as tools};
-use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm, Snippet, cut, resources, stranger};
+use crate::labs::locks::form::{
+    LONGEST_SCRIPT, ScriptForm, Snippet, cut, orders, resources, stranger,
+};
 use crate::labs::locks::update::{Ordered, is_busy};
 use crate::labs::{Action, Shown};
 use crate::ui::{ENTER, Page};
@@ -27,6 +29,8 @@ pub(crate) struct Editor<'a> {
     pub(crate) change: Callback<String>,
     /// Enter is pressed; with Shift it begins a line, as it does where nothing else is to happen.
     pub(crate) enter: Option<Callback<()>>,
+    /// Whether it may be an order.
+    pub(crate) sells: bool,
     /// What can be locked.
     pub(crate) resources: &'a [Resource],
 }
@@ -109,11 +113,15 @@ impl Editor<'_> {
             };
         }
         let script: Option<Script> = self.text.parse().ok();
+        if !self.sells && script.as_ref().is_some_and(Script::is_order) {
+            return html! { <span class="wrong">{ language.only_shops() }</span> };
+        }
         let stranger = script.as_ref().and_then(|script| stranger(script, self.resources));
         match stranger {
             Some(resource) => html! {
                 <span class="unwise">{ format!("⚠ {}", language.no_such_resource(resource)) }</span>
             },
+            None if self.sells => html! { language.order_hint() },
             None => html! { language.script_hint() },
         }
     }
@@ -139,8 +147,9 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &S
         change: typed(page, form),
         enter: Some(Callback::from(move |()| send.emit(enter.clone()))),
         resources: &resources,
+        sells: !orders(&shown.run.session, form.client).is_empty(),
     };
-    let wrong = editor.error().is_some();
+    let wrong = !form.can_run(&shown.run.session);
     let (stop, after) = [Ordered::Stop(form.client), Ordered::RunAfter].map(Action::from).into();
     html! {
         <form class="tools asking scripting" aria-label={language.script()} {onsubmit}>
@@ -227,6 +236,7 @@ mod tests {
             change: Callback::noop(),
             enter: None,
             resources: &[],
+            sells: false,
         };
         editor.error()
     }

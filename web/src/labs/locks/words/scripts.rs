@@ -12,6 +12,24 @@ impl Language {
         say!(self, "{problem} (character {at})", "{problem} (karakter {at})")
     }
 
+    /// Why an order is refused.
+    pub(crate) const fn only_shops(self) -> &'static str {
+        choose!(
+            self,
+            "only a shop of the whole system knows “ask” and “write below”",
+            "hanya toko di lab Sistem yang mengenal “ask” dan “write below”"
+        )
+    }
+
+    /// What the steps of an order do.
+    pub(crate) const fn order_hint(self) -> &'static str {
+        choose!(
+            self,
+            "“ask price” reads the cache, “write below” sells, “ask send” tells the queue.",
+            "“ask price” membaca cache, “write below” menjual, “ask send” mengabari antrean."
+        )
+    }
+
     fn script_problem(self, problem: Problem) -> String {
         match problem {
             Problem::Expected(expected) => self.expected(expected).to_owned(),
@@ -33,6 +51,10 @@ impl Language {
             }
             Problem::NothingToRepeat => {
                 choose!(self, "there is nothing to repeat", "tidak ada yang diulang").to_owned()
+            }
+            Problem::SecondSale => {
+                choose!(self, "an order sells one piece", "satu pesanan menjual satu barang")
+                    .to_owned()
             }
             Problem::TooManySteps => {
                 say!(self, "more than {MOST_STEPS} steps", "lebih dari {MOST_STEPS} langkah")
@@ -66,6 +88,16 @@ impl Language {
                 self,
                 "here should stand a time, like 20ms",
                 "di sini seharusnya waktu, misalnya 20ms",
+            ),
+            Expected::Pieces => choose!(
+                self,
+                "here should stand how many pieces",
+                "di sini seharusnya jumlah barang"
+            ),
+            Expected::Errand => choose!(
+                self,
+                "here should stand “price” or “send”",
+                "di sini seharusnya “price” atau “send”"
             ),
             Expected::Token => {
                 choose!(self, "here should stand a token", "di sini seharusnya sebuah token")

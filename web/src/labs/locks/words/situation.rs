@@ -324,6 +324,7 @@ impl Language {
             }
             Why::Aborted(Some(cause)) => self.abort_cause(cause),
             Why::Aborted(None) => choose!(self, "aborted", "dibatalkan"),
+            Why::SoldOut => choose!(self, "sold out", "habis"),
             Why::LostSession => choose!(self, "session over", "sesi berakhir"),
         }
     }

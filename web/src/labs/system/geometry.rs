@@ -1,0 +1,168 @@
+//! Where things stand: a card for each machine, and a row through all cards for each layer.
+//!
+//! Shops stand left of the machines; workers, store and post right of them, and on a phone all of
+//! these below. An open row takes its room from the others, so the drawing keeps its size.
+
+use lockstep_core::lab::raft::view::MessageView;
+use lockstep_core::lab::{Lab, Names, Session};
+
+use crate::geometry::{Area, Form, Lane, Layout, Point, STAGES};
+use crate::labs::system::layers;
+use crate::labs::system::layers::ROWS;
+use crate::table::Own;
+
+/// The height of a card's head.
+pub(super) const HEAD: f64 = 26.0;
+/// From one line of a card to the next.
+pub(super) const LINE: f64 = 17.0;
+/// The height of a row while another one is open.
+const FOLDED: f64 = 25.0;
+/// The room below the table, where cut links are drawn.
+const FOOT: f64 = 14.0;
+/// Between cards that stand close.
+const GAP: f64 = 4.0;
+
+/// What stands on the stage besides cards.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Places {
+    /// The rows, in the order of [`ROWS`].
+    pub(super) rows: [Area; 5],
+    /// The width of their names.
+    pub(super) label: f64,
+    /// The one that is open.
+    pub(super) open: Option<Lab>,
+}
+
+impl Places {
+    fn bottom(&self) -> f64 {
+        self.rows[ROWS.len() - 1].bottom()
+    }
+
+    /// Whether a card goes through all rows.
+    pub(super) fn spans(&self, card: Area) -> bool {
+        card.top < HEAD && card.bottom() > self.bottom() - 1.0
+    }
+}
+
+/// The table's places; nothing while a layer is alone.
+pub(super) fn places(layout: &Layout) -> Option<&Places> {
+    layout.own.as_ref()?.get()
+}
+
+/// The row that is open.
+pub(super) fn open(layout: &Layout) -> Option<Lab> {
+    places(layout)?.open
+}
+
+/// The table of machines and layers.
+pub(super) fn table(names: Names, form: Form, told: bool, open: Option<Lab>) -> Layout {
+    let (width, label, row) = match form {
+        Form::Wide if told => (1_000.0, 92.0, 50.0),
+        Form::Wide => (900.0, 92.0, 42.0),
+        Form::Narrow => ((80.0 + 78.0 * f64::from(names.servers)).max(378.0), 80.0, 45.0),
+    };
+    let mut bottom = HEAD + 1.0;
+    let rows = ROWS.map(|lab| {
+        let height = match open {
+            Some(open) if open == lab => row + 4.0 * (row - FOLDED),
+            // A finger needs the whole row.
+            Some(_) if form == Form::Wide => FOLDED,
+            _ => row,
+        };
+        bottom += height;
+        Area::new(0.0, bottom - height, width, height)
+    });
+    let room = Area::new(label, 1.0, width - label - 2.0, bottom - 1.0);
+    let (frame, cards) = match form {
+        Form::Wide => (Layout::wide_frame(names.servers), side_by_side(names, room)),
+        Form::Narrow => (Layout::narrow_frame(names.servers), machines_first(names, room)),
+    };
+    Layout {
+        width,
+        height: cards.iter().map(|card| card.bottom() + 1.0).fold(bottom + FOOT, f64::max),
+        told,
+        others: cards.iter().map(|card| card.card()).collect(),
+        speakers: Some(cards.len()),
+        lab: Lab::System,
+        own: Some(Own::new(Places { rows, label, open })),
+        ..frame
+    }
+}
+
+/// The nth of so many columns, with gaps between them.
+fn column(room: Area, nth: u8, of: u8, gap: f64) -> Area {
+    let column = Area { width: room.width + gap, ..room }.column(nth, of);
+    Area { width: column.width - gap, ..column }
+}
+
+/// So many cards above each other.
+fn stack(room: Area, count: u8) -> impl Iterator<Item = Area> {
+    let pitch = (room.height + GAP) / f64::from(count);
+    (0..count).map(move |nth| Area {
+        top: room.top + pitch * f64::from(nth),
+        height: pitch - GAP,
+        ..room
+    })
+}
+
+fn side_by_side(names: Names, room: Area) -> Vec<Area> {
+    let Names { servers, clients, producers: shops, .. } = names;
+    let gap = if servers > 3 { GAP } else { room.width / 50.0 };
+    let nth = |nth| column(room, nth, servers + 3, gap);
+    let mut cards: Vec<Area> = (1..=servers).map(nth).collect();
+    for (place, count) in [(servers + 1, clients - shops), (0, shops), (servers + 2, 2)] {
+        cards.extend(stack(nth(place), count));
+    }
+    cards
+}
+
+fn machines_first(names: Names, room: Area) -> Vec<Area> {
+    let Names { servers, clients, producers: shops, .. } = names;
+    let (width, height) = (room.left + room.width - 2.0, HEAD + LINE + GAP);
+    let below = |nth: u8| {
+        Area::new(2.0, room.bottom() + FOOT + f64::from(nth) * (height + GAP), width, height)
+    };
+    let (workers, in_row) = (clients - shops, (clients - shops + 2).min(4));
+    let small = |nth: u8| column(below(shops + nth / in_row), nth % in_row, in_row, GAP);
+    let mut cards: Vec<Area> = (0..servers).map(|nth| column(room, nth, servers, GAP)).collect();
+    cards.extend((0..workers).map(small));
+    cards.extend((0..shops).map(below));
+    cards.extend((workers..workers + 2).map(small));
+    cards
+}
+
+/// A layer as in its own lab.
+pub(super) fn alone(session: &Session, form: Form, lab: Lab) -> Layout {
+    let names = session.names();
+    match lab {
+        Lab::Raft => Layout::new(names.servers, 0, form),
+        Lab::Cache => {
+            Layout { lodgers: names.homes.into(), ..STAGES.of(lab).layout(session, form) }
+        }
+        Lab::Brokers => Layout::of_queue(
+            Names { clients: names.clients - names.producers, ..names },
+            form,
+            false,
+        ),
+        _ => STAGES.of(lab).layout(session, form),
+    }
+}
+
+/// A message flies along the foot of its row, where it covers no words. It leaves the row only
+/// for a card that the row does not go through.
+pub(super) fn way(layout: &Layout, message: &MessageView) -> Option<Lane> {
+    let row = ROWS.iter().position(|lab| *lab == layers::of(message))?;
+    let y = places(layout)?.rows[row].bottom() - 2.0;
+    let [from, to] = [message.id.from, message.id.to].map(|node| {
+        let card = layout.card(node.index());
+        Point::new(card.middle(), y.max(card.top).min(card.bottom()))
+    });
+    Some(Lane { from, to, via: Some(Point::new(f64::midpoint(from.x, to.x), y)) })
+}
+
+/// A link is that of all layers: an arc below the table.
+pub(super) fn link(layout: &Layout, from: usize, to: usize) -> Option<Lane> {
+    let y = places(layout)?.bottom();
+    let [from, to] = [from, to].map(|node| Point::new(layout.place(node).x, y));
+    Some(Lane { from, to, via: Some(Point::new(f64::midpoint(from.x, to.x), y + FOOT * 1.3)) })
+}

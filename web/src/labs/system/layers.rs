@@ -1,0 +1,75 @@
+//! What belongs to which layer.
+
+use lockstep_core::lab::brokers::QueueView;
+use lockstep_core::lab::raft::view::{MessageView, RaftView};
+use lockstep_core::lab::registry::messages::OwnMessageView;
+use lockstep_core::lab::system::lanes;
+use lockstep_core::lab::{Lab, NodeName};
+
+use crate::geometry::Layout;
+use crate::labs::system::{geometry, own};
+use crate::ui::kinds::{Group, look};
+
+/// The rows of the table, from the top.
+pub(super) const ROWS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];
+
+/// The layer whose protocol a message speaks.
+pub(super) const fn of(message: &MessageView) -> Lab {
+    match (&message.own, message.from, message.to) {
+        (Some(OwnMessageView::Coherence(_)), ..) => Lab::Cache,
+        (Some(OwnMessageView::Packet(_)), ..) => Lab::Brokers,
+        (Some(OwnMessageView::Speech(_)), ..) => Lab::Detectors,
+        (_, NodeName::Server(_), NodeName::Server(_)) => Lab::Raft,
+        _ => Lab::Locks,
+    }
+}
+
+/// The message of the queue that a message on its way is about.
+pub(super) fn carried(message: &MessageView) -> Option<&str> {
+    let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+    packet.message.as_deref()
+}
+
+/// The order that a message of the queue stands for; its own name if it stands for none.
+pub(super) fn order_in<'a>(queue: &'a QueueView, name: &'a str) -> &'a str {
+    let first = queue.message(name).and_then(|message| message.body.split(' ').next());
+    first.filter(|word| word.contains('-')).unwrap_or(name)
+}
+
+/// Whether a message takes an order further.
+pub(super) fn is_of_order(message: &MessageView) -> bool {
+    let is_of_shop =
+        [message.from, message.to].iter().any(|end| matches!(end, NodeName::Client(_)));
+    carried(message).is_some() || is_of_shop && look(message.kind).group != Group::Beats
+}
+
+/// What the lanes are painted for: the layer that is open, or alone.
+pub(super) fn aspect(layout: &Layout, line: u8) -> u8 {
+    match geometry::open(layout).unwrap_or(layout.lab) {
+        Lab::Cache => lanes::LINES + line,
+        Lab::Brokers => lanes::QUEUE,
+        Lab::Detectors => lanes::DETECTORS + line,
+        _ => lanes::RAFT,
+    }
+}
+
+/// Leaves in a view what the lab on the stage would see of it.
+pub(super) fn stage(layout: &Layout, view: &mut RaftView) {
+    // What a cache says to the home on its own machine never enters the network.
+    view.messages.retain(|message| message.id.from != message.id.to);
+    let lab = layout.lab;
+    if lab == Lab::System {
+        return;
+    }
+    let nodes = own(view).shop.nodes.iter().take(layout.bodies() - layout.lodgers);
+    let cast: Vec<NodeName> = nodes.map(|(name, _)| *name).collect();
+    let is_there = |(from, to): &(NodeName, NodeName)| cast.contains(from) && cast.contains(to);
+    let is_shown = |layer| layer == lab || layer == Lab::Raft && lab.has_raft();
+    view.messages.retain(|message| is_shown(of(message)) && is_there(&(message.from, message.to)));
+    for links in [&mut view.cuts, &mut view.clogged, &mut view.broken, &mut view.opening] {
+        links.retain(is_there);
+    }
+    if !lab.has_raft() {
+        view.servers.clear();
+    }
+}

@@ -1,0 +1,168 @@
+//! The page's part of the whole system: a table of machines and layers.
+//!
+//! What is of one layer is handed on to that layer's lab, through the tables of labs, so that none
+//! of its code lies in this part. A layer can also have the stage alone: then the layout is that
+//! lab's, and the page asks that lab what to draw.
+
+pub(crate) mod form;
+pub(crate) mod geometry;
+pub(crate) mod layers;
+pub(crate) mod said;
+#[cfg(test)]
+pub(crate) mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+pub(crate) mod words;
+
+use lockstep_core::lab::raft::view::{MessageKind, MessageView, RaftView, ServerView};
+use lockstep_core::lab::system::SystemView;
+use lockstep_core::lab::{Lab, Session};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::transaction::Transaction;
+use yew::prelude::*;
+
+use crate::geometry::{Form, LabStage, Lane, Layout};
+use crate::inspect::Tab;
+use crate::interventions::{Command, Deed, Tool};
+use crate::labs;
+use crate::labs::system::words::SystemWord;
+use crate::labs::{Action, Changed, LabPage, Request, Shown};
+use crate::run::{Reason, Run};
+use crate::table::Own;
+use crate::ui::Page;
+use crate::words::Language;
+
+pub(crate) use crate::labs::system::form::FORM;
+pub(crate) use crate::labs::system::said::WORDS;
+
+/// The page's part of this lab.
+#[derive(Debug)]
+pub struct SystemPage;
+
+/// What this lab adds to the page.
+pub static SYSTEM: SystemPage = SystemPage;
+
+fn own(view: &RaftView) -> &SystemView {
+    view.system().expect("it is the whole system")
+}
+
+/// The pages of the layers. Each ignores actions and forms that are not its own.
+fn pages() -> impl Iterator<Item = &'static dyn LabPage> {
+    Lab::System.layers().iter().copied().map(labs::page)
+}
+
+impl LabStage for SystemPage {
+    fn lab(&self) -> Lab {
+        Lab::System
+    }
+
+    fn layout(&self, session: &Session, form: Form) -> Layout {
+        geometry::table(session.names(), form, false, None)
+    }
+
+    fn told_layout(&self, session: &Session, form: Form) -> Layout {
+        geometry::table(session.names(), form, true, None)
+    }
+
+    fn aspect(&self, layout: &Layout, line: u8) -> u8 {
+        layers::aspect(layout, line)
+    }
+
+    fn stage(&self, layout: &Layout, view: &mut RaftView) {
+        layers::stage(layout, view);
+    }
+
+    fn way(&self, layout: &Layout, message: &MessageView) -> Option<Lane> {
+        geometry::way(layout, message)
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, _: f64) -> Option<Lane> {
+        geometry::link(layout, from, to)
+    }
+}
+
+impl LabPage for SystemPage {
+    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+        (language.headline(&view.situation), language.shop_remark(&own(view).shop))
+    }
+
+    /// The cards say it in words.
+    fn legend(&self, _: &Page<Action>) -> Html {
+        Html::default()
+    }
+
+    fn layers(&self, run: &Run, page: &Page<Action>) -> Html {
+        view::switch(run, page)
+    }
+
+    fn signs(&self, language: Language) -> &'static str {
+        language.system(SystemWord::Signs)
+    }
+
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        view::table::table(shown, page)
+    }
+
+    /// An order has its name on its way into the queue, and out of it.
+    fn says(
+        &self,
+        shown: &Shown<'_>,
+        message: &MessageView,
+        _: Option<Transaction>,
+    ) -> Option<AttrValue> {
+        let is_named = matches!(message.kind, MessageKind::Request | MessageKind::Delivery);
+        let name = layers::carried(message).filter(|_| is_named)?;
+        Some(layers::order_in(&own(&shown.run.scene.view).queue, name).to_owned().into())
+    }
+
+    fn is_dim(&self, run: &Run, message: &MessageView, _: Option<Transaction>) -> bool {
+        geometry::open(&run.scene.layout)
+            .map_or_else(|| !layers::is_of_order(message), |open| open != layers::of(message))
+    }
+
+    fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
+        Some(if tab == Tab::Clients {
+            language.system(SystemWord::Shop)
+        } else {
+            language.tab(tab)
+        })
+    }
+
+    fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
+        (tab == Tab::Clients)
+            .then(|| view::panel::shop(page.language, &own(&shown.run.scene.view).shop))
+    }
+
+    fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
+        Some(view::panel::inside(shown, page, node, None))
+    }
+
+    fn carried(&self, shown: &Shown<'_>, page: &Page<Action>, server: &ServerView) -> Html {
+        let table = labs::page(Lab::Locks).carried(shown, page, server);
+        view::panel::inside(shown, page, server.node, Some(table))
+    }
+
+    fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
+        if let Action::System(sight) = action {
+            update::look(changed.run, sight);
+            return Vec::new();
+        }
+        pages().flat_map(|layer| layer.act(changed, action.clone())).collect()
+    }
+
+    fn confirm(&self, run: &Run, tool: &mut Tool) -> Vec<Request> {
+        pages().flat_map(|layer| layer.confirm(run, tool)).collect()
+    }
+
+    fn tool(&self, shown: &Shown<'_>, page: &Page<Action>, form: &Own) -> Html {
+        pages().map(|layer| layer.tool(shown, page, form)).collect()
+    }
+
+    fn command(&self, language: Language, command: Command) -> Option<&'static str> {
+        labs::page(Lab::Locks).command(language, command)
+    }
+
+    fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
+        update::deed(run, command)
+    }
+}

@@ -1,0 +1,115 @@
+//! What the desk says of the whole system.
+
+use lockstep_core::check::Check;
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::system::lab_of_topic;
+use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::shop::rules::{Bug, Setting};
+
+use crate::labs::system::words::SystemWord;
+use crate::words::queries::Asked;
+use crate::words::{LabWords, Language, choose, words};
+
+/// The words of the whole system.
+pub(crate) struct SystemWords;
+
+/// What is said of this lab.
+pub(crate) static WORDS: SystemWords = SystemWords;
+
+impl LabWords for SystemWords {
+    fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
+        if let Check::Shop(check) = check { language.shop_check(check) } else { [""; 2] }
+    }
+
+    fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
+        if let Story::System(story) = story { language.system_story(story) } else { [""; 3] }
+    }
+
+    fn query(&self, asked: &Asked<'_>) -> [String; 2] {
+        let about = asked.about.iter().filter(|word| !word.is_empty()).count();
+        match lab_of_topic(asked.word, about) {
+            Lab::System => asked.of_shop(),
+            layer => words(layer).query(asked),
+        }
+    }
+
+    fn fears(&self) -> &'static [&'static str] {
+        &["served c1 is no for 2s", "sales c1 is 2", "shipped c1 is 2", "leader is nobody for 1s"]
+    }
+
+    fn bug(&self, language: Language, bug: AnyBug) -> [&'static str; 2] {
+        if let AnyBug::Shop(bug) = bug { language.shop_bug(bug) } else { [""; 2] }
+    }
+
+    fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
+        if let AnySetting::Shop(setting) = setting {
+            language.shop_setting(setting)
+        } else {
+            [""; 2]
+        }
+    }
+
+    fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
+        let said = match (setting == AnySetting::Shop(Setting::RingBy), value) {
+            (false, 0) => choose!(language, "off", "mati"),
+            (false, _) => choose!(language, "on", "hidup"),
+            (true, 0) => choose!(language, "its keeper", "penjaganya"),
+            (true, 1) => "φ accrual",
+            (true, 2) => "timeout",
+            (true, _) => "SWIM",
+        };
+        said.to_owned()
+    }
+
+    fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
+        if (setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0) {
+            choose!(language, " Voids “Sold once”.", " Membatalkan “Terjual sekali”.")
+        } else {
+            ""
+        }
+    }
+
+    fn offered(&self, setting: AnySetting) -> &'static [u64] {
+        if setting == AnySetting::Shop(Setting::RingBy) { &[0, 1, 2, 3] } else { &[0, 1] }
+    }
+
+    fn metric(&self, language: Language, name: &str) -> &'static str {
+        match name {
+            "shop_order_latency" => choose!(language, "Order latency", "Latensi pesanan"),
+            "shop_sales" => choose!(language, "Pieces sold", "Barang terjual"),
+            "shop_parcels" => choose!(language, "Parcels shipped", "Paket dikirim"),
+            _ => {
+                let mut said =
+                    Lab::System.layers().iter().map(|lab| words(*lab).metric(language, name));
+                said.find(|said| !said.is_empty()).unwrap_or("")
+            }
+        }
+    }
+
+    fn note(&self, language: Language, _: Names, node: NodeName, note: &Own) -> String {
+        if let Own::Shop(note) = note { language.shop_note(node, *note) } else { String::new() }
+    }
+
+    fn hint(&self, language: Language) -> &'static str {
+        language.system(SystemWord::Hint)
+    }
+
+    fn lists_history(&self) -> bool {
+        false
+    }
+
+    fn quiz(&self, language: Language) -> &'static str {
+        language.system(SystemWord::Quiz)
+    }
+
+    fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
+        let selling = [Bug::LimitIgnored, Bug::NumberPerAttempt, Bug::OldPrice];
+        let shipping = [Bug::SentFirst, Bug::PostForgets, Bug::SendNotAwaited];
+        vec![
+            (choose!(language, "Selling", "Penjualan"), selling.map(AnyBug::Shop).into()),
+            (choose!(language, "Shipping", "Pengiriman"), shipping.map(AnyBug::Shop).into()),
+        ]
+    }
+}

@@ -1,0 +1,106 @@
+//! What the page shows of the whole system, without a browser.
+
+use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::system::config::Size;
+use lockstep_core::lab::system::lanes;
+use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::sim::process::NodeId;
+
+use crate::app::features::interventions::deed;
+use crate::app::model::Model;
+use crate::app::update::tests::{open_file, page, seek};
+use crate::geometry::Form;
+use crate::interventions::{Command, Deed};
+use crate::labs::locks::form::ScriptForm;
+use crate::labs::system::form::Typed;
+use crate::labs::system::layers::ROWS;
+use crate::labs::system::update::{Sight, look};
+use crate::labs::system::words::cell::{Card, Line};
+use crate::labs::system::{geometry, own};
+use crate::new_run::NewRun;
+use crate::quiz::Quiz;
+use crate::words::Language;
+
+const CRASH: &str = r#"{ "lockstep": 1, "lab": "system", "seed": 3, "until": "5s", "choices": [
+    { "at": "800ms", "client": "n3", "write": ["y", 4] }, { "at": "1.15s", "crash": "n3" } ] }"#;
+
+fn at(time_us: u64) -> Model {
+    let mut model = page();
+    open_file(&mut model, CRASH);
+    seek(&mut model, time_us);
+    model
+}
+
+#[test]
+fn a_crash_is_read_down_one_card() {
+    let model = at(4_000_000);
+    let (view, language) = (&*model.run.scene.view, Language::English);
+    let card =
+        Card { language, view, system: own(view), node: NodeId(2), name: NodeName::Server(3) };
+    let first = |lab| match card.cell(lab, false).remove(0) {
+        Line::Text(_, text) => text,
+        tiles @ Line::Tiles(..) => panic!("{tiles:?}"),
+    };
+    assert_eq!(ROWS.map(first), ["term 1", "the table", "pen: lost?", "off the ring", "silent"]);
+}
+
+#[test]
+fn every_node_has_a_card_of_its_own_within_the_drawing() {
+    let mut config = RaftConfig::of_system();
+    for (machines, workers, shops) in [(2, 1, 5), (2, 5, 1), (3, 2, 1), (4, 2, 2), (5, 1, 2)] {
+        config.resize_system(Size { machines, workers, shops });
+        for (form, open) in
+            [(Form::Wide, None), (Form::Wide, Some(Lab::Cache)), (Form::Narrow, None)]
+        {
+            let layout = geometry::table(config.names(), form, false, open);
+            for node in 0..usize::from(config.names().count()) {
+                let card = layout.card(node);
+                assert!(card.left + card.width <= layout.width && card.bottom() <= layout.height);
+                assert_eq!(layout.node_at(layout.place(node)), Some(node));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_layer_alone_shows_the_same_moment_and_a_story_the_table_again() {
+    let mut run = at(802_000).run;
+    let digest = run.scene.digest;
+    let aspects = [lanes::RAFT, lanes::RAFT, lanes::LINES, lanes::QUEUE, lanes::DETECTORS];
+    for (lab, aspect) in ROWS.into_iter().zip(aspects) {
+        look(&mut run, Sight::Alone(lab));
+        assert_eq!((run.scene.layout.lab, run.aspect(), run.scene.digest), (lab, aspect, digest));
+        let mut ways = run.scene.view.messages.iter().map(|message| run.scene.layout.way(message));
+        assert!(ways.all(|way| way.from.x > 0.0 && way.to.x > 0.0), "{lab:?}");
+    }
+    run.lay_out(true);
+    assert_eq!((run.scene.layout.lab, run.scene.view.servers.len()), (Lab::System, 3));
+}
+
+#[test]
+fn only_a_shop_takes_an_order_and_only_for_what_is_sold() {
+    let model = at(500_000);
+    let Ok(Deed::Ask(tool)) = deed(&model, Command::Operate) else {
+        panic!("a script is asked for")
+    };
+    let (form, session) = (tool.own::<ScriptForm>().unwrap(), &model.run.session);
+    assert_eq!(form.text, "lock book x; ask price book; write below 10; ask send");
+    assert!(form.can_run(session));
+    assert!(!ScriptForm { client: NodeId(3), ..form.clone() }.can_run(session));
+    assert!(!ScriptForm { text: "ask price tea".to_owned(), ..form.clone() }.can_run(session));
+}
+
+#[test]
+fn a_configuration_comes_back_from_its_form_and_scripts_stay_with_their_shop() {
+    let mut config = Quiz::scenario(Lab::System, 0).config;
+    config.plant(AnyBug::all().find(|bug| bug.lab() == Lab::Brokers).unwrap()).unwrap();
+    let mut new_run = NewRun::of(&config);
+    assert_eq!(new_run.config(), Some(config));
+    new_run.conceal_bugs();
+    new_run.change_own(|typed: &mut Typed| typed.texts[0] = "4".to_owned());
+    let config = new_run.config().unwrap();
+    assert_eq!((config.locks().unwrap().scripts[0].0, config.all_bugs().count()), (4, 0));
+    new_run.change_own(|typed: &mut Typed| typed.texts[1] = "2".to_owned());
+    assert_eq!(new_run.config(), None, "nine caches");
+}

@@ -1,0 +1,67 @@
+//! What a person does in the whole system alone.
+
+use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::raft::participant::Timer;
+
+use crate::interventions::{Command, Deed, Tool, fire, selected_node};
+use crate::labs::locks::form::ScriptForm;
+use crate::labs::page;
+use crate::labs::system::{geometry, own};
+use crate::run::focus::Focus;
+use crate::run::{Reason, Run, Selection};
+
+/// How the system is looked at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sight {
+    /// As a table, with this row open.
+    Table(Option<Lab>),
+    /// One layer, as in its own lab.
+    Alone(Lab),
+}
+
+/// The same moment is looked at otherwise.
+pub(crate) fn look(run: &mut Run, sight: Sight) {
+    let form = run.window.form;
+    let layout = match sight {
+        Sight::Table(open) => geometry::table(run.session.names(), form, run.is_told(), open),
+        Sight::Alone(lab) => geometry::alone(&run.session, form, lab),
+    };
+    let cast = layout.bodies() - layout.lodgers;
+    run.selection.take_if(|one| matches!(one, Selection::Node(node) if node.index() >= cast));
+    run.scene.layout = layout.into();
+    // Lines and transactions mean something else in each layer.
+    run.focus = Focus::default();
+    run.refresh();
+}
+
+/// What an intervention comes to: it is meant for the layer that has the stage.
+pub(super) fn deed(run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
+    let lab = run.scene.layout.lab;
+    match (command, lab) {
+        (Command::Operate, _) if lab.has_raft() => Some(give_script(run)),
+        (Command::Operate, _) => page(lab).deed(run, command),
+        (Command::TimeOut, Lab::Brokers) => Some(time_out(run, 1)),
+        (Command::TimeOut, Lab::Cache) => Some(time_out(run, 2)),
+        (Command::TimeOut, Lab::Detectors) => Some(time_out(run, 4)),
+        _ => None,
+    }
+}
+
+/// The selected shop or worker, or the first shop, is to be given a script.
+fn give_script(run: &Run) -> Result<Deed, Reason> {
+    let clients = || own(&run.scene.view).locks.clients.iter();
+    let selected = clients().find(|client| selected_node(run) == Ok(client.node));
+    let first = || clients().find(|client| client.name == NodeName::Client(1));
+    let chosen = selected.or_else(first).ok_or(Reason::NoClients)?;
+    let form = ScriptForm::of(&run.session, chosen);
+    if chosen.up { Ok(Deed::Ask(Tool::of_lab(form.client, form))) } else { Err(Reason::IsDown) }
+}
+
+/// The next timer of a [lodger](Timer::split) on the selected node runs out now.
+fn time_out(run: &Run, lodger: usize) -> Result<Deed, Reason> {
+    let node = selected_node(run)?;
+    let own = run.session.timers(node).into_iter().filter(|(timer, _)| timer.split().0 == lodger);
+    let next = own.min_by_key(|(_, countdown)| countdown.due_us).map(|(timer, _)| timer);
+    let choice = fire(run, node, next.unwrap_or(Timer::Work))?;
+    next.map(|_| Deed::Make(choice)).ok_or(Reason::NoTimer)
+}

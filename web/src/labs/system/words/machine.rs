@@ -1,0 +1,247 @@
+//! What a machine's card says of each layer.
+
+use lockstep_core::detector::opinion::{Detector, Opinion};
+use lockstep_core::lab::NodeName;
+use lockstep_core::lab::brokers::view::MessageState;
+use lockstep_core::lab::detectors::view::ThoughtView;
+use lockstep_core::lab::raft::view::{RoleView, ServerView};
+
+use crate::labs::system::layers::order_in;
+use crate::labs::system::words::cell::Line::Text;
+use crate::labs::system::words::cell::{Card, Line, listed, tiles};
+use crate::stage::server::role_word;
+use crate::words::say;
+
+/// How many of a log's last entries are shown.
+const ENTRIES: usize = 9;
+
+impl Card<'_> {
+    /// Role and term; then the end of the log.
+    pub(super) fn raft(&self, server: &ServerView) -> Vec<Line> {
+        let Self { language, view, .. } = *self;
+        let term = Text("", format!("term {}", server.current_term));
+        let tone = match server.role {
+            RoleView::Leader => "good",
+            RoleView::Follower => "calm",
+            _ => "busy",
+        };
+        let mut lines = match view.situation.leader {
+            _ if server.up => vec![Text(tone, role_word(language, view, server).to_string()), term],
+            Some(leader) => {
+                vec![term, Text("good", say!(language, "{leader} leads", "{leader} memimpin"))]
+            }
+            None => vec![term, Text("busy", say!(language, "no leader", "tanpa leader"))],
+        };
+        let last = server.log.iter().skip(server.log.len().saturating_sub(ENTRIES));
+        let log: Vec<_> = last
+            .map(|entry| (if entry.committed { "good" } else { "" }, entry.index.to_string()))
+            .collect();
+        lines.push(Text("", format!("commit {}", server.commit_index)));
+        lines.extend(tiles(3, &log));
+        lines
+    }
+
+    /// Who holds and who waits, on the machine whose table counts; how far the others are.
+    pub(super) fn locks(&self, server: &ServerView, is_open: bool) -> Option<Vec<Line>> {
+        let Self { language, view, system, name, .. } = *self;
+        let (table, applied) = (system.locks.tables.first()?, server.last_applied);
+        if !server.up {
+            let others =
+                listed(view.servers.iter().filter(|other| other.up).map(|other| other.name));
+            let rest = (!others.is_empty())
+                .then(|| Text("good", say!(language, "on {others}", "di {others}")));
+            return Some(
+                [Text("", say!(language, "the table", "tabelnya"))]
+                    .into_iter()
+                    .chain(rest)
+                    .collect(),
+            );
+        }
+        let entry = Text("", say!(language, "entry {applied}", "entri {applied}"));
+        if applied < table.applied {
+            return Some(vec![Text("", say!(language, "behind", "tertinggal")), entry]);
+        }
+        if applied > table.applied {
+            return Some(vec![Text("", say!(language, "ahead", "lebih maju")), entry]);
+        }
+        if table.server != name && !is_open {
+            return Some(vec![Text("", say!(language, "same table", "tabel sama")), entry]);
+        }
+        let mut lines = Vec::new();
+        for resource in &system.locks.resources {
+            let (item, holders) =
+                (&resource.name, listed(resource.holders.iter().map(|one| one.client)));
+            if !holders.is_empty() {
+                lines.push(Text("", format!("{item}: {holders}")));
+            } else if is_open {
+                lines.push(Text("", say!(language, "{item}: free", "{item}: bebas")));
+            }
+            let waiters = listed(resource.queue.iter().map(|one| one.client));
+            if !waiters.is_empty() {
+                lines.push(Text("busy", say!(language, "waiting: {waiters}", "antre: {waiters}")));
+            }
+        }
+        if lines.is_empty() {
+            lines.push(Text("", say!(language, "all free", "semua bebas")));
+        }
+        lines.push(entry);
+        Some(lines)
+    }
+
+    /// The name of the item whose price stands in a line, or else that of the line.
+    fn item<'a>(&'a self, line: &'a str) -> &'a str {
+        self.system.shop.stock.iter().find(|item| item.line == line).map_or(line, |item| &item.name)
+    }
+
+    /// The letters of the first lines; when it is open, each with its value, and whose home it is.
+    pub(super) fn cache(&self, is_open: bool) -> Option<Vec<Line>> {
+        let Self { language, system, node, .. } = *self;
+        let cache = system.cache.caches.get(node.index())?;
+        if !cache.up {
+            return Some(self.lost_cache());
+        }
+        let (mut letters, mut names, mut lines) = (Vec::new(), Vec::new(), Vec::new());
+        for line in &system.cache.lines {
+            let copy = cache.copies.iter().find(|copy| copy.line == line.line);
+            let (item, state) = (self.item(&line.name), copy.map_or("I", |copy| copy.state));
+            let letter = state.get(..1).unwrap_or("I");
+            let tone = match letter {
+                "M" => "st-m",
+                "E" => "st-e",
+                "S" => "st-s",
+                _ => "",
+            };
+            let value = copy.and_then(|copy| copy.words.first()).filter(|_| letter != "I");
+            let value = value.map(ToString::to_string).unwrap_or_default();
+            letters.push((tone, letter.to_owned()));
+            names.push(("bare", item.to_owned()));
+            lines.push(Line::Tiles(
+                3,
+                vec![("bare", item.to_owned()), (tone, letter.to_owned()), ("bare", value)],
+            ));
+        }
+        if !is_open {
+            return Some(tiles(3, &letters).take(1).chain(tiles(3, &names).take(1)).collect());
+        }
+        lines.extend(
+            self.homed().map(|item| Text("", say!(language, "home of {item}", "home {item}"))),
+        );
+        Some(lines)
+    }
+
+    /// The items whose home is here.
+    fn homed(&self) -> impl Iterator<Item = &str> {
+        let home = Some(NodeName::Home(self.node.0 + 1));
+        let lines = self.system.cache.lines.iter().filter(move |line| line.home == home);
+        lines.map(|line| self.item(&line.name))
+    }
+
+    /// What only this node had, and which lines wait for it.
+    fn lost_cache(&self) -> Vec<Line> {
+        let Self { language, system, name, .. } = *self;
+        let losses = || system.cache.homes.iter().flat_map(|home| &home.losses);
+        let lost = system.cache.lines.iter().filter(|line| {
+            line.owner == Some(name)
+                || losses().any(|loss| loss.node == name && loss.line == line.name)
+        });
+        let lost = lost.map(|line| self.item(&line.name));
+        let mut lines: Vec<_> = lost
+            .map(|item| Text("bad", say!(language, "{item}: lost?", "{item}: hilang?")))
+            .collect();
+        if lines.is_empty() {
+            lines.push(Text("", say!(language, "no copies", "kosong")));
+        }
+        lines.extend(
+            self.homed()
+                .map(|item| Text("busy", say!(language, "{item} waits", "{item} tertahan"))),
+        );
+        lines
+    }
+
+    /// How many messages it answers for and where they are; then each, and the copies it keeps.
+    pub(super) fn queue(&self) -> Option<Vec<Line>> {
+        let Self { language, system, node, name, .. } = *self;
+        let queue = &system.queue;
+        let broker = queue.brokers.get(node.index())?;
+        let open = || {
+            queue
+                .messages
+                .iter()
+                .filter(|one| matches!(one.state, MessageState::Waiting | MessageState::Out))
+        };
+        let own = || open().filter(|one| one.owner == name);
+        let kept = || open().filter(|one| one.owner != name && one.copies.contains(&name));
+        let is_on_ring = queue.ring.shares.iter().any(|(member, _)| *member == name);
+        let first = match own().count() {
+            _ if !is_on_ring => say!(language, "off the ring", "di luar ring"),
+            0 => say!(language, "empty", "kosong"),
+            1 => say!(language, "1 message", "1 pesan"),
+            count => say!(language, "{count} messages", "{count} pesan"),
+        };
+        let workers = listed(own().flat_map(|one| one.holders.iter().copied()));
+        let ring = listed(queue.ring.shares.iter().map(|(member, _)| *member));
+        let second = match kept().count() {
+            _ if !is_on_ring => Text("good", say!(language, "now {ring}", "kini {ring}")),
+            _ if !broker.up => Text("busy", say!(language, "still awaited", "ditunggu")),
+            _ if !workers.is_empty() => Text("", say!(language, "with {workers}", "di {workers}")),
+            0 => Text("", String::new()),
+            1 => Text("", say!(language, "1 copy", "1 salinan")),
+            count => Text("", say!(language, "{count} copies", "{count} salinan")),
+        };
+        let toned = own().map(|one| (if one.holders.is_empty() { "calm" } else { "busy" }, one));
+        let all: Vec<_> = toned
+            .chain(kept().map(|one| ("", one)))
+            .map(|(tone, one)| (tone, order_in(queue, &one.name).to_owned()))
+            .collect();
+        Some([Text("", first), second].into_iter().chain(tiles(2, &all)).collect())
+    }
+
+    /// Whom it has given up, and by how many detectors; when it is open, what each thinks.
+    pub(super) fn detectors(&self, is_open: bool) -> Option<Vec<Line>> {
+        let language = self.language;
+        let node = self.system.detectors.nodes.get(self.node.index())?;
+        if !node.up {
+            return Some(vec![Text("", say!(language, "silent", "diam"))]);
+        }
+        if is_open {
+            return Some(opinions(&node.thinks));
+        }
+        let against = |thought: &ThoughtView| {
+            thought.opinions.iter().filter(|one| one.opinion.is_bad()).count()
+        };
+        let doubted = || node.thinks.iter().filter(|thought| against(thought) > 0);
+        let Some(least) = doubted().min_by_key(|thought| against(thought)) else {
+            return Some(vec![Text("", say!(language, "all alive", "semua hidup"))]);
+        };
+        let (who, bad, all) =
+            (listed(doubted().map(|thought| thought.about)), against(least), least.opinions.len());
+        let verdict = if 2 * bad > all {
+            Text("bad", say!(language, "{who} failed", "{who} gagal"))
+        } else {
+            Text("busy", say!(language, "{who} failed?", "{who} gagal?"))
+        };
+        Some(vec![verdict, Text("", say!(language, "say {bad} of {all}", "kata {bad} dari {all}"))])
+    }
+}
+
+/// What the three detectors that the ring can go by think of each other machine.
+fn opinions(thoughts: &[ThoughtView]) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for (by, name) in
+        [(Detector::Timeout, "timeout"), (Detector::Phi, "φ accrual"), (Detector::Swim, "SWIM")]
+    {
+        let tile = |thought: &ThoughtView| {
+            let (tone, sign) = match thought.by(by)?.opinion {
+                Opinion::Alive => ("", ""),
+                Opinion::Suspect => ("busy", "?"),
+                Opinion::Failed | Opinion::Forgotten => ("bad", "×"),
+            };
+            Some((tone, format!("{}{sign}", thought.about)))
+        };
+        let row: Vec<_> = thoughts.iter().filter_map(tile).collect();
+        if let Ok(columns @ 1..) = u8::try_from(row.len()) {
+            lines.extend([Text("minor", name.to_owned()), Line::Tiles(columns, row)]);
+        }
+    }
+    lines
+}

@@ -1,0 +1,12 @@
+//! What is said of the whole system, in every language.
+
+pub(crate) mod cell;
+pub(crate) mod fixed;
+pub(crate) mod machine;
+pub(crate) mod notes;
+pub(crate) mod queries;
+pub(crate) mod rules;
+pub(crate) mod stories;
+pub(crate) mod trade;
+
+pub(crate) use crate::labs::system::words::fixed::SystemWord;

@@ -1,0 +1,196 @@
+//! What is said of orders, and on the cards of shops, workers, store and post.
+
+use lockstep_core::lab::system::view::{OrderView, ShopView};
+use lockstep_core::lab::{Lab, NodeName};
+
+use crate::labs::system::layers::{ROWS, order_in};
+use crate::labs::system::words::cell::Line::Text;
+use crate::labs::system::words::cell::{Card, Line, Toned, listed, tiles};
+use crate::words::{Language, choose, say};
+
+impl Language {
+    /// What a node is there for.
+    pub(crate) const fn trade(self, name: NodeName) -> &'static str {
+        match name {
+            NodeName::Server(_) => choose!(self, "machine", "mesin"),
+            NodeName::Client(_) => choose!(self, "shop", "toko"),
+            NodeName::Worker(_) => choose!(self, "worker", "pekerja"),
+            NodeName::Store => choose!(self, "", "gudang"),
+            _ => choose!(self, "", "pos"),
+        }
+    }
+
+    /// How a node is, by the core's word for it.
+    pub(crate) fn node_condition(self, how: &str) -> &str {
+        match how {
+            "up" => choose!(self, "up", "hidup"),
+            "down" => choose!(self, "down", "mati"),
+            "paused" => choose!(self, "paused", "dijeda"),
+            "cut off" => choose!(self, "cut off", "terputus"),
+            other => other,
+        }
+    }
+
+    /// How far an order has come.
+    pub(crate) fn order_state(self, order: &OrderView) -> Toned {
+        let OrderView { sales, parcels, end, .. } = *order;
+        match end {
+            _ if sales > 1 => ("bad", say!(self, "sold {sales} times", "terjual {sales} kali")),
+            _ if parcels > 1 => ("bad", say!(self, "{parcels} parcels", "{parcels} paket")),
+            _ if parcels > sales => ("bad", say!(self, "shipped unsold", "kirim tanpa jual")),
+            _ if parcels == 1 => ("good", say!(self, "shipped", "dikirim")),
+            Some("sold_out") => ("busy", say!(self, "sold out", "habis")),
+            Some("given_up") => ("bad", say!(self, "given up", "dibatalkan")),
+            Some("forgotten") => ("bad", say!(self, "forgotten", "terlupakan")),
+            _ if sales == 1 => ("good", say!(self, "sold", "terjual")),
+            Some(_) => ("", say!(self, "ended", "selesai")),
+            None => ("busy", say!(self, "under way", "diproses")),
+        }
+    }
+
+    /// How business is, and who is not well.
+    pub(crate) fn shop_remark(self, shop: &ShopView) -> String {
+        let (sold, shipped) = (shop.stock.iter().map(|item| item.sold).sum::<u32>(), shop.shipped);
+        let mut said = vec![say!(
+            self,
+            "{sold} sold, {shipped} shipped.",
+            "{sold} terjual, {shipped} dikirim."
+        )];
+        for how in ["down", "paused", "cut off"] {
+            let who = listed(shop.nodes.iter().filter(|(_, is)| *is == how).map(|(name, _)| *name));
+            if !who.is_empty() {
+                said.push(format!("{who}: {}.", self.node_condition(how)));
+            }
+        }
+        said.join(" ")
+    }
+}
+
+impl Card<'_> {
+    /// What a shop's last order asks of a layer. It asks nothing of Raft: there stands the order.
+    pub(super) fn errand(&self, lab: Lab) -> Option<Vec<Line>> {
+        let Self { language, system, name, .. } = *self;
+        let order = system.shop.orders.iter().find(|order| order.shop == name);
+        Some(match (lab, order) {
+            (Lab::Raft, None) => {
+                vec![Text("minor", say!(language, "no order yet", "belum memesan"))]
+            }
+            (Lab::Raft, Some(order)) => {
+                let (tone, state) = language.order_state(order);
+                vec![
+                    Text("", format!("{} {}", order.name, order.item.as_deref().unwrap_or(""))),
+                    Text(tone, state),
+                ]
+            }
+            (Lab::Locks, _) => self.locked()?,
+            (Lab::Cache, Some(OrderView { price: Some(price), .. })) => {
+                vec![Text("good", say!(language, "price {price} ✓", "harga {price} ✓"))]
+            }
+            (Lab::Cache, _) => {
+                system.cache.caches.get(self.node.index())?.operation.as_ref()?;
+                vec![Text("busy", say!(language, "price …", "harga …"))]
+            }
+            (Lab::Brokers, Some(OrderView { sent_us: Some(_), .. })) => {
+                vec![Text("good", say!(language, "message ✓", "pesan ✓"))]
+            }
+            (Lab::Brokers, _) => {
+                system
+                    .queue
+                    .producers
+                    .iter()
+                    .find(|one| one.node == self.node)?
+                    .putting
+                    .as_ref()?;
+                vec![Text("busy", say!(language, "message …", "pesan …"))]
+            }
+            _ => return None,
+        })
+    }
+
+    /// The lock that a client waits for, and those that it believes it holds.
+    fn locked(&self) -> Option<Vec<Line>> {
+        let client =
+            self.system.locks.clients.iter().find(|one| one.node == self.node && one.up)?;
+        let mut lines: Vec<_> = client
+            .waits
+            .iter()
+            .map(|wait| Text("busy", format!("lock {} …", wait.resource)))
+            .collect();
+        for held in &client.holds {
+            let (tone, sign) = if held.valid { ("good", '✓') } else { ("bad", '×') };
+            lines.extend([
+                Text(tone, format!("lock {} {sign}", held.resource)),
+                Text("", format!("token {}", held.token)),
+            ]);
+        }
+        Some(lines)
+    }
+
+    /// What a card says that has no rows. `in_one`: all in one line.
+    pub(crate) fn summary(&self, in_one: bool) -> Vec<Line> {
+        let lines = match self.name {
+            NodeName::Worker(_) => self.worker(),
+            NodeName::Store => self.store(),
+            NodeName::Post => self.post(),
+            _ => ROWS
+                .into_iter()
+                .flat_map(|lab| {
+                    self.cell(lab, false).into_iter().take(if lab == Lab::Raft { 2 } else { 1 })
+                })
+                .collect(),
+        };
+        if !in_one {
+            return lines;
+        }
+        let texts = lines
+            .into_iter()
+            .filter_map(|line| if let Text(_, text) = line { Some(text) } else { None });
+        vec![Text("minor", texts.collect::<Vec<_>>().join(" · "))]
+    }
+
+    fn worker(&self) -> Vec<Line> {
+        let (language, queue) = (self.language, &self.system.queue);
+        let Some(worker) = queue.consumers.iter().find(|one| one.node == self.node && one.up)
+        else {
+            return Vec::new();
+        };
+        let orders = worker.pocket.iter().take(1).map(|held| order_in(queue, &held.message));
+        let mut lines: Vec<_> = orders
+            .map(|order| Text("busy", say!(language, "packs {order}", "kemas {order}")))
+            .collect();
+        lines.extend(self.locked().unwrap_or_default());
+        if lines.is_empty() {
+            lines.push(Text("minor", say!(language, "idle", "senggang")));
+        }
+        let works = worker.works;
+        lines.push(Text("", say!(language, "{works} packed", "{works} dikemas")));
+        lines
+    }
+
+    fn store(&self) -> Vec<Line> {
+        let (language, stock) = (self.language, &self.system.shop.stock);
+        let sold: u32 = stock.iter().map(|item| item.sold).sum();
+        let mut lines = vec![Text("", say!(language, "{sold} sold", "{sold} terjual"))];
+        for item in stock {
+            let (name, left) = (&item.name, i64::from(item.pieces) - i64::from(item.sold));
+            lines.push(Text(
+                if left < 0 { "bad" } else { "" },
+                say!(language, "{name}: {left} left", "{name}: sisa {left}"),
+            ));
+        }
+        lines
+    }
+
+    fn post(&self) -> Vec<Line> {
+        let ShopView { parcels, shipped, .. } = &self.system.shop;
+        let is_twice = |order| parcels.iter().filter(|other| *other == order).count() > 1;
+        let last: Vec<_> = parcels
+            .iter()
+            .map(|order| (if is_twice(order) { "bad" } else { "" }, order.clone()))
+            .collect();
+        [Text("", say!(self.language, "{shipped} shipped", "{shipped} dikirim"))]
+            .into_iter()
+            .chain(tiles(2, &last))
+            .collect()
+    }
+}
