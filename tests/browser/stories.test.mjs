@@ -181,7 +181,7 @@ test("a shared step opens as a story at this step, and its question stands befor
 test("each story has a picture for each step", { skip: !process.env.LOCKSTEP_SHOTS }, () =>
   withPage({ ...projector, fresh: true, reducedMotion: "reduce" }, async (page) => {
     await open(page, { told: true });
-    for (const folder of [gallery, ...["locks", "cache", "generals", "brokers", "detectors"].map((lab) => new URL(`${lab}/stories/`, labs))]) {
+    for (const folder of [gallery, ...["locks", "cache", "generals", "brokers", "detectors", "system"].map((lab) => new URL(`${lab}/stories/`, labs))]) {
       for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
         await openStory(page, new URL(file, folder));
         const steps = Math.max(1, await page.locator(".dot").count());

@@ -1,0 +1,44 @@
+// The whole system as people use it: crash a machine, open a row, look at each layer alone, and order something.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, seek, state, withPage } from "./harness.mjs";
+
+const load = async (page) => {
+  await open(page);
+  await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "system", "seed": 3, "until": "6s" }'));
+  await page.waitForSelector(".system");
+  await seek(page, 1);
+};
+
+const node = (page, name) => page.locator(`.stage [data-node=${name}]`);
+
+test("a crash is seen in every row, and in each layer alone", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await load(page);
+    await node(page, "n3").click();
+    await page.getByRole("button", { name: /^Crash/ }).click();
+    await seek(page, 4);
+    assert.match(await node(page, "n3").textContent(), /down.*leads.*off the ring.*silent/);
+    await page.locator("[data-layer=detectors]").press("Enter");
+    assert.match(await node(page, "n1").textContent(), /SWIM n2 n3×/);
+    await assertAccessible(page);
+    const { digest } = await state(page);
+    for (const [place, drawn] of [".system", ".server", ".locker", ".coherence", ".queue-card", ".detector-card"].entries()) {
+      await page.locator(".layers button").nth(place).click();
+      await page.waitForSelector(`.stage ${drawn}`);
+      assert.equal((await state(page)).digest, digest);
+    }
+  }));
+
+test("on a phone, an order is edited, sold and shipped", () =>
+  withPage({ width: 390, height: 844 }, async (page) => {
+    await load(page);
+    await page.getByRole("button", { name: /^Script/ }).click();
+    const script = page.locator("textarea.script");
+    await script.fill((await script.inputValue()).replaceAll("book", "cup"));
+    await script.press("Enter");
+    await seek(page, 2);
+    assert.match(await node(page, "c1").textContent(), /cup · shipped · price 7/);
+    assert.ok(await page.locator(".labs").evaluate((labs) => labs.scrollWidth <= labs.clientWidth), "all labs fit");
+  }));
