@@ -1,6 +1,7 @@
 //! What is switched on in a run that is under way: each setting can be changed from now on, or the
 //! run compared with the same run in which it was otherwise from the beginning.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnySetting;
 use yew::prelude::*;
 
@@ -11,8 +12,9 @@ use crate::words::words;
 
 /// What is in the dialog.
 pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
-    let settings = AnySetting::of_lab(run.session.config().lab())
-        .filter_map(|setting| Some(row(page, setting, run.session.setting(setting)?)));
+    let lab = run.session.config().lab();
+    let settings = AnySetting::of_lab(lab)
+        .filter_map(|setting| Some(row(page, lab, setting, run.session.setting(setting)?)));
     html! {
         <>
             <p class="hint">{ page.language.settings_intro() }</p>
@@ -21,9 +23,15 @@ pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-fn row(page: &Page<Action>, setting: AnySetting, now: u64) -> Html {
+fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
     let language = page.language;
     let name = language.setting(setting);
+    // Several layers have a lease, or a timeout.
+    let name = if lab.layers().is_empty() {
+        name.to_owned()
+    } else {
+        format!("{} · {name}", language.lab(setting.lab()))
+    };
     let button = |value: u64, compares: bool| {
         let action = if compares { Action::Compare } else { Action::Set };
         let text = language.set_to(&language.setting_value(setting, value), compares);

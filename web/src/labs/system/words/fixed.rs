@@ -30,17 +30,17 @@ impl Language {
     /// A fixed text of the whole system.
     pub(crate) const fn system(self, word: SystemWord) -> &'static str {
         match word {
-            SystemWord::All => choose!(self, "All layers", "Semua",),
-            SystemWord::Layers => choose!(self, "Layers", "Lapisan",),
-            SystemWord::Shop => choose!(self, "Shop", "Toko",),
-            SystemWord::Item => choose!(self, "Item", "Barang",),
-            SystemWord::Line => choose!(self, "Cache line", "Baris cache",),
-            SystemWord::Price => choose!(self, "Price", "Harga",),
-            SystemWord::Sold => choose!(self, "Sold", "Terjual",),
-            SystemWord::Order => choose!(self, "Order", "Pesanan",),
-            SystemWord::State => choose!(self, "State", "Keadaan",),
-            SystemWord::Workers => choose!(self, "Workers", "Pekerja",),
-            SystemWord::Shops => choose!(self, "Shops", "Toko",),
+            SystemWord::All => choose!(self, "All layers", "Semua"),
+            SystemWord::Layers => choose!(self, "Layers", "Lapisan"),
+            SystemWord::Shop => choose!(self, "Shop", "Toko"),
+            SystemWord::Item => choose!(self, "Item", "Barang"),
+            SystemWord::Line => choose!(self, "Cache line", "Baris cache"),
+            SystemWord::Price => choose!(self, "Price", "Harga"),
+            SystemWord::Sold => choose!(self, "Sold", "Terjual"),
+            SystemWord::Order => choose!(self, "Order", "Pesanan"),
+            SystemWord::State => choose!(self, "State", "Keadaan"),
+            SystemWord::Workers => choose!(self, "workers", "pekerja"),
+            SystemWord::Shops => choose!(self, "shops", "toko"),
             SystemWord::WorkersEffect => choose!(
                 self,
                 "They take orders from the queue, and pack them.",

@@ -48,14 +48,11 @@ impl Card<'_> {
         if !server.up {
             let others =
                 listed(view.servers.iter().filter(|other| other.up).map(|other| other.name));
-            let rest = (!others.is_empty())
-                .then(|| Text("good", say!(language, "on {others}", "di {others}")));
-            return Some(
-                [Text("", say!(language, "the table", "tabelnya"))]
-                    .into_iter()
-                    .chain(rest)
-                    .collect(),
-            );
+            let place = if others.is_empty() { "disk" } else { &others };
+            return Some(vec![
+                Text("", say!(language, "table kept", "tabel ada")),
+                Text("good", say!(language, "on {place}", "di {place}")),
+            ]);
         }
         let entry = Text("", say!(language, "entry {applied}", "entri {applied}"));
         if applied < table.applied {
@@ -211,7 +208,7 @@ impl Card<'_> {
         };
         let doubted = || node.thinks.iter().filter(|thought| against(thought) > 0);
         let Some(least) = doubted().min_by_key(|thought| against(thought)) else {
-            return Some(vec![Text("", say!(language, "all alive", "semua hidup"))]);
+            return Some(vec![Text("", say!(language, "all alive", "semua ada"))]);
         };
         let (who, bad, all) =
             (listed(doubted().map(|thought| thought.about)), against(least), least.opinions.len());

@@ -10,7 +10,7 @@ impl Language {
     pub(crate) const fn shop_check(self, check: ShopCheck) -> [&'static str; 2] {
         match check {
             ShopCheck::StockKept => [
-                choose!(self, "Stock is kept", "Stok terjaga",),
+                choose!(self, "Stock is kept", "Stok terjaga"),
                 choose!(
                     self,
                     "No more pieces are sold than there were.",
@@ -18,7 +18,7 @@ impl Language {
                 ),
             ],
             ShopCheck::SoldOnce => [
-                choose!(self, "Sold once", "Terjual sekali",),
+                choose!(self, "Sold once", "Terjual sekali"),
                 choose!(
                     self,
                     "An order is sold once at most, however often it is tried.",
@@ -26,7 +26,7 @@ impl Language {
                 ),
             ],
             ShopCheck::ShippedWasSold => [
-                choose!(self, "What is shipped was sold", "Yang dikirim sudah terjual",),
+                choose!(self, "What is shipped was sold", "Yang dikirim sudah terjual"),
                 choose!(
                     self,
                     "The post ships only orders that the store has sold.",
@@ -34,7 +34,7 @@ impl Language {
                 ),
             ],
             ShopCheck::ShippedOnce => [
-                choose!(self, "Shipped once", "Dikirim sekali",),
+                choose!(self, "Shipped once", "Dikirim sekali"),
                 choose!(
                     self,
                     "The post ships no order twice.",
@@ -42,7 +42,7 @@ impl Language {
                 ),
             ],
             ShopCheck::PriceWasTrue => [
-                choose!(self, "The price was true", "Harganya benar",),
+                choose!(self, "The price was true", "Harganya benar"),
                 choose!(
                     self,
                     "An order's price was the item's at some time between its start and its \
@@ -51,7 +51,7 @@ impl Language {
                 ),
             ],
             ShopCheck::SoldIsShipped => [
-                choose!(self, "What is sold is shipped", "Yang terjual dikirim",),
+                choose!(self, "What is sold is shipped", "Yang terjual dikirim"),
                 choose!(
                     self,
                     "When all is calm for long enough, every sold order is shipped.",
@@ -77,7 +77,7 @@ impl Language {
                 ),
             ],
             Bug::NumberPerAttempt => [
-                choose!(self, "Each attempt has a new number", "Tiap percobaan bernomor baru",),
+                choose!(self, "Each attempt has a new number", "Tiap percobaan bernomor baru"),
                 choose!(
                     self,
                     "Only by its number can the store tell a second attempt from a second order.",
@@ -110,7 +110,7 @@ impl Language {
                 ),
             ],
             Bug::OldPrice => [
-                choose!(self, "The till keeps the last price", "Kasir memakai harga terakhir",),
+                choose!(self, "The till keeps the last price", "Kasir memakai harga terakhir"),
                 choose!(
                     self,
                     "A cache cannot take back a copy that it does not know of.",
@@ -136,7 +136,7 @@ impl Language {
     pub(crate) const fn shop_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::KnownOrders => [
-                choose!(self, "The store knows orders", "Gudang mengenali pesanan",),
+                choose!(self, "The store knows orders", "Gudang mengenali pesanan"),
                 choose!(
                     self,
                     "An order that is tried again is sold once. The store must keep its number.",
@@ -144,7 +144,7 @@ impl Language {
                 ),
             ],
             Setting::RingBy => [
-                choose!(self, "The ring goes by", "Ring mengikuti",),
+                choose!(self, "The ring goes by", "Ring mengikuti"),
                 choose!(
                     self,
                     "Who says that a broker has failed. The leader's detector is faster than the \

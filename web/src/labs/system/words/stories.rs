@@ -9,8 +9,8 @@ impl Language {
     pub(crate) const fn system_story(self, story: SystemStory) -> [&'static str; 3] {
         match story {
             SystemStory::MachineCrash => [
-                choose!(self, "One crash in every layer", "Satu crash di semua lapisan",),
-                choose!(self, "What dies with a machine?", "Apa yang ikut mati bersama mesin?",),
+                choose!(self, "One crash in every layer", "Satu crash di semua lapisan"),
+                choose!(self, "What dies with a machine?", "Apa yang ikut mati bersama mesin?"),
                 choose!(
                     self,
                     "Read down n3's card after the crash: each layer notices at its own pace. \
