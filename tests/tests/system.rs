@@ -153,3 +153,15 @@ fn a_resource_may_still_be_called_below() {
         assert!(text.parse::<Script>().is_err(), "{text}");
     }
 }
+
+#[test]
+fn a_cache_that_has_restarted_is_answered_at_once_by_another() {
+    let choices = [
+        "{ at: '500ms', client: 'w1', write: ['x', 1] }",
+        "{ at: '600ms', client: 'c1', read: 'x' }",
+        "{ at: '700ms', client: 'w1', write: ['x', 2] }",
+        "{ at: '1s', crash: 'c1' }, { at: '1100ms', restart: 'c1' }",
+        "{ at: '1500ms', client: 'c1', read: 'x' }",
+    ];
+    says(&at("reliable_links: true", &choices.join(","), 1_600), &[("copy c1 x", "2")]);
+}

@@ -10,7 +10,7 @@ use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::weather::{Demand, MOST_SEEDS, draw};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::shop::rules::Bug;
-use lockstep_tests::weather::{comes_again, convicted, played, shrinks};
+use lockstep_tests::weather::{comes_again, convicted, played, shrinks, stays_mended};
 
 const SOUND: Demand = Demand { lab: Lab::System, wild: false, bug: None };
 
@@ -72,4 +72,9 @@ fn no_planted_bugs_together_make_an_assertion_fail() {
         // That it returns is what is tested.
         let _ = played(trial).view(8);
     }
+}
+
+#[test]
+fn what_was_mended_stays_so() {
+    assert!(stays_mended(include_str!("../links/system-convicted.txt")) > 1);
 }

@@ -187,6 +187,15 @@ impl<M: Clone> ReliableLinks<M> {
         peer.say(message, &mut desk);
     }
 
+    /// Says hello to a peer of which nothing is known, though there is nothing else to say.
+    ///
+    /// # Panics
+    /// If there is no such node.
+    pub fn hail(&mut self, to: NodeId, now_us: u64, actions: &mut Vec<Action<M>>) {
+        let (peer, mut desk) = self.desk(to, now_us, actions);
+        peer.hail(&mut desk);
+    }
+
     /// Takes a frame that has arrived. What is to be done is added to `actions`.
     ///
     /// # Panics

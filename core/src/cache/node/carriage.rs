@@ -48,6 +48,22 @@ impl Node {
         }
     }
 
+    /// A cache that has restarted tells the other caches so. Else the first thing that each of them
+    /// says over a reliable link goes to its former life, and a line waits for several leases.
+    ///
+    /// Only caches do so whose homes share their nodes: runs of the cache lab keep their steps.
+    pub(super) fn announce_restart(&mut self, context: &Context<'_, Self>) {
+        let (node, placement) = (self.setup().node, self.setup().placement);
+        if let Common { links: Links::Reliable(links), actions, starts: 2.., .. } =
+            self.common_mut()
+            && placement.gap > 0
+        {
+            for other in (0..placement.caches).map(NodeId).filter(|other| *other != node) {
+                links.hail(other, context.now_us(), actions);
+            }
+        }
+    }
+
     /// A connection with a peer is broken.
     pub(super) fn cut_off(&mut self, peer: NodeId, context: &mut Context<'_, Self>) {
         match &mut self.common_mut().links {

@@ -74,11 +74,18 @@ impl<M: Clone> Peer<M> {
         self.queue.push_back(message);
         if self.incarnation > 0 {
             self.fill_window(desk);
-        } else if self.resend_us.is_none() {
+        } else {
+            self.hail(desk);
+        }
+        assert!(self.resend_us.is_some(), "what was said is looked after");
+    }
+
+    /// Says hello until it is answered, unless the peer is known or that has begun.
+    pub(super) fn hail(&mut self, desk: &mut Desk<'_, M>) {
+        if self.incarnation == 0 && self.resend_us.is_none() {
             self.send_frame(None, desk);
             self.resend_us = Some(desk.now_us + self.timeout_us(desk));
         }
-        assert!(self.resend_us.is_some(), "what was said is looked after");
     }
 
     /// Takes a frame that the peer has sent.
