@@ -105,6 +105,8 @@ pub struct Consumer {
     pub(super) is_extending: bool,
     /// How many messages it was ever given.
     given: u64,
+    /// The last delivery for which it had no room, and whose that was. It is kept for the checks.
+    refused: Option<(Id, u32, NodeId)>,
     /// The place in `runs` of the work that it is doing.
     run: Option<usize>,
     pending_acks: Vec<PendingAck>,
@@ -127,6 +129,7 @@ impl Consumer {
             prefetched: VecDeque::new(),
             is_extending: false,
             given: 0,
+            refused: None,
             run: None,
             pending_acks: Vec::new(),
             delivering: NodeSet::EMPTY,
@@ -163,6 +166,12 @@ impl Consumer {
     #[must_use]
     pub const fn given(&self) -> u64 {
         self.given
+    }
+
+    /// The last delivery for which it had no room: the message, which delivery, and the broker.
+    #[must_use]
+    pub const fn refused(&self) -> Option<(Id, u32, NodeId)> {
+        self.refused
     }
 
     /// The messages whose acknowledgement was not answered, and which delivery each was.
@@ -249,6 +258,7 @@ impl Consumer {
                     return;
                 }
                 if Self::tells_what_it_has(kernel) && !self.has_room_for(from) {
+                    self.refused = Some((id, delivery, from));
                     return kernel.send(from, Packet::Nack { id, delivery });
                 }
                 let until_us = steady_us(kernel) + visible_us;

@@ -12,8 +12,11 @@ use crate::sim::process::NodeId;
 impl BrokerMonitor {
     pub(super) fn observe_consumer(&mut self, node: NodeId, consumer: &Consumer, now: Now) {
         let Some(watched) = self.watched.get_mut(node.index()) else { return };
-        // A delivery that it has finished, or lost, is over for good, though a copy of the packet
-        // that brought it may come later.
+        // A delivery that it has finished, lost or refused, is over for good, though a copy of the
+        // packet that brought it may come later.
+        if let Some(refused) = consumer.refused().filter(|one| !watched.past.contains(one)) {
+            watched.past.insert(refused);
+        }
         let (has, given) = (consumer.prefetched().len(), consumer.given());
         let count = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
         let new = has.min(count(given - std::mem::replace(&mut watched.given, given)));
