@@ -22,7 +22,7 @@ const BUDGETS: [(&str, u64); 7] = [
     ("cache", 2_675),
     ("queue", 2_947),
     ("detectors", 2_446),
-    ("system", 3_997),
+    ("system", 4_080),
     (COMMITS, 31_772),
 ];
 
