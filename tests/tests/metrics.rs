@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_core::lab::metrics::{Kind, Series, Survey, text};
 use lockstep_core::lab::{Choice, Lab, Note, Session, What};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{LockStory, Story};
+use lockstep_core::scenario::gallery::{LockStory, Story, TourPart};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -247,4 +247,20 @@ fn what_is_not_in_the_format_is_found() {
         assert!(read(&good.replace(from, to)).is_err(), "{from:?} as {to:?}");
     }
     assert!(read(&[good, good].concat()).is_err(), "a family stands there once");
+}
+
+#[test]
+fn the_figures_that_the_tour_tells_are_those_of_its_run() {
+    let scenario = Story::of_tour(TourPart::Figures).scenario();
+    let mut session = Session::open(&scenario.config, scenario.seed, Vec::new());
+    session.go(Goal::Moment(Moment::after(255_000)));
+    assert_eq!(session.answer("leader"), "n3");
+    session.go(Goal::Moment(Moment::after(4_000_000)));
+    let survey = measured(&session, u64::MAX);
+    let text = text(&session, survey.record());
+    assert!(text.contains("lock_wait_seconds{quantile=\"0.5\"} 0.018568"), "{text}");
+    let accesses = series(&survey, "cache_accesses");
+    assert_eq!(100 * accesses.now(0) / sum(accesses), 85);
+    let sent = series(&survey, "messages_sent");
+    assert!((0..3).all(|machine| sent.now(machine) < 4 * 300));
 }

@@ -156,6 +156,7 @@ impl Language {
             NOTHING => choose!(self, "nothing", "tidak ada"),
             "yes" => choose!(self, "yes", "ya"),
             "no" => choose!(self, "no", "tidak"),
+            "more" => choose!(self, "more", "lebih"),
             "down" => choose!(self, "down", "mati"),
             "waiting" => choose!(self, "waiting", "menunggu"),
             "alive" => choose!(self, "alive", "hidup"),

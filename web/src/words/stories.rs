@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use crate::words::{Language, choose, say, words};
 
 /// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 34] = [
+const BRANCHES: [(&str, &str); 36] = [
     ("1 copy", "1 salinan"),
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
@@ -14,6 +14,7 @@ const BRANCHES: [(&str, &str); 34] = [
     ("5 deliveries", "5 pemberian"),
     ("Accepted", "Diterima"),
     ("Answer at once", "Jawab langsung"),
+    ("Answer lost", "Jawaban hilang"),
     ("Bounded", "Dibatasi"),
     ("Crash caught", "Crash ditangkap"),
     ("Cut off", "Terputus"),
@@ -33,6 +34,7 @@ const BRANCHES: [(&str, &str); 34] = [
     ("Own word", "Kata sendiri"),
     ("Pause", "Beku"),
     ("Refused", "Ditolak"),
+    ("Request lost", "Permintaan hilang"),
     ("Sessions", "Sesi"),
     ("Stall", "Tunda"),
     ("Sync always", "Sync selalu"),

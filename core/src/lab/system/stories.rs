@@ -1,10 +1,13 @@
 //! Stories of the whole system. Their files are in `stories`.
 
+use super::tour::TourPart;
 use crate::shop::rules::Bug;
 
 /// A story of this lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SystemStory {
+    /// A part of the tour.
+    Tour(TourPart),
     /// What does each layer do when a machine crashes?
     MachineCrash,
     /// What happens where this rule of the shop is broken? A check says so.
@@ -12,8 +15,20 @@ pub enum SystemStory {
 }
 
 impl SystemStory {
-    /// Every story, in the order in which they are listed: broken rules come last.
-    pub const ALL: [Self; 7] = [
+    /// Every story, in the order in which they are listed: the tour first, broken rules last.
+    pub const ALL: [Self; 19] = [
+        Self::Tour(TourPart::Introduction),
+        Self::Tour(TourPart::StartUp),
+        Self::Tour(TourPart::Election),
+        Self::Tour(TourPart::Communication),
+        Self::Tour(TourPart::Client),
+        Self::Tour(TourPart::Deadlock),
+        Self::Tour(TourPart::Delivery),
+        Self::Tour(TourPart::Coherence),
+        Self::Tour(TourPart::Failure),
+        Self::Tour(TourPart::Figures),
+        Self::Tour(TourPart::Tests),
+        Self::Tour(TourPart::Conclusion),
         Self::MachineCrash,
         Self::Broken(Bug::LimitIgnored),
         Self::Broken(Bug::NumberPerAttempt),
@@ -27,6 +42,7 @@ impl SystemStory {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
+            Self::Tour(part) => part.name(),
             Self::MachineCrash => "system-machine-crash",
             Self::Broken(Bug::LimitIgnored) => "system-bug-limit-ignored",
             Self::Broken(Bug::NumberPerAttempt) => "system-bug-number-per-attempt",
@@ -41,6 +57,7 @@ impl SystemStory {
     #[must_use]
     pub const fn json(self) -> &'static str {
         match self {
+            Self::Tour(part) => part.json(),
             Self::MachineCrash => include_str!("stories/system-machine-crash.json"),
             Self::Broken(Bug::LimitIgnored) => {
                 include_str!("stories/system-bug-limit-ignored.json")

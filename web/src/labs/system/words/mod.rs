@@ -7,6 +7,7 @@ pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod rules;
 pub(crate) mod stories;
+mod tour;
 pub(crate) mod trade;
 
 pub(crate) use crate::labs::system::words::fixed::SystemWord;

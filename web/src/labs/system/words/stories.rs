@@ -8,6 +8,7 @@ impl Language {
     /// A story: its title, what it asks, and what to look at.
     pub(crate) const fn system_story(self, story: SystemStory) -> [&'static str; 3] {
         match story {
+            SystemStory::Tour(part) => self.tour_story(part),
             SystemStory::MachineCrash => [
                 choose!(self, "One crash in every layer", "Satu crash di semua lapisan"),
                 choose!(self, "What dies with a machine?", "Apa yang ikut mati bersama mesin?"),

@@ -1,0 +1,96 @@
+//! The tour: stories that show the whole system in ten parts. Their files are in `stories`.
+
+/// A part of the tour. The sixth is told in three stories.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum TourPart {
+    /// 1: Which node may crash?
+    Introduction,
+    /// 2: Does a system work once its processes are up?
+    StartUp,
+    /// 3: What do terms count?
+    Election,
+    /// 4: What does a missing heartbeat prove?
+    Communication,
+    /// 5: What does a timeout tell a client?
+    Client,
+    /// 6A: What do locks promise?
+    Deadlock,
+    /// 6B: What does the queue promise?
+    Delivery,
+    /// 6C: What does the cache promise?
+    Coherence,
+    /// 7: What survives the leader's crash?
+    Failure,
+    /// 8: How fast is it, and who is served in a partition?
+    Figures,
+    /// 9: Which rule is broken, although no check fails?
+    Tests,
+    /// 10: Which claims hold?
+    Conclusion,
+}
+
+impl TourPart {
+    /// Every part, in order.
+    pub const ALL: [Self; 12] = [
+        Self::Introduction,
+        Self::StartUp,
+        Self::Election,
+        Self::Communication,
+        Self::Client,
+        Self::Deadlock,
+        Self::Delivery,
+        Self::Coherence,
+        Self::Failure,
+        Self::Figures,
+        Self::Tests,
+        Self::Conclusion,
+    ];
+
+    /// Its number, as it stands in an address: `6a`.
+    #[must_use]
+    pub fn number(self) -> &'static str {
+        self.name().trim_start_matches("system-tour-")
+    }
+
+    /// The part of this number, in small letters or capitals.
+    #[must_use]
+    pub fn of_number(number: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|part| part.number().eq_ignore_ascii_case(number))
+    }
+
+    /// Its name: that of its file.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Introduction => "system-tour-1",
+            Self::StartUp => "system-tour-2",
+            Self::Election => "system-tour-3",
+            Self::Communication => "system-tour-4",
+            Self::Client => "system-tour-5",
+            Self::Deadlock => "system-tour-6a",
+            Self::Delivery => "system-tour-6b",
+            Self::Coherence => "system-tour-6c",
+            Self::Failure => "system-tour-7",
+            Self::Figures => "system-tour-8",
+            Self::Tests => "system-tour-9",
+            Self::Conclusion => "system-tour-10",
+        }
+    }
+
+    /// Its file.
+    pub(super) const fn json(self) -> &'static str {
+        match self {
+            Self::Introduction => include_str!("stories/system-tour-1.json"),
+            Self::StartUp => include_str!("stories/system-tour-2.json"),
+            Self::Election => include_str!("stories/system-tour-3.json"),
+            Self::Communication => include_str!("stories/system-tour-4.json"),
+            Self::Client => include_str!("stories/system-tour-5.json"),
+            Self::Deadlock => include_str!("stories/system-tour-6a.json"),
+            Self::Delivery => include_str!("stories/system-tour-6b.json"),
+            Self::Coherence => include_str!("stories/system-tour-6c.json"),
+            Self::Failure => include_str!("stories/system-tour-7.json"),
+            Self::Figures => include_str!("stories/system-tour-8.json"),
+            Self::Tests => include_str!("stories/system-tour-9.json"),
+            Self::Conclusion => include_str!("stories/system-tour-10.json"),
+        }
+    }
+}
