@@ -71,7 +71,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
         const [controls, headlines] = await Promise.all(
           ["button:visible", ".event-title:visible"].map((path) => page.locator(path).count()),
         );
-        assert.ok(controls - headlines <= 8 + 1, "eight controls, and the handle of the timeline");
+        assert.ok(controls - headlines <= 9 + 1, "nine controls, and the handle of the timeline");
         await assertAccessible(page);
         await shoot(page, `story-home-${form}-${language}`);
         await next(page).click();

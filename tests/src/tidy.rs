@@ -35,11 +35,12 @@ pub const ORDER: [(&str, &[&str]); 14] = [
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 25] = [
+pub const PAGE_ORDER: [&str; 26] = [
     "root",
     "browser",
     "app",
     "author",
+    "tour",
     "story",
     "labs",
     "inspect",

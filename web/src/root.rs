@@ -48,6 +48,7 @@ impl Component for App {
         let mut model = Model::new(memory::recall(), surroundings::look());
         let embed = model.run.window.embed;
         model.labs.seen = memory::recall_seen();
+        model.tour.last = memory::recall_tour();
         Runner::dress(model.preferences, model.theme());
         let visited = visits::visited();
         // Whoever comes without an address of a run is told a story, unless they prefer otherwise.

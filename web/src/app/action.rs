@@ -31,6 +31,7 @@ use crate::saved::trail::Place;
 use crate::search;
 use crate::story;
 use crate::timeline;
+use crate::tour;
 use crate::words::Language;
 
 /// Something that happened.
@@ -98,6 +99,8 @@ pub enum Action {
     NewRun(new_run::Action),
     /// Something about the bug that is to be found.
     Quiz(quiz::Action),
+    /// A part of the tour leads into the laboratory.
+    Tour(tour::Action),
     /// Something about what is written.
     Author(author::Action),
     /// Something about the film.

@@ -27,6 +27,7 @@ use crate::new_run;
 use crate::run::{Origin, Run};
 use crate::saved;
 use crate::search::{Finding, Search};
+use crate::tour;
 use crate::words::{Language, Word};
 use lockstep_core::scenario::Scenario;
 
@@ -92,6 +93,12 @@ pub trait Desk: Debug + Sync {
     /// What has happened, on the page that welcomes.
     fn happened(&self, language: Language, open: &Callback<Story>) -> Html;
 
+    /// The way into the tour, on the page that welcomes.
+    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html;
+
+    /// The claims that stand in place of the picture at the end of the tour.
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
+
     /// The lanes of a story, pulled up: with their messages.
     fn lanes(&self, model: &Model, page: &Context) -> Html;
 
@@ -141,6 +148,9 @@ pub static DESK: WholeDesk = WholeDesk;
 
 /// The lab of a link's run. What cannot be opened opens no lab.
 fn in_link(link: &str) -> Option<Lab> {
+    if let Some(story) = tour::story_at(link) {
+        return Some(story.section().lab());
+    }
     Scenario::decode(link).ok().map(|scenario| scenario.config.lab())
 }
 
@@ -255,7 +265,9 @@ impl Desk for WholeDesk {
         let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
         let signs = view::lab_page(model).signs(page.language);
         let offer = view::story_futures::offer(model, telling, page);
-        crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer)
+        let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
+        let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
+        html! { <>{ of_tour.unwrap_or_default() }{ row }</> }
     }
 
     fn questions(&self, language: Language, open: &Callback<Story>) -> Html {
@@ -264,6 +276,14 @@ impl Desk for WholeDesk {
 
     fn happened(&self, language: Language, open: &Callback<Story>) -> Html {
         crate::story::questions::happened(language, open)
+    }
+
+    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html {
+        tour::view::entry(&model.tour, language, open)
+    }
+
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
+        tour::view::claims(model.story.as_ref()?, &model.run, language, open)
     }
 
     fn lanes(&self, model: &Model, page: &Context) -> Html {

@@ -51,6 +51,8 @@ pub enum Effect {
     Wake(u32),
     /// Remember what was seen of a lab's tables; an empty text: forget it.
     RememberSeen(Lab, String),
+    /// Remember the number of the tour's part that is told.
+    RememberTour(&'static str),
     /// Send the clerk away, whatever it is doing.
     DismissClerk,
     /// Have no more futures counted.

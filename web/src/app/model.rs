@@ -28,6 +28,7 @@ use crate::saved::{Said, Saved};
 use crate::search::{Finding, Search};
 use crate::story::Telling;
 use crate::timeline::Timeline;
+use crate::tour::Tour;
 use crate::words::Language;
 
 /// The page.
@@ -37,6 +38,8 @@ pub struct Model {
     pub run: Run,
     /// How the run is told as a story; `None`: it is in the laboratory.
     pub story: Option<Telling>,
+    /// Where the person is in the tour.
+    pub tour: Tour,
     /// What a person writes about the run.
     pub author: Author,
     /// What else a person adds to the run.
@@ -248,6 +251,7 @@ impl Model {
                 lists_operations: false,
             },
             story: None,
+            tour: Tour::default(),
             author: Author::default(),
             timeline: Timeline::default(),
             metrics: Metrics::default(),

@@ -1,5 +1,5 @@
 //! What the browser remembers: the person's preferences, the runs that they keep, the last ones
-//! that they did not, and what they have seen of a lab's tables.
+//! that they did not, where they are in the tour, and what they have seen of a lab's tables.
 //!
 //! Other pages of the same host share this memory, so each key begins with the project's name.
 //! Earlier versions left it out. What they kept is read all the same, and stays where it is, for
@@ -27,6 +27,7 @@ const THEME: &str = "theme";
 const VIEW: &str = "view";
 const LABORATORY: &str = "laboratory";
 const CELLS: &str = "cells";
+const TOUR: &str = "tour";
 const RUN: &str = "run:";
 const LAST: &str = "last:";
 
@@ -68,6 +69,18 @@ pub fn remember(preferences: Preferences) {
     if let Some(theme) = preferences.theme {
         let _ = storage.set_item(&key(THEME), theme.name());
     }
+}
+
+/// The number of the tour's part that was told last; empty if none was.
+#[must_use]
+pub fn recall_tour() -> String {
+    recalled(TOUR).next().unwrap_or_default()
+}
+
+/// Remembers it. Where the browser will not, it counts until the page is closed.
+pub fn remember_tour(number: &str) {
+    let Some(storage) = storage() else { return };
+    let _ = storage.set_item(&key(TOUR), number);
 }
 
 /// What was seen of a lab's tables, in a text for each version of the page that has kept some.

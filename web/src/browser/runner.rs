@@ -167,6 +167,7 @@ impl Runner {
                 let call = move || dispatch.emit(Action::Trail(trail::Action::Wake));
                 self.rest = Some(Timeout::new(wait_ms, call));
             }
+            Effect::RememberTour(number) => memory::remember_tour(number),
             Effect::RememberSeen(lab, text) => memory::remember_seen(lab, &text),
             Effect::Download { name, text } => {
                 // A browser that refuses says so itself.

@@ -13,6 +13,7 @@ use yew::Callback;
 use crate::app::action::{Action, Open};
 use crate::browser::surroundings;
 use crate::saved::trail::{Entry, Place, Step};
+use crate::tour;
 
 fn history() -> Option<History> {
     web_sys::window()?.history().ok()
@@ -54,7 +55,10 @@ pub(crate) fn tell(step: &Step) {
             history.replace_state_with_url(&state, "", Some(&format!("#{}", step.place.link)))
         }
         Entry::Stays | Entry::IsLeft => history.replace_state(&state, ""),
-        Entry::IsNew => history.push_state_with_url(&state, "", Some(&surroundings::address())),
+        Entry::IsNew => {
+            let address = tour::fragment(step.place.origin).unwrap_or_else(surroundings::address);
+            history.push_state_with_url(&state, "", Some(&address))
+        }
     };
 }
 

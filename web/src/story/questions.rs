@@ -19,8 +19,8 @@ fn click(open: &Callback<Story>, story: Story) -> Callback<MouseEvent> {
     open.reform(move |_| story)
 }
 
-/// Beside the page's first question: three others, and the way to all.
-pub(crate) fn first(page: &Page<Action>, open: &Callback<Story>) -> Html {
+/// Beside the page's first question: the way into the tour, three others, and the way to all.
+pub(crate) fn first(page: &Page<Action>, open: &Callback<Story>, tour: Html) -> Html {
     let card = |(story, question): (Story, &'static str)| {
         html! {
             <li key={story.name()}>
@@ -33,6 +33,7 @@ pub(crate) fn first(page: &Page<Action>, open: &Callback<Story>) -> Html {
     };
     html! {
         <aside class="openings">
+            <div class="tour-entry">{ tour }</div>
             <h2>{ page.language.telling(TellWord::OrAsk) }</h2>
             <ul>{ for openings(page.language).into_iter().map(card) }</ul>
             <button class="button" onclick={page.on::<MouseEvent>(Action::List)}>

@@ -18,4 +18,5 @@ pub(crate) mod saved;
 pub(crate) mod search;
 pub(crate) mod story;
 pub(crate) mod timeline;
+pub(crate) mod tour;
 pub(crate) mod trail;

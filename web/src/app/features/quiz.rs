@@ -1,6 +1,7 @@
 //! The quiz on the page: what it asks for, done.
 
 use crate::app::effect::Effect;
+use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, page};
 use crate::inspect::Tab;
@@ -34,7 +35,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             model.notice = None;
             model.sheet_open = true;
             page::show_tab(model, Tab::Checks);
-            Vec::new()
+            // A story has no side panel.
+            features::story::visit_laboratory(model)
         }
         Request::SayBroken => {
             model.notice = Some(Notice::Broken);

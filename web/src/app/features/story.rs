@@ -36,6 +36,18 @@ pub(crate) fn begin(model: &mut Model, has_cursor: bool) {
     story::update::begin(&mut model.story, &mut model.run, has_cursor);
 }
 
+/// Shows a run that is told in the laboratory. What the person prefers stays as it is.
+pub(crate) fn visit_laboratory(model: &mut Model) -> Vec<Effect> {
+    if model.story.is_none() {
+        return Vec::new();
+    }
+    let preferences = model.preferences;
+    let mut effects = update(model, Action::Tell(false));
+    model.preferences = preferences;
+    effects.retain(|effect| !matches!(effect, Effect::Prefer(..)));
+    effects
+}
+
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Open(story) => {

@@ -104,6 +104,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::film::go_on(model));
     effects.extend(features::futures::keep_up(model));
     effects.extend(features::labs::remember(model));
+    effects.extend(features::tour::remember(model));
     if before.branch != (model.run.session.seed(), model.run.scene.branch) {
         model.speech.forget();
     }
@@ -223,6 +224,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
+        Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::author::update(model, action),
         Action::Film(action) => features::film::update(model, action),
     }

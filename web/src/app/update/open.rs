@@ -25,6 +25,7 @@ use crate::run::history::Watch;
 use crate::run::{Origin, Play, Player, Replay};
 use crate::saved::trail::Place;
 use crate::story::{self, Telling, begins_at_a_step, is_story};
+use crate::tour;
 
 /// What was asked for and has not begun.
 #[derive(Debug, Default)]
@@ -63,7 +64,9 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             let story = first_story(lab);
             install(model, &story.scenario(), Origin::Gallery(story))
         }
-        Open::Link(link) => decoded(model, &link, Origin::Link),
+        Open::Link(link) => {
+            of_tour(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
+        }
         Open::Visit(place, link) => visit(model, place, &link),
         Open::File(bytes) => {
             model.opening.reading += 1;
@@ -113,7 +116,7 @@ fn visit(model: &mut Model, place: Option<Place>, link: &str) -> Vec<Effect> {
             decoded(model, &place.link, place.origin)
         }
         None if link.is_empty() => open(model, Open::Story(Story::ALL[0])),
-        None => shared(model, link),
+        None => of_tour(model, link).unwrap_or_else(|| shared(model, link)),
     };
     match &mut model.trail.opened {
         Some(opened) => opened.by_browser = true,
@@ -121,6 +124,13 @@ fn visit(model: &mut Model, place: Option<Place>, link: &str) -> Vec<Effect> {
         None => model.trail.here = None,
     }
     effects
+}
+
+/// Tells the part of the tour that a link names, if it names one.
+fn of_tour(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
+    let story = tour::story_at(link)?;
+    model.story = Some(Telling::default());
+    Some(open(model, Open::Story(story)))
 }
 
 /// Somebody was sent a link. If it tells a story it is shown as one, else in the laboratory.

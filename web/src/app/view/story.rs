@@ -37,6 +37,9 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let (names, language) = (run.session.names(), page.language);
     let say = |choice: &Choice| Some(desk()?.choice(language, names, choice));
     let happened = || Some(desk()?.happened(language, &open));
+    let tour = || desk().map(|desk| desk.tour(model, language, &open)).unwrap_or_default();
+    let claims = || desk()?.claims(model, language, &open);
+    let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
     let lanes = || desk().map(|desk| desk.lanes(model, page)).unwrap_or_default();
     let asked = asked(model, telling, language);
     let instead = desk().and_then(|desk| desk.futures(model, page)).unwrap_or_default();
@@ -60,9 +63,9 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
             } else {
                 <main class="telling">
                     { strip::strip(telling, run, &own, texts) }
-                    <div class="picture">{ stage_card::drawing(model, page) }</div>
+                    <div class="picture">{ picture() }</div>
                     if telling.is_home {
-                        { questions::first(&own, &open) }
+                        { questions::first(&own, &open, tour()) }
                         <div class="incidents">
                             { happened().unwrap_or_default() }
                         </div>

@@ -1,0 +1,38 @@
+//! The tour on the page: where its parts lead, and what the browser remembers of it.
+
+use crate::app::effect::Effect;
+use crate::app::features;
+use crate::app::model::Model;
+use crate::app::update::page;
+use crate::inspect::Tab;
+use crate::quiz;
+use crate::search::{self, Filter};
+use crate::tour::{Action, FAILED_OR_RECOVERED};
+
+/// Opens the laboratory with what a part is about.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let mut effects = features::story::visit_laboratory(model);
+    model.metrics.is_open = action == Action::Metrics;
+    // On a phone, the sheet would cover the charts.
+    model.sheet_open = !model.metrics.is_open;
+    match action {
+        Action::Events => {
+            page::show_tab(model, Tab::Events);
+            let filter = Filter { text: FAILED_OR_RECOVERED.to_owned(), ..Filter::default() };
+            effects.extend(features::search::update(model, search::Action::Filter(filter)));
+        }
+        Action::Quiz => effects.extend(features::quiz::update(model, quiz::Action::Show)),
+        Action::Metrics => {}
+    }
+    effects
+}
+
+/// After every action: the part that is told is remembered, but not within another page.
+pub(crate) fn remember(model: &mut Model) -> Option<Effect> {
+    let number = model.story.as_ref()?.story?.tour_part()?.number();
+    if model.tour.last == number || model.run.window.embed.is_some() {
+        return None;
+    }
+    number.clone_into(&mut model.tour.last);
+    Some(Effect::RememberTour(number))
+}

@@ -1,0 +1,95 @@
+//! What a person does in the tour, without a browser.
+
+use lockstep_core::scenario::gallery::{Story, TourPart};
+use yew::Callback;
+
+use crate::app::action::{Action, Open};
+use crate::app::effect::Effect;
+use crate::app::model::{Model, Notice};
+use crate::app::update::tests::{act, page, settle};
+use crate::inspect::Tab;
+use crate::run::Origin;
+use crate::words::Language;
+use crate::{quiz, story, tour};
+
+fn visit(fragment: &str) -> Action {
+    Action::Open(Open::Visit(None, fragment.to_owned()))
+}
+
+fn go_to_end(model: &mut Model) {
+    settle(model);
+    let last = model.run.told_on(0).len() - 1;
+    act(model, [Action::Story(story::Action::To(last))]);
+    settle(model);
+}
+
+fn at_end_of(fragment: &str) -> Model {
+    let mut model = page();
+    act(&mut model, [visit(fragment)]);
+    go_to_end(&mut model);
+    model
+}
+
+#[test]
+fn each_part_has_an_address_and_leads_to_the_next() {
+    let mut model = at_end_of("tour=1");
+    for story in TourPart::ALL.map(Story::of_tour) {
+        assert_eq!(model.run.origin, Origin::Gallery(story));
+        let fragment = tour::fragment(model.run.origin).expect("it has an address");
+        assert_eq!(tour::story_at(&fragment), Some(story));
+        let telling = model.story.as_ref().expect("it is told");
+        let claims = tour::view::claims(telling, &model.run, Language::English, &Callback::noop());
+        assert_eq!(claims.is_some(), fragment == "#tour=10");
+        act(&mut model, [Action::Story(story::Action::Next)]);
+        go_to_end(&mut model);
+    }
+}
+
+#[test]
+fn a_part_that_does_not_exist_is_a_bad_link() {
+    let mut model = page();
+    act(&mut model, [visit("tour=11")]);
+    assert!(matches!(model.notice, Some(Notice::BadLink(_))));
+}
+
+#[test]
+fn the_part_that_was_told_last_is_remembered() {
+    let mut model = page();
+    let remember = Effect::RememberTour("6a");
+    assert!(act(&mut model, [visit("tour=6A")]).contains(&remember));
+    assert!(!act(&mut model, [Action::Select(None)]).contains(&remember));
+    act(&mut model, [Action::Open(Open::Welcome)]);
+    assert_eq!(model.tour.last, "6a");
+}
+
+#[test]
+fn part_4_leads_to_failures_and_recoveries_in_every_language() {
+    let mut model = at_end_of("tour=4");
+    act(&mut model, [Action::Tour(tour::Action::Events)]);
+    settle(&mut model);
+    assert!(model.story.is_none() && model.tab == Tab::Events);
+    let (listing, names) = (&model.search.listing, model.run.session.names());
+    for words in ["n3 gives n1 up", "n3 trusts n1 again"] {
+        let says = |event| Language::English.sentence(names, event).contains(words);
+        assert!(listing.rows().iter().any(says), "{words}");
+    }
+    let sieve = listing.filter.sieve(Language::Indonesian, names);
+    assert!(listing.rows().iter().all(|event| sieve.admits(event)));
+}
+
+#[test]
+fn part_8_leads_to_its_metrics_and_stories_stay_preferred() {
+    let mut model = at_end_of("tour=8");
+    act(&mut model, [Action::Tour(tour::Action::Metrics)]);
+    assert!(model.story.is_none() && model.metrics.is_open && !model.preferences.laboratory);
+}
+
+#[test]
+fn part_9_leads_to_a_bug_that_has_not_shown_yet() {
+    for action in [Action::Tour(tour::Action::Quiz), Action::Quiz(quiz::Action::Show)] {
+        let mut model = at_end_of("tour=9");
+        act(&mut model, [action]);
+        assert!(model.story.is_none() && model.tab == Tab::Checks);
+        assert!(model.quiz.is_some_and(|quiz| quiz.broken.is_none()));
+    }
+}

@@ -1,0 +1,58 @@
+//! What the tour adds to a story's page.
+
+use lockstep_core::scenario::gallery::{Story, TourPart};
+use yew::prelude::*;
+
+use crate::run::Run;
+use crate::story::Telling;
+use crate::tour::{Action, Tour};
+use crate::ui::Page;
+use crate::words::Language;
+
+/// On the first page: opens the first part, or the one at which the person was.
+pub(crate) fn entry(tour: &Tour, language: Language, open: &Callback<Story>) -> Html {
+    let last = TourPart::of_number(&tour.last);
+    let story = Story::of_tour(last.unwrap_or(TourPart::Introduction));
+    html! {
+        <button class="button tour" onclick={open.reform(move |_| story)}>
+            { language.tour_entry(last) }
+        </button>
+    }
+}
+
+/// Below the picture: opens what this part is about in the laboratory.
+pub(crate) fn offer(telling: &Telling, page: &Page<Action>) -> Option<Html> {
+    let action = Action::of(telling.story?.tour_part()?)?;
+    Some(html! {
+        <button class="button tour" onclick={page.on::<MouseEvent>(action)}>
+            { page.language.tour_offer(action) }
+        </button>
+    })
+}
+
+/// At the end of the last part: what is claimed of such systems. Each claim opens its part.
+pub(crate) fn claims(
+    telling: &Telling,
+    run: &Run,
+    language: Language,
+    open: &Callback<Story>,
+) -> Option<Html> {
+    let is_last = telling.story?.tour_part()? == TourPart::Conclusion;
+    if !is_last || !telling.is_at_end(run) || telling.is_left(run) {
+        return None;
+    }
+    let card = |part: TourPart| {
+        let ([claim, finding], story) = (language.tour_claim(part)?, Story::of_tour(part));
+        Some(html! {
+            <li key={part.number()}>
+                <button class="question-card" onclick={open.reform(move |_| story)}>
+                    <b>{ format!("“{claim}”") }</b>
+                    <small>{ format!("{finding} ({})", language.tour_part(part)) }</small>
+                </button>
+            </li>
+        })
+    };
+    Some(html! {
+        <div class="questions"><ul>{ for TourPart::ALL.into_iter().filter_map(card) }</ul></div>
+    })
+}
