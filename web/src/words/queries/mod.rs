@@ -157,8 +157,10 @@ mod tests {
         {
             let open = |word: &str, count| format!("{word}{}", " …".repeat(count));
             let topics = topics(lab).into_iter().map(|topic| open(topic.word, topic.about.len()));
+            // The same query can be one topic for servers, and one for clients.
+            let queries: std::collections::BTreeSet<_> = topics.collect();
             let mut questions: Vec<_> =
-                topics.map(|query| language.question(lab, &query)).collect();
+                queries.into_iter().map(|query| language.question(lab, &query)).collect();
             let all = questions.len();
             questions.sort();
             questions.dedup();
