@@ -21,7 +21,7 @@ pub(crate) fn candidates(asked: &Asked, run: &Run) -> Vec<(NodeId, String)> {
     let answers = topic.map(|topic| topic.answers);
     let can_be = |name: &NodeName| match name {
         NodeName::Server(_) => answers == Some(Answers::Server),
-        NodeName::Client(_) => answers == Some(Answers::Client),
+        NodeName::Client(_) | NodeName::Worker(_) => answers == Some(Answers::Client),
         _ => false,
     };
     names

@@ -21,7 +21,7 @@ const PREFIX: &str = "tour=";
 /// Matches the events in which a node is given up or trusted again. It has every language, so the
 /// list stays the same when the language changes.
 pub(crate) const FAILED_OR_RECOVERED: &str =
-    "gives n. up|trusts n. again|menganggap n. (gagal|hidup)";
+    "gives n. up:|trusts n. again|menganggap n. (gagal|hidup)";
 
 /// Where a person is in the tour.
 #[derive(Clone, Debug, Default)]
