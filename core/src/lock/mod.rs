@@ -38,6 +38,7 @@ mod locking;
 mod machine;
 pub mod mode;
 pub mod note;
+pub mod old;
 pub mod parcel;
 pub mod party;
 pub mod policy;

@@ -8,8 +8,10 @@
 use std::rc::Rc;
 
 use crate::lock::command::{Action, Call, Command};
+use crate::lock::old::OldRule;
 use crate::raft::message::Message;
 use crate::sim::process::NodeId;
+use crate::sim::rules::Rules;
 
 use super::super::party::{LockContext, Locks};
 
@@ -90,6 +92,8 @@ struct Renewal {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Link {
     route: Route,
+    /// Whether it has turned to a server, and has not asked it anything yet.
+    has_just_turned: bool,
     /// From 1.
     session: u64,
     /// Whether it has called in this session.
@@ -105,6 +109,7 @@ impl Link {
     pub(super) fn new(group: Group) -> Self {
         Self {
             route: Route::new(group),
+            has_just_turned: false,
             session: 1,
             open: false,
             first_request: 1,
@@ -180,18 +185,23 @@ impl Link {
     }
 
     /// A server does not lead, or does not answer: another one is asked.
-    pub(super) fn turn_to(&mut self, leader: Option<NodeId>) {
-        self.route.turn_to(leader);
+    pub(super) fn turn_to(&mut self, leader: Option<NodeId>, rules: Rules) {
+        // Calls and renewals both look for the leader: no server is left before one has asked it.
+        if leader.is_some() || !self.has_just_turned || rules.has(OldRule::ServersPassedOver) {
+            self.route.turn_to(leader);
+        }
+        self.has_just_turned = true;
     }
 
     /// Sends a call.
     pub(super) fn send<S: Locks>(
-        &self,
+        &mut self,
         request: u64,
         attempt: u32,
         command: Rc<Command>,
         context: &mut LockContext<'_, S>,
     ) {
+        self.has_just_turned = false;
         self.route.send(request, attempt, command, context);
     }
 
@@ -199,7 +209,7 @@ impl Link {
     /// to the next server.
     pub(super) fn renew<S: Locks>(&mut self, call: Call, context: &mut LockContext<'_, S>) {
         if self.renewal.is_some() {
-            self.turn_to(None);
+            self.turn_to(None, context.rules());
         }
         let request = self.next_request();
         self.renewal = Some(Renewal { request, tries: 1 });
@@ -215,7 +225,7 @@ impl Link {
         call: Call,
         context: &mut LockContext<'_, S>,
     ) -> bool {
-        self.turn_to(leader);
+        self.turn_to(leader, context.rules());
         if leader.is_some() {
             self.renewal = Some(Renewal { request, tries: attempt + 1 });
             self.send(request, attempt + 1, Rc::new(Action::Call(call).into()), context);

@@ -93,6 +93,15 @@ fn who_is_still_there_says_so_to_the_leader() {
 }
 
 #[test]
+fn a_call_and_a_renewal_that_are_both_refused_pass_over_no_server() {
+    let mut bench = Bench::running("lock a x");
+    bench.time_out(Timer::Renewal);
+    bench.redirect((1, 1), None);
+    bench.redirect((2, 1), None);
+    assert_eq!(bench.time_out(Timer::Renewal).calls()[0].0, N1);
+}
+
+#[test]
 fn who_is_still_there_may_hear_that_it_is_not() {
     let mut bench = Bench::holding(7, "lock a x; work 1s");
     bench.time_out(Timer::Renewal);

@@ -1,0 +1,19 @@
+//! Rules of the lock manager that have changed since: see [`rules`](crate::sim::rules).
+
+use crate::sim::rules::Old;
+
+/// An old rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OldRule {
+    /// A client turned to the next server whenever its call or its renewal had failed, also from a
+    /// server that it had not asked yet. The two could pass over the leader in every round.
+    ServersPassedOver,
+}
+
+impl Old for OldRule {
+    fn last(self) -> u32 {
+        match self {
+            Self::ServersPassedOver => 1,
+        }
+    }
+}
