@@ -166,6 +166,8 @@ pub(crate) struct Props {
     pub(crate) strip: Vec<Cell>,
     /// What the entries say; nothing where there is no room for it.
     pub(crate) says: Vec<Option<String>>,
+    /// Whether it stands in a story.
+    pub(crate) is_told: bool,
     pub(crate) pitch: f64,
     pub(crate) height: f64,
     pub(crate) page: Page<Action>,
@@ -220,14 +222,14 @@ pub(crate) fn term_class(term: u64) -> Classes {
     classes!(format!("term-{}", term % 5))
 }
 
+/// Below this radius a server is small.
+const SMALL_RADIUS: f64 = 25.0;
+
 /// A server.
 #[component]
 pub(crate) fn ServerMark(props: &Props) -> Html {
     let Props { node, at, radius, state, selected, armed, page, .. } = props;
     let word = &props.word;
-    // What can be read, in the same order: who speaks to the page can say what they see. (The
-    // spaces that end the texts below keep their words apart; they are not drawn.)
-    let label = format!("{} {} {} {word}", props.name, page.word(Word::Term), props.term);
     let flags = [selected.then_some("selected"), armed.then_some("armed")];
     let outside = props.outside.then_some("outside");
     let touch = run::Action::Touch(*node);
@@ -237,7 +239,7 @@ pub(crate) fn ServerMark(props: &Props) -> Html {
             transform={format!("translate({} {})", tenths(at.x), tenths(at.y))}
             role="button"
             tabindex="0"
-            aria-label={label}
+            aria-label={label(props)}
             aria-pressed={selected.to_string()}
             data-node={props.name.to_string()}
             onclick={page.act::<MouseEvent>(touch)}
@@ -258,6 +260,22 @@ pub(crate) fn ServerMark(props: &Props) -> Html {
             />
         </g>
     }
+}
+
+/// What can be read of a server, in the same order: who speaks to the page can say what they see.
+/// (The spaces around its texts keep their words apart; they are not drawn.)
+fn label(props: &Props) -> String {
+    let term = format!("{} {}", props.page.word(Word::Term), props.term);
+    // A story leaves out the term of a small server, so there it comes last.
+    let mut label = match props.is_told && props.radius < SMALL_RADIUS {
+        true => format!("{} {} {term}", props.name, props.word),
+        false => format!("{} {term} {}", props.name, props.word),
+    };
+    for entry in props.says.iter().flatten() {
+        label.push(' ');
+        label.push_str(entry);
+    }
+    label
 }
 
 /// The election timer round a server. Where none runs there is only the track.
@@ -284,7 +302,7 @@ fn face(props: &Props, term: &str) -> Html {
     let large = props.radius > 30.0;
     let (size, name_y, term_y) = match props.radius {
         30.0.. => ("large", "-3", "16"),
-        25.0..30.0 => ("medium", "-1", "12"),
+        SMALL_RADIUS..30.0 => ("medium", "-1", "12"),
         _ => ("small", "0", "10"),
     };
     let paused = props.state == LaneState::Paused;
@@ -378,7 +396,7 @@ fn Strip(props: &StripProps) -> Html {
                         textLength={room.clone()}
                         lengthAdjust="spacingAndGlyphs"
                     >
-                        { text }
+                        { format!(" {text}") }
                     </text>
                 }) }
             </g>

@@ -147,6 +147,7 @@ impl Stage<'_> {
                 armed={interventions.concerns(run, server.node)}
                 says={server::sayings(page.language, layout, server, &strip)}
                 {strip}
+                is_told={layout.told}
                 pitch={layout.entry_pitch}
                 height={layout.entry_height}
                 page={page.clone()}
