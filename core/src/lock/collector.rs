@@ -16,7 +16,7 @@
 //! each.
 //!
 //! Cycles within one group are left to its leader. Edges tell nothing of ages or of work done, so
-//! the victim is the one in the cycle that the collector has had aborted least often.
+//! clients take turns as victims, each for several aborts: meanwhile the others can finish.
 
 use std::cmp::Reverse;
 use std::collections::VecDeque;
@@ -28,11 +28,16 @@ use super::Owner;
 use super::client::link::{Group, Route};
 use super::command::{Action, Answer, Ask, Call, Command, Edge};
 use super::note::Note;
+use super::old::OldRule;
 use super::party::{LockContext, Locks, own_note};
 use crate::raft::message::Reply;
 use crate::raft::participant::Timer;
 use crate::sim::process::NodeId;
+use crate::sim::rules::Rules;
 use crate::sim::shared::SharedList;
+
+/// How often a client gives way before it is the turn of another.
+const ABORTS_IN_A_ROW: u64 = 4;
 
 /// How a collector behaves.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -245,7 +250,7 @@ impl Collector {
         let mut left = seen;
         left.retain(|(group, edge)| !self.claims.contains_key(&(*group, edge.from, edge.request)));
         while let Some(cycle) = cycle_in(&left, are_of_several) {
-            let (group, victim) = self.victim(&cycle);
+            let (group, victim) = self.victim(&cycle, context.rules());
             left.retain(|(_, edge)| edge.from != victim.from);
             self.claim(group, victim, cycle, context);
         }
@@ -260,9 +265,10 @@ impl Collector {
     }
 
     /// Who in a cycle is to be aborted, and where.
-    fn victim(&self, cycle: &[(u8, Edge)]) -> (u8, Edge) {
+    fn victim(&self, cycle: &[(u8, Edge)], rules: Rules) -> (u8, Edge) {
+        let in_a_row = if rules.has(OldRule::VictimsInTurn) { 1 } else { ABORTS_IN_A_ROW };
         let cost = |(_, edge): &&(u8, Edge)| {
-            (self.aborted.get(&edge.from).copied().unwrap_or(0), Reverse(edge.from))
+            (self.aborted.get(&edge.from).copied().unwrap_or(0) / in_a_row, Reverse(edge.from))
         };
         *cycle.iter().min_by_key(cost).expect("a cycle has edges")
     }

@@ -8,12 +8,15 @@ pub enum OldRule {
     /// A client turned to the next server whenever its call or its renewal had failed, also from a
     /// server that it had not asked yet. The two could pass over the leader in every round.
     ServersPassedOver,
+    /// The collector chose another victim each time. Clients that met in the same deadlock again
+    /// could all be aborted in turn, for minutes, before any of them had finished.
+    VictimsInTurn,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
         match self {
-            Self::ServersPassedOver => 1,
+            Self::ServersPassedOver | Self::VictimsInTurn => 1,
         }
     }
 }

@@ -77,11 +77,13 @@ fn disorder(bench: &Bench) -> Option<(Accessed, Accessed)> {
     })
 }
 
-/// What a client is doing that ends nothing in ten seconds: it has been left behind, with a wait
+/// What a client is doing that ends nothing for a long time: it has been left behind, with a wait
 /// that nobody remembers.
 fn left_behind(bench: &mut Bench) -> Option<Doing> {
     let before: Vec<u64> = bench.clients().map(|client| client.tally().ended).collect();
-    bench.pass(10 * SECOND);
+    // Timeouts favour nobody: about one run in 25 has a client that is unlucky for 11 to 15 s.
+    let is_by_luck = bench.plan().features.policy == Policy::TimeOut;
+    bench.pass(if is_by_luck { 20 } else { 10 } * SECOND);
     let mut clients = bench.clients().zip(before);
     let stuck = clients.find(|(client, before)| client.tally().ended == *before);
     stuck.map(|(client, _)| client.doing())

@@ -188,14 +188,17 @@ fn a_victim_that_was_named_to_the_wrong_server_is_named_again() {
 }
 
 #[test]
-fn the_victim_is_who_was_aborted_least_often() {
+fn a_victim_gives_way_four_times_and_then_another_does() {
     let (mut bench, _) = Bench::new();
-    bench.answer(0, 1, graph(&[(7, 8, 4)]));
-    assert_eq!(bench.answer(3, 1, graph(&[(8, 7, 9)])), [(3, 2, 1, abort(8, 9))]);
-    bench.answer(3, 2, Answer::Done { effective: true });
-    bench.collect();
-    bench.answer(0, 2, graph(&[(7, 8, 5)]));
-    assert_eq!(bench.answer(3, 3, graph(&[(8, 7, 10)])), [(0, 3, 1, abort(7, 5))]);
+    for round in 1..=4 {
+        bench.answer(0, round, graph(&[(7, 8, 4)]));
+        let sent = bench.answer(3, 2 * round - 1, graph(&[(8, 7, round)]));
+        assert_eq!(sent, [(3, 2 * round, 1, abort(8, round))]);
+        bench.answer(3, 2 * round, Answer::Done { effective: true });
+        bench.collect();
+    }
+    bench.answer(0, 5, graph(&[(7, 8, 4)]));
+    assert_eq!(bench.answer(3, 9, graph(&[(8, 7, 5)])), [(0, 6, 1, abort(7, 4))]);
 }
 
 #[test]
