@@ -2,25 +2,21 @@
 
 use strsim::osa_distance;
 
-use crate::find::hits::{Hits, vocabulary};
-use crate::find::query::{Query, Words, is_filler};
-use crate::find::register::NEAREST;
+use crate::find::hits::{Hits, nearest_topics, vocabulary};
+use crate::find::query::{Words, is_filler};
 use crate::words::Language;
 
 /// How many searches are offered at most.
 const MOST_HINTS: usize = 4;
-/// A word may have one typing error for so many letters.
+/// A word may have one typing error for so many letters after its first.
 const LETTERS_PER_ERROR: usize = 4;
 
 /// Searches to try instead: the nearest topic where the subject has no story here, the text without
 /// its typing errors, and its words one by one.
 pub(super) fn hints(text: &str, language: Language) -> Vec<String> {
     let Words(mut words) = Words::of(text);
-    let typed = Words(words.clone());
-    let is_meant = |terms: &str| terms.split(',').any(|term| Query::of(term).is_in(&typed));
-    let nearest = NEAREST.iter().filter(|(terms, _)| is_meant(terms));
-    let mut hints: Vec<_> =
-        nearest.map(|(_, topic)| language.both(topic.name).to_owned()).collect();
+    let nearest = nearest_topics(text);
+    let mut hints: Vec<_> = nearest.map(|topic| language.both(topic.name).to_owned()).collect();
     if !hints.is_empty() {
         return hints;
     }
@@ -39,10 +35,12 @@ pub(super) fn hints(text: &str, language: Language) -> Vec<String> {
     hints
 }
 
-/// The known word that is nearest to a typed one, if one is near.
+/// The known word that is nearest to a typed one, if one is near. A short word is near to too many
+/// others, and the first letter is seldom mistyped.
 fn corrected(word: String, known: &[String]) -> String {
-    let most = word.len() / LETTERS_PER_ERROR;
+    let most = word.len().saturating_sub(1) / LETTERS_PER_ERROR;
     let similar = known.iter().filter(|other| other.len().abs_diff(word.len()) <= most);
+    let similar = similar.filter(|other| other.chars().next() == word.chars().next());
     let distances = similar.map(|other| (osa_distance(&word, other), other));
     let nearest = distances.filter(|(errors, _)| *errors <= most).min_by_key(|(errors, _)| *errors);
     nearest.map_or(word, |(_, other)| other.clone())

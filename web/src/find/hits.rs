@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 
 use lockstep_core::scenario::gallery::Story;
 
-use crate::find::catalogue::{Both, Group, Shelf};
+use crate::find::catalogue::{Both, Group, Shelf, Topic};
 use crate::find::query::{Query, Words};
 use crate::find::register::{NEAREST, SHELVES};
 use crate::find::words::FindWord;
@@ -16,6 +16,8 @@ use crate::words::Language;
 
 /// How many questions are offered where a search finds none.
 const MOST_NEAREST: usize = 4;
+/// What a story of the nearest topic scores there: more than words can.
+const OF_NEAREST_TOPIC: u32 = 1_000;
 
 /// How well a story fits a search, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -214,8 +216,16 @@ pub(super) fn count(listed: &Listed) -> usize {
     listed.iter().map(|(_, stories)| stories.len()).sum()
 }
 
+/// The topics that are nearest to the subjects in a text that have no story here.
+pub(super) fn nearest_topics(text: &str) -> impl Iterator<Item = &'static Topic> {
+    let typed = Words::of(text);
+    let is_meant = move |terms: &str| terms.split(',').any(|term| Query::of(term).is_in(&typed));
+    NEAREST.iter().filter(move |(terms, _)| is_meant(terms)).map(|(_, topic)| *topic)
+}
+
 /// The questions that have the most of a search's words, where none has all. A word counts the more
-/// the fewer stories have it, and three times as much in a question as in its sentences.
+/// the fewer stories have it, and three times as much in a question as in its sentences. Those of
+/// the nearest topic come first.
 pub(super) fn nearest(text: &str) -> Vec<(Group, Story)> {
     INDEX.with(|index| {
         let mut scored = Vec::new();
@@ -229,6 +239,12 @@ pub(super) fn nearest(text: &str) -> Vec<(Group, Story)> {
             for (score, _, entry) in &mut scored {
                 *score += 2 * weight * u32::from(word.is_in(&entry.question));
                 *score += weight * u32::from(word.is_in(&entry.sentences));
+            }
+        }
+        for topic in nearest_topics(text) {
+            let is_of_topic = |group: &Group| group.topic().is_some_and(|it| it.name == topic.name);
+            for (score, ..) in scored.iter_mut().filter(|(_, group, _)| is_of_topic(group)) {
+                *score += OF_NEAREST_TOPIC;
             }
         }
         scored.retain(|(score, ..)| *score > 0);

@@ -4,7 +4,7 @@
 //! Capitals, punctuation, filler words and the ending of a word make no difference.
 
 /// Words of a question that say nothing about its subject, in both languages.
-const FILLERS: [&str; 28] = [
+const FILLERS: [&str; 42] = [
     "a",
     "an",
     "and",
@@ -21,6 +21,13 @@ const FILLERS: [&str; 28] = [
     "to",
     "what",
     "why",
+    "after",
+    "algorithm",
+    "my",
+    "problem",
+    "vs",
+    "when",
+    "with",
     "adalah",
     "apa",
     "atau",
@@ -33,12 +40,32 @@ const FILLERS: [&str; 28] = [
     "pada",
     "yang",
     "cara",
+    "algoritma",
+    "contoh",
+    "ketika",
+    "masalah",
+    "saat",
+    "setelah",
+    "untuk",
+];
+
+/// Words that textbooks and outage reports have, each with the one that stories have for it.
+const SYNONYMS: [(&str, &str); 9] = [
+    ("antrian", "antrean"),
+    ("coordinator", "leader"),
+    ("koordinator", "leader"),
+    ("master", "leader"),
+    ("pemimpin", "leader"),
+    ("penguncian", "lock"),
+    ("peladen", "server"),
+    ("simpul", "node"),
+    ("tembolok", "cache"),
 ];
 
 /// Of a longer word only so many letters count: "idempotency" finds "idempotent".
 const ROOT_LETTERS: usize = 7;
 
-/// The words of a text, in small letters.
+/// The words of a text, in small letters, and of synonyms the usual one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Words(pub(super) Vec<String>);
 
@@ -46,7 +73,10 @@ impl Words {
     pub(super) fn of(text: &str) -> Self {
         let text = text.to_lowercase().replace('φ', "phi");
         let words = text.split(|letter: char| !letter.is_alphanumeric());
-        Self(words.filter(|word| !word.is_empty()).map(str::to_owned).collect())
+        let usual = |word: &str| {
+            SYNONYMS.iter().find(|(other, _)| *other == word).map_or(word, |it| it.1).to_owned()
+        };
+        Self(words.filter(|word| !word.is_empty()).map(usual).collect())
     }
 }
 

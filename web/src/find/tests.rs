@@ -62,12 +62,15 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
             "deadlock; Deadlocks; dead lock; deadl; kebuntuan; what is a deadlock?",
             "lock-opposite-order",
         ),
-        ("leader election; pemilihan leader; consensus; raft; raft election", "first-election"),
+        (
+            "leader election; pemilihan leader; pemilihan pemimpin; consensus; raft; raft election",
+            "first-election",
+        ),
         (
             "split brain; split-brain; CAP; partition; partisi jaringan; data loss",
             "minority-leader",
         ),
-        ("quorum; mayoritas", "smallest-cluster"),
+        ("quorum; mayoritas; why odd number of nodes", "smallest-cluster"),
         ("prevote; pre-vote", "disruptive-server"),
         ("stale read; clock skew; linearizable", "stale-lease"),
         ("idempotency", "applied-twice"),
@@ -75,11 +78,15 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
         ("fencing; lease; GC pause; distributed locking", "lock-paused-client"),
         ("starvation; kelaparan", "lock-reader-stream"),
         ("wound wait; deadlock prevention", "lock-prevention"),
-        ("MESI; cache coherence; koherensi; cache", "cache-silent-upgrade"),
+        ("MESI; cache coherence; koherensi; konsistensi cache; cache", "cache-silent-upgrade"),
         ("false sharing", "cache-false-sharing"),
         ("twice; dua kali; at least once; queue", "queue-fifty-runs"),
         ("exactly once; exactly-once", "queue-exactly-once"),
-        ("fsync; pesan hilang; at most once", "queue-acknowledged-gone"),
+        (
+            "fsync; pesan hilang; write-ahead log fsync; data hilang setelah mati listrik",
+            "queue-acknowledged-gone",
+        ),
+        ("at most once", "queue-acknowledged-gone"),
         ("dead letter; DLQ; pesan beracun", "queue-poison"),
         ("consistent hashing; sharding", "queue-one-leaves"),
         ("heartbeat; timeout; failure detector; deteksi kegagalan", "detector-dead-slow-cut"),
@@ -116,6 +123,7 @@ fn where_nothing_is_found_other_searches_are_offered() {
         ("multi-paxos", vec!["Log replication"]),
         ("two-phase commit", vec!["Two generals"]),
         ("kubernetes deadlock", vec!["deadlock"]),
+        ("herd", vec![]),
         ("xyzzy", vec![]),
         ("?!", vec![]),
     ] {
@@ -129,6 +137,7 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
     for (text, name) in [
         ("pesan dobel", "queue-fifty-runs"),
         ("jaringan putus jadi dua", "minority-leader"),
+        ("two phase commit", "generals-together"),
         ("lock holder dies", "lock-paused-client"),
         ("pemegang lock mati", "lock-paused-client"),
     ] {

@@ -58,13 +58,14 @@ pub(super) static SHELVES: [Shelf; 6] = [
 ];
 
 /// Subjects and products that have no story here, with the topic that is nearest to them.
-pub(super) static NEAREST: [(&str, &Topic); 8] = [
+pub(super) static NEAREST: [(&str, &Topic); 9] = [
     ("bully, ring election, zookeeper, consul", &ELECTION),
     ("paxos, zab, viewstamped, chain replication", &REPLICATION),
     ("two phase commit, three phase commit, 2pc, 3pc, byzantine, bizantium, pbft", &GENERALS),
     ("crdt, eventual consistency, vector clock, lamport, jam vektor", &SPLIT_BRAIN),
     ("ricart, agrawala, maekawa, token ring, semaphore, semafor, banker", &DEADLOCK),
     ("chord, dht, kademlia", &HASHING),
-    ("saga, outbox, kafka, rabbitmq, sqs", &DUPLICATES),
+    ("saga, outbox, kafka, rabbitmq, sqs, retry storm, circuit breaker", &DUPLICATES),
     ("redis, chubby", &LEASES),
+    ("thundering herd, stampede, memcached", &MISSES),
 ];

@@ -1,5 +1,5 @@
 //! A small picture for each lab: what its opening story is about. Each is 200 units wide and 100
-//! high, and is made of a few paths, whose classes `web/style/find.css` paints.
+//! high, and is made of a few paths, whose classes `web/style/find/overview.css` paints.
 
 use yew::prelude::*;
 

@@ -30,7 +30,10 @@ pub(super) static ELECTION: Topic = Topic {
         ),
         (
             Story::SmallestCluster,
-            ["quorum, majority, fault tolerance", "kuorum, mayoritas, toleransi kesalahan"],
+            [
+                "quorum, majority, fault tolerance, odd number of nodes, lost quorum",
+                "kuorum, mayoritas, toleransi kesalahan, jumlah node ganjil",
+            ],
         ),
         (
             Story::WhoCanBeElected,
@@ -100,7 +103,10 @@ pub(super) static MEMBERSHIP: Topic = Topic {
     stories: &[
         (
             Story::DisruptiveServer,
-            ["pre-vote, flapping, disruptive server", "pre-vote, flapping, server pengganggu"],
+            [
+                "pre-vote, flapping node, disruptive server",
+                "pre-vote, node flapping, server pengganggu",
+            ],
         ),
         (
             Story::Maintenance,
@@ -211,7 +217,10 @@ pub(super) static WAITING: Topic = Topic {
 
 pub(super) static MESI: Topic = Topic {
     name: ["MESI", ""],
-    terms: ["cache coherence, invalidation", "koherensi cache, invalidasi"],
+    terms: [
+        "cache coherence, cache consistency, invalidation",
+        "koherensi cache, konsistensi cache, invalidasi",
+    ],
     stories: &[
         (
             Story::Cache(CacheStory::SilentUpgrade),
@@ -319,8 +328,8 @@ pub(super) static LOST_MESSAGES: Topic = Topic {
         (
             Story::Brokers(BrokerStory::AcknowledgedGone),
             [
-                "data loss, fsync, disk, power failure, persistence",
-                "data hilang, fsync, listrik padam, persistensi",
+                "data loss, fsync, write-ahead log, WAL, disk, power failure, persistence",
+                "data hilang, fsync, listrik padam, mati listrik, persistensi",
             ],
         ),
         (
