@@ -93,13 +93,13 @@ test("a client shows its script, the vault its shelves, and a server its table",
     const panel = page.getByRole("tabpanel");
     assert.equal(await panel.locator(".lock-script li").count(), 6);
     assert.equal(await panel.locator("[aria-current=step]").count(), 1);
-    assert.match(await panel.locator(".lock-held").innerText(), /orders X #\d+/);
+    assert.match(await panel.locator(".lock-held").innerText(), /orders exclusive, token \d+/);
     await page.keyboard.press("p");
     await page.waitForSelector(".locker.paused[data-node=c1]");
     await page.locator(".vault").click();
     assert.deepEqual(await panel.locator("tbody th").allInnerTexts(), ["orders", "stock", "ledger"]);
     await page.locator(".server[data-node=n1]").click();
-    assert.match(await panel.locator("table.left").innerText(), /orders\s+c1 X #\d+/);
+    assert.match(await panel.locator("table.left").innerText(), /orders\s+c1 exclusive, token \d+/);
     await page.locator("#tab-clients").click();
     assert.equal(await panel.locator(".lock-figures table").first().locator("tbody tr").count(), 3);
     assert.match(await panel.innerText(), /p95/);

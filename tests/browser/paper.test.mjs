@@ -62,6 +62,16 @@ test("the printer in the bar asks the browser once the handout is drawn", () =>
     await page.waitForSelector(".strip");
   }));
 
+test("the printer waits until futures have answered what a story asks of them", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=write-in-the-minority", told: true });
+    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = (${handout})())`);
+    await page.getByRole("button", { name: "Print a handout" }).click();
+    await page.waitForFunction(() => globalThis.onPaper, undefined, { timeout: 60_000 });
+    const { answers } = await page.evaluate(() => globalThis.onPaper);
+    assert.ok(answers.some(([, answer]) => /\d+ of \d+ futures/.test(answer)), JSON.stringify(answers));
+  }));
+
 test("a run prints its messages before its cursor, where they were sent", () =>
   withPage({ width: 1600, height: 900 }, async (page) => {
     await open(page);

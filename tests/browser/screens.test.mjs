@@ -89,8 +89,7 @@ for (const window of sideways) {
     withPage({ ...window, fresh: true }, async (page) => {
       const assertFills = async (what) => {
         const { y, height } = await box(page, ".stage");
-        // A long picture scrolls.
-        const fits = y + height <= window.height || (await page.locator(".stage.long").count()) === 1;
+        const fits = y + height <= window.height || (await page.locator(".room.scrolls").count()) === 1;
         assert.ok(y >= 0 && fits && height > 0.95 * window.height, `${what}: ${y}, ${height}`);
         assert.deepEqual(await misplaced(page), [], what);
       };
@@ -125,6 +124,7 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
         await openFile(page, "scenario/gallery/minority-leader");
         await assertLarge(".next");
         assert.ok((await box(page, ".stage")).height > 200, "the picture keeps room");
+        assert.ok((await smallestText(page, ".stage")) >= (10 * percent) / 100, "so does its text");
         await shoot(page, `large-story-${form}-${percent}`);
         await toLaboratory(page);
         await assertLarge(".headline");
@@ -147,6 +147,65 @@ test("on a phone no answer is to be scrolled to, though there are nine servers",
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ ...story, config: { ...story.config, servers: 9 } }));
     await page.locator(".foot .button", { hasText: "n9" }).waitFor();
     assert.ok(await areInSight(page, ".foot .button"));
+  }));
+
+test("with large text a phone's picture scrolls or is whole, and whoever is in it can be guessed", () =>
+  withPage({ ...phone, fresh: true }, async (page) => {
+    await setTextSize(page, 150);
+    await open(page, { told: true, fragment: "#story=who-can-be-elected" });
+    await page.locator(".room.scrolls").waitFor();
+    assert.ok((await smallestText(page, ".stage")) >= 16.4);
+    await assertAccessible(page);
+    await page.getByRole("button", { name: "Whole picture" }).click();
+    await page.getByRole("button", { name: "Larger" }).waitFor();
+    assert.ok((await box(page, ".stage")).width <= phone.width);
+    const story = JSON.parse(await readFile(new URL("../../core/src/scenario/gallery/first-election.json", import.meta.url), "utf8"));
+    story.choices[0].say.question = { en: "Who will lead?" };
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(story));
+    await page.locator(".question .button", { hasText: "n5" }).click();
+    await page.locator(".sentence .right").waitFor();
+  }));
+
+test("on an upright phone all of a lock story's picture is in sight", () =>
+  withPage({ ...phone, language: "id", fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=lock-busy-shop" });
+    await page.locator('[data-node="vault"]').waitFor();
+    const [stage, foot] = [await box(page, ".stage"), await box(page, ".foot")];
+    assert.ok(stage.y + stage.height <= foot.y && (await smallestText(page, ".stage")) >= 11);
+    assert.ok(await areInSight(page, ".printer button"));
+  }));
+
+for (const window of [phone, sideways[0]]) {
+  test(`on a phone the notice of a link leaves the sentence free, and offers paper (${window.width})`, () =>
+    withPage({ ...window, language: "id", fresh: true, permissions: ["clipboard-write"] }, async (page) => {
+      await open(page, { told: true, fragment: "#story=minority-leader" });
+      await page.locator(".share").click();
+      await page.locator(".notice").getByText("Cetak lembar kerja").waitFor();
+      assert.ok(await areInSight(page, ".sentence, .next, .notice button"));
+      await toLaboratory(page);
+      await page.locator(".bar .primary").click();
+      await page.locator(".notice").getByText("Cetak", { exact: true }).waitFor();
+      assert.ok((await areInSight(page, ".notice button")) && (await box(page, ".notice")).height < 200);
+    }));
+}
+
+test("on a laptop the answers follow their question", () =>
+  withPage({ ...laptop, fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=first-election" });
+    const [sentence, answer] = [await box(page, ".sentence"), await box(page, ".foot .button")];
+    assert.ok(answer.y > sentence.y && answer.y - sentence.y - sentence.height < 40);
+  }));
+
+test("on a laptop branches fit below eight lanes, and the largest cast keeps its text size", () =>
+  withPage({ ...laptop, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=system-tour-4" });
+    await page.locator(".limb").first().waitFor();
+    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height);
+    const resources = [..."abcdefgh"].map((name) => `r${name}`);
+    const run = { lockstep: 1, lab: "locks", seed: 1, until: "1s", config: { servers: 9, clients: 8, resources } };
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(run));
+    await page.locator(".room.scrolls").waitFor();
+    assert.ok((await smallestText(page, ".stage")) >= 11);
   }));
 
 test("a finger pulls the handles of both timelines where the browser does not say how far it has moved", () =>
@@ -196,6 +255,14 @@ test("on a laptop two branches and their figures stand beside each other, and th
     const [own, other] = [await box(page, ".scrubber"), await box(page, ".other .lanes")];
     assert.ok(own.y === other.y && own.x + own.width < other.x, "side by side");
     assert.ok((await box(page, ".stage")).height >= 240);
+    await page.getByRole("tab", { name: "Figures" }).click();
+    const written = () => page.locator(".beside tr", { hasText: "write-backs" }).locator("td").allInnerTexts();
+    await page.locator(".beside .unlike").first().waitFor();
+    const [here, there] = await written();
+    await page.keyboard.press("b");
+    await waitFor(page, () => globalThis.lockstep.state().branch === 1 && document.querySelector(".beside .unlike"));
+    assert.ok(here !== there, "one of them writes back");
+    assert.deepEqual(await written(), [there, here], "each column has its branch's own figures");
     await page.getByRole("button", { name: "Metrics" }).click();
     await page.locator(".pairs").waitFor();
     const figures = await page.locator(".chart").evaluateAll((charts) =>

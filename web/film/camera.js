@@ -24,6 +24,8 @@ const withAttributesOf = (element, copy) => {
 // around it.
 function documentOf(stage, width, height) {
   let copy = stage.cloneNode(true);
+  // A stage that is larger than its room says so.
+  copy.removeAttribute("width");
   for (let around = stage.parentElement; around !== document.documentElement; around = around.parentElement) {
     const group = withAttributesOf(around, document.createElementNS(SVG, "g"));
     group.append(copy);

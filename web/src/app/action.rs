@@ -185,8 +185,10 @@ pub enum Page {
 pub enum Window {
     /// It has room for another form of the stage.
     Form(Form),
-    /// The page leaves this width and height for the drawing, in CSS pixels.
+    /// The page leaves this width and height for the drawing, in pixels at the usual text size.
     Stage([u32; 2]),
+    /// Its reader wants all of a drawing that is too large for that, or no longer.
+    Whole(bool),
     /// It has become low, or is no longer.
     Low(bool),
     /// It has become broad, or is no longer.

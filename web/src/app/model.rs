@@ -20,6 +20,7 @@ use crate::interventions::Interventions;
 use crate::labs::Labs;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
+use crate::paper::answers::Answers;
 use crate::quiz::Quiz;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
@@ -55,6 +56,8 @@ pub struct Model {
     pub metrics: Metrics,
     /// What is asked about its futures.
     pub futures: Futures,
+    /// What they have answered for a handout.
+    pub answers: Answers,
     /// What is being done to the run by hand.
     pub interventions: Interventions,
     /// The dialog that is open.
@@ -148,6 +151,8 @@ pub enum Notice {
     Broken,
     /// The run was made with an older engine, and goes by its rules.
     OlderRules,
+    /// A handout is printed once futures have answered its questions.
+    Counting,
     /// What a search or a breakpoint has to say.
     Search(Finding),
     /// Something about saved runs.
@@ -162,6 +167,7 @@ impl Notice {
             self,
             Self::Broken
                 | Self::OlderRules
+                | Self::Counting
                 | Self::Search(Finding::Stopped(..) | Finding::Searching { .. })
         );
         !self.is_trouble() && !stays
@@ -183,6 +189,7 @@ impl Notice {
             | Self::Branched
             | Self::Broken
             | Self::OlderRules
+            | Self::Counting
             | Self::Search(_) => false,
         }
     }
@@ -268,6 +275,7 @@ impl Model {
             timeline: Timeline::default(),
             metrics: Metrics::default(),
             futures: Futures::default(),
+            answers: Answers::default(),
             interventions: Interventions::default(),
             dialog: None,
             tab: Tab::default(),

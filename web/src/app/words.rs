@@ -8,6 +8,7 @@ use crate::app::model::{Notice, SAFE_LINK};
 use crate::branches::words::BranchWord;
 use crate::futures::words::FutureWord;
 use crate::metrics::words::MetricWord;
+use crate::paper::words::PaperWord;
 use crate::quiz::QuizWord;
 use crate::timeline::words::TimelineWord;
 use crate::words::{Language, Word, choose, say};
@@ -103,6 +104,7 @@ impl Language {
                 "Dibuat dengan versi lama: simulasi ini memakai aturan pada masanya.",
             )
             .to_owned(),
+            Notice::Counting => self.paper(PaperWord::Counting).to_owned(),
             Notice::Saved(said) => self.said(*said).to_owned(),
         }
     }

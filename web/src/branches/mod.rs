@@ -5,10 +5,12 @@
 //! - `view`: below the lanes, the branches as a tree, and what can be done with the current
 //!   one;
 //! - `compare`: the other branch, and how the current one differs from it;
+//! - `figures`: the figures of both, beside each other;
 //! - `notes`: the buttons beside the clock, and the flags on the ruler;
 //! - `words`: what is said, in every language.
 
 pub(crate) mod compare;
+pub mod figures;
 pub(crate) mod notes;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -21,6 +23,7 @@ use lockstep_core::lab::compare::{Comparison, Finding};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::{Expected, Scenario};
 
+use crate::branches::figures::Follower;
 use crate::geometry::Form;
 use crate::run::Reason;
 use crate::timeline::Kept;
@@ -60,6 +63,8 @@ pub struct Compared {
     pub reading: Reading,
     /// What has been drawn of it.
     pub kept: Kept,
+    /// Where its figures come from, once they are looked at.
+    pub follower: Option<Follower>,
     /// What it holds for: the session's revision, and the branch that was the current one.
     pub valid: (u64, usize),
 }

@@ -144,7 +144,7 @@ fn begun(run: &Run, other: usize) -> Compared {
     let comparison = session.compare(current, other, until_us);
     let valid = (session.revision(), current);
     let (reading, kept) = (Reading::default(), Kept::default());
-    Compared { other, comparison, until_us, seen_us: 0, reading, kept, valid }
+    Compared { other, comparison, until_us, seen_us: 0, reading, kept, follower: None, valid }
 }
 
 /// Grows a branch that differs in one setting, goes there, and compares.

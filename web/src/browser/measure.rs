@@ -38,8 +38,10 @@ impl Measure {
         let timeline = |[width, _]: [f64; 2]| {
             Action::Timeline(timeline::Action::Measured(pixels((width / text_scale()).floor())))
         };
-        let stage = |size: [f64; 2]| Action::Page(Page::Window(Window::Stage(size.map(pixels))));
-        [Self::new(TIMELINE, dispatch, timeline), Self::new("svg.stage", dispatch, stage)]
+        let stage = |size: [f64; 2]| {
+            Action::Page(Page::Window(Window::Stage(size.map(|px| pixels(px / text_scale())))))
+        };
+        [Self::new(TIMELINE, dispatch, timeline), Self::new(".room", dispatch, stage)]
     }
 
     fn new(

@@ -23,7 +23,7 @@ const NARROW: &str = "(max-width: 47.5em), (max-height: 32em)";
 const UPRIGHT: &str = "(max-aspect-ratio: 1/1)";
 /// Where the stage would be too small to be read beside a diagram of its usual height.
 const LOW: &str = "(max-height: 50em)";
-/// Where a preview has room beside a list. The same width as in `web/style/find.css`.
+/// Where a preview has room beside a list. The same width as in `web/style/find/hits.css`.
 const BROAD: &str = "(min-width: 1000px)";
 const CALM: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
@@ -50,6 +50,7 @@ pub fn look() -> Surroundings {
     Surroundings {
         form: form(matches(narrow())),
         stage_px: None,
+        wants_whole: false,
         line_px: 0,
         low: matches(LOW),
         broad: matches(BROAD),

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::odds::{Future, Outcome};
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Answer, Cursor, Scenario};
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
 use crate::clerk::futures::{Finding, Question, unpack};
@@ -51,6 +51,25 @@ pub(crate) fn update(futures: &mut Futures, run: &mut Run, action: Action) -> Ve
         }
     }
     Vec::new()
+}
+
+/// What it takes to find, at the cursor, the answer to a story's question. Nothing where futures do
+/// not give it.
+pub(crate) fn actions_for(answer: &Answer, run: &Run) -> Vec<Action> {
+    let session = &run.session;
+    match answer {
+        Answer::Decided(goal) => {
+            let outcome = Outcome::read(goal, session.config().lab(), session.names());
+            outcome.into_iter().map(Action::FromWhen).collect()
+        }
+        Answer::Possible(query) => vec![
+            Action::Mode(Mode::CanHappen),
+            Action::Query(query.clone()),
+            Action::Later(run.until_us.saturating_sub(session.moment().time_us).max(1)),
+            Action::Ask,
+        ],
+        Answer::Run(_) | Answer::Written { .. } => Vec::new(),
+    }
 }
 
 /// A form about what is most telling at the cursor.

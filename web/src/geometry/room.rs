@@ -1,9 +1,18 @@
 //! The room that the page has for the drawing, and how many units of the drawing fill it.
 //!
 //! No text of a drawing is smaller than 12 units. So a unit is a pixel or more wherever the room
-//! allows it: in a low room things move closer together before anything is drawn smaller.
+//! allows it: in a low room things move closer together before anything is drawn smaller. What has
+//! no room even so is drawn larger than its room, and scrolls.
+//!
+//! A pixel here is one at the usual text size: for a reader who asks for text twice as large, the
+//! room is half as wide and half as high.
 
-use crate::geometry::Form;
+use crate::geometry::{Form, Layout};
+
+/// So many pixels a unit has at least, which makes the smallest text 11 pixels.
+pub(crate) const LEAST_SCALE: f64 = 11.0 / 12.0;
+/// On a phone the whole picture is worth somewhat smaller text.
+const LEAST_NARROW_SCALE: f64 = 0.82;
 
 /// A drawing needs no more height than this: in a higher room all of it is drawn larger.
 const AMPLE_HEIGHT: f64 = 341.0;
@@ -17,7 +26,7 @@ const USUAL_PX: [u32; 2] = [1_248, 436];
 pub struct Room {
     /// The form of the drawing. The narrow one has a fixed size.
     pub form: Form,
-    /// The width and the height in CSS pixels, once they have been measured.
+    /// The width and the height in pixels, once they have been measured.
     pub size_px: Option<[u32; 2]>,
 }
 
@@ -32,6 +41,16 @@ impl Room {
     #[must_use]
     pub fn is_flat(self) -> bool {
         self.size_px.is_some_and(|[width, height]| width > height)
+    }
+
+    /// Whether it is too narrow, and whether it is too low, for all of a drawing to be read.
+    #[must_use]
+    pub fn lacks(self, layout: &Layout) -> [bool; 2] {
+        let Some([width, height]) = self.size_px else { return [false; 2] };
+        let least = if layout.form == Form::Wide { LEAST_SCALE } else { LEAST_NARROW_SCALE };
+        // The room was rounded when it was measured.
+        let lacks = |px: u32, units: f64| f64::from(px + 1) < units * least;
+        [lacks(width, layout.width), lacks(height, layout.height)]
     }
 
     /// The width and the height of a wide drawing that fills the room, and needs at least so much.
@@ -50,7 +69,9 @@ impl Room {
         let [width, height] = self.size_px.unwrap_or(USUAL_PX).map(|px| f64::from(px.max(1)));
         let wanted = (height / ample_height).max(1.0);
         let scale = wanted.min(width / least_width).min(height / least_height);
-        (width / scale, (height / scale).min(GREATEST_HEIGHT.max(least_height)))
+        // What has to scroll does so in as few directions as it can.
+        let scale = if scale < LEAST_SCALE { 1.0 } else { scale };
+        ((width / scale).max(least_width), (height / scale).min(GREATEST_HEIGHT).max(least_height))
     }
 }
 
@@ -76,8 +97,9 @@ mod tests {
     #[test]
     fn a_drawing_is_made_smaller_only_where_its_least_size_has_no_room() {
         assert_eq!(filled([900, 260]), (900.0, 260.0), "a unit is a pixel");
-        assert_eq!(filled([900, 125]), (1_800.0, 250.0), "too low");
-        assert_eq!(filled([300, 260]), (600.0, 520.0), "too narrow");
+        assert_eq!(filled([960, 240]), (1_000.0, 250.0), "a little smaller");
+        assert_eq!(filled([900, 125]), (900.0, 250.0), "too low: it scrolls");
+        assert_eq!(filled([300, 260]), (600.0, 260.0), "too narrow: it scrolls");
         assert_eq!(filled([2_000, 682]), (1_000.0, 341.0), "twice as large");
     }
 }

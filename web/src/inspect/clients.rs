@@ -1,10 +1,13 @@
 //! The clients' history: each operation as a bar from its call to its answer, in a picture and in a
 //! list, with what the judge says of it.
 
+use std::rc::Rc;
+
 use lockstep_core::check::linearizability::Verdict;
+use lockstep_core::lab::NodeName;
 use lockstep_core::lab::odds::Outcome;
 use lockstep_core::lab::raft::fate::{Fate, Milestone};
-use lockstep_core::lab::raft::view::{ClientView, OperationView, OutcomeView};
+use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
 use lockstep_core::sim::time::Window;
 use yew::prelude::*;
 
@@ -41,25 +44,69 @@ const fn name(operation: &OperationView) -> Picked {
     (operation.client, operation.request)
 }
 
+/// Operations that are equal only to the very same list: they are not compared in every frame.
+#[derive(Clone, Debug)]
+struct Same(Rc<[OperationView]>);
+
+impl PartialEq for Same {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// What picture and list need besides the operations.
+#[derive(Clone, Debug, PartialEq)]
+struct Marks {
+    /// The operations that cannot be ordered.
+    convicted: Vec<Picked>,
+    /// The one that is looked at.
+    picked: Option<Picked>,
+    /// Whether the run is played, or follows a finger.
+    is_moving: bool,
+    page: Page<Action>,
+}
+
+impl Marks {
+    /// The key of an operation's element. While the run moves it is the element's place: new
+    /// elements cost more than new texts.
+    fn key(&self, place: usize, operation: &OperationView) -> String {
+        match self.is_moving {
+            true => place.to_string(),
+            false => format!("{}-{}", operation.client, operation.request),
+        }
+    }
+}
+
 /// The page of the side panel. `fate`: what became of the operation that is looked at.
 pub(crate) fn list(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
-    let operations = &run.scene.operations;
-    if operations.is_empty() {
+    let listed = &run.scene.operations;
+    if listed.rows.is_empty() {
         return html! { <p class="nothing">{ page.word(Word::NoOperations) }</p> };
     }
     let judged = run.watch.last_judged(&run.session);
     let convicted: Vec<Picked> =
         judged.into_iter().flat_map(Judged::unorderable).map(name).collect();
-    let item = |operation: &OperationView| row(run, page, operation, &convicted);
+    let marks = Marks {
+        convicted,
+        picked: run.watch.picked,
+        is_moving: run.player.playing || run.player.is_led,
+        page: page.clone(),
+    };
+    let clients: Vec<_> = run.scene.view.clients.iter().map(|client| client.name).collect();
+    let conviction = judged.and_then(Judged::conviction);
     html! {
         <div class="history">
             { finding(page, judged, run.session.completed_operations()) }
-            { picture(run, page, judged, &convicted) }
+            <Picture
+                operations={Same(Rc::clone(&listed.bars))}
+                now_us={listed.bars_us}
+                {clients}
+                convicted={conviction.map(|conviction| Window::new(conviction.from, conviction.to))}
+                marks={marks.clone()}
+            />
             { picked(run, fate, page) }
             <p class="hint signs">{ page.language.signs() }</p>
-            <table class="operations">
-                <tbody>{ for operations.iter().rev().map(item) }</tbody>
-            </table>
+            <Rows operations={Same(Rc::clone(&listed.rows))} {marks} />
         </div>
     }
 }
@@ -105,29 +152,38 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
 
 /// The time that the picture shows, in microseconds: where a window is convicted, that and a bit
 /// round it.
-fn span(run: &Run, judged: Option<&Judged>) -> Window {
-    let now_us = run.scene.view.time_us;
-    if let Some(conviction) = judged.and_then(Judged::conviction) {
-        let room = (conviction.to - conviction.from) / 2 + 1;
-        return Window::new(conviction.from.saturating_sub(room), conviction.to + room);
+fn span(operations: &[OperationView], now_us: u64, convicted: Option<Window>) -> Window {
+    if let Some(Window { from_us, to_us }) = convicted {
+        let room = (to_us - from_us) / 2 + 1;
+        return Window::new(from_us.saturating_sub(room), to_us + room);
     }
-    let operations = &run.scene.operations;
     let first = operations.len().saturating_sub(DRAWN);
     let from = operations[first..].iter().map(|operation| operation.invoked_us).min();
     Window::new(from.unwrap_or(0), now_us.max(1))
 }
 
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct PictureProps {
+    operations: Same,
+    now_us: u64,
+    clients: Vec<NodeName>,
+    /// When the operations were that cannot be ordered.
+    convicted: Option<Window>,
+    marks: Marks,
+}
+
 /// A line for each client, with the operations of the shown time.
-fn picture(run: &Run, page: &Page<Action>, judged: Option<&Judged>, convicted: &[Picked]) -> Html {
-    let clients = &run.scene.view.clients;
-    let Window { from_us, to_us } = span(run, judged);
-    let now_us = run.scene.view.time_us;
+#[component]
+fn Picture(props: &PictureProps) -> Html {
+    let PictureProps { operations: Same(operations), clients, marks, .. } = props;
+    let (page, now_us) = (&marks.page, props.now_us);
+    let Window { from_us, to_us } = span(operations, now_us, props.convicted);
     let place = |time_us| NAMES + fraction(from_us, to_us, time_us) * (WIDTH - NAMES - 2.0);
     let lines = PITCH * f64::from(u8::try_from(clients.len()).unwrap_or(0));
     let [below, height] = [12.0, 18.0].map(|more| tenths(lines + more));
-    let line = |(nth, client): (u8, &ClientView)| {
+    let line = |(nth, client): (u8, &NodeName)| {
         let y = tenths(PITCH * f64::from(nth) + 20.0);
-        let name = client.name.to_string();
+        let name = client.to_string();
         html! {
             <g key={name.clone()}>
                 <text x="0" y={y.clone()}>{ name }</text>
@@ -135,8 +191,8 @@ fn picture(run: &Run, page: &Page<Action>, judged: Option<&Judged>, convicted: &
             </g>
         }
     };
-    let window = judged.and_then(Judged::conviction).map(|conviction| {
-        let (left, right) = (place(conviction.from), place(conviction.to));
+    let window = props.convicted.map(|convicted| {
+        let (left, right) = (place(convicted.from_us), place(convicted.to_us));
         let width = tenths((right - left).max(1.0));
         html! { <rect class="window" x={tenths(left)} y="0" {width} height={height.clone()} /> }
     });
@@ -144,13 +200,13 @@ fn picture(run: &Run, page: &Page<Action>, judged: Option<&Judged>, convicted: &
         let end_us = operation.completed_us.unwrap_or(now_us);
         operation.invoked_us <= to_us && end_us >= from_us
     };
-    let bars = run.scene.operations.iter().filter(shown).map(|operation| {
-        let nth = clients.iter().position(|client| client.name == operation.client);
+    let bars = operations.iter().filter(shown).enumerate().map(|(number, operation)| {
+        let nth = clients.iter().position(|client| *client == operation.client);
         let y = PITCH * f64::from(u8::try_from(nth.unwrap_or(0)).unwrap_or(0)) + 4.0;
         let end_us = operation.completed_us.unwrap_or(now_us);
         let right = place(end_us.min(to_us));
         let left = place(operation.invoked_us.max(from_us)).min(right - 3.0);
-        bar(run, page, operation, (left, right, y), convicted)
+        bar(marks, number, operation, (left, right, y))
     });
     let ends = [(NAMES, "start", from_us), (WIDTH, "end", to_us)].map(|(x, anchor, time_us)| {
         let text = format!("{} s", page.language.seconds(time_us));
@@ -175,12 +231,12 @@ fn picture(run: &Run, page: &Page<Action>, judged: Option<&Judged>, convicted: &
 
 /// An operation: closed where it was answered, open where it was not.
 fn bar(
-    run: &Run,
-    page: &Page<Action>,
+    marks: &Marks,
+    place: usize,
     operation: &OperationView,
     (left, right, y): (f64, f64, f64),
-    convicted: &[Picked],
 ) -> Html {
+    let Marks { convicted, page, .. } = marks;
     let id = name(operation);
     let pick = run::Action::Pick(Some(id));
     let bad = convicted.contains(&id);
@@ -194,11 +250,11 @@ fn bar(
     let full = format!("{sign} {answered}");
     let fitting = [full.as_str(), short.as_str(), sign];
     let label = fitting.into_iter().find(|text| length(text) <= room).unwrap_or(sign).to_owned();
-    let is_picked = run.watch.picked == Some(id);
+    let is_picked = marks.picked == Some(id);
     let flags = classes!(bad.then_some("bad"), is_picked.then_some("chosen"));
     html! {
         <g
-            key={format!("{}-{}", operation.client, operation.request)}
+            key={marks.key(place, operation)}
             class={classes!("operation-bar", outcome_class(operation.outcome), flags)}
             role="button"
             tabindex="0"
@@ -222,7 +278,7 @@ fn bar(
 
 /// The operation that is looked at, and ways to its two ends.
 fn picked(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
-    let mut operations = run.scene.operations.iter();
+    let mut operations = run.scene.operations.rows.iter();
     let Some(operation) = operations.find(|one| run.watch.picked == Some(name(one))) else {
         return html! { <div class="chosen-box" /> };
     };
@@ -272,17 +328,36 @@ fn became(run: &Run, page: &Page<Action>, operation: &OperationView, fate: &Fate
     }
 }
 
-fn row(run: &Run, page: &Page<Action>, operation: &OperationView, convicted: &[Picked]) -> Html {
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct RowsProps {
+    operations: Same,
+    marks: Marks,
+}
+
+/// The list, the newest first.
+#[component]
+fn Rows(props: &RowsProps) -> Html {
+    let rows = props.operations.0.iter().rev().enumerate();
+    let rows = rows.map(|(place, operation)| row(&props.marks, place, operation));
+    html! {
+        <table class="operations">
+            <tbody>{ for rows }</tbody>
+        </table>
+    }
+}
+
+fn row(marks: &Marks, place: usize, operation: &OperationView) -> Html {
+    let Marks { convicted, page, .. } = marks;
     let id = name(operation);
     let took =
         operation.completed_us.map(|at_us| page.language.duration(at_us - operation.invoked_us));
     let bad = convicted.contains(&id);
     let sign = if bad { "✗" } else { page.language.outcome_sign(operation.outcome) };
-    let picked = run.watch.picked == Some(id);
+    let picked = marks.picked == Some(id);
     let pick = run::Action::Pick((!picked).then_some(id));
     html! {
         <tr
-            key={format!("{}-{}", operation.client, operation.request)}
+            key={marks.key(place, operation)}
             class={classes!(bad.then_some("bad"), picked.then_some("chosen"))}
         >
             <td class="when">{ page.language.seconds(operation.invoked_us) }</td>

@@ -6,6 +6,7 @@ use lockstep_core::scenario::{Answer, Caption, Words};
 use lockstep_core::sim::run::Goal;
 
 use crate::geometry::Form;
+use crate::paper::answers::Answers as Counted;
 use crate::paper::words::PaperWord;
 use crate::run::Run;
 use crate::story::Telling;
@@ -43,6 +44,8 @@ pub(crate) struct Hands<'a, P> {
     pub(crate) draw: &'a dyn Fn(&Run, &Caption) -> P,
     /// What is said there, and what is asked in a line of its own.
     pub(crate) say: &'a dyn Fn(&Run, &Telling) -> Said,
+    /// What futures have answered.
+    pub(crate) counted: &'a Counted,
 }
 
 /// A sentence, and a question in a line of its own.
@@ -71,24 +74,27 @@ pub(crate) fn steps<P>(
             run.refresh();
             let telling = Telling { branch, ..Telling::default() };
             let (sentence, words) = (hands.say)(&run, &telling);
+            let counted = hands.counted.said(caption, &run, language);
             steps.push(Step {
                 branch: name.take(),
                 time_us: caption.at.time_us,
                 sentence,
                 picture: (hands.draw)(&run, caption),
-                question: asked(&mut run, &telling, language, words),
+                question: asked(&mut run, &telling, language, words, counted),
             });
         }
     }
     steps
 }
 
-/// What is asked where the run is. To answer, the run may go on to the next step.
+/// What is asked where the run is. To answer, the run may go on to the next step. `counted`: what
+/// futures have answered.
 fn asked(
     run: &mut Run,
     telling: &Telling,
     language: Language,
     words: Option<String>,
+    counted: Option<String>,
 ) -> Option<Asked> {
     let question = telling.asked(run)?.clone();
     let words = words.filter(|_| question.words != Words::Sentence);
@@ -104,9 +110,10 @@ fn asked(
             run.session.go(Goal::Moment(next.unwrap_or(run.scene.moment)));
             (choices, language.told_answer(&run.session.answer(query)))
         }
-        Answer::Decided(_) | Answer::Possible(_) => {
-            (Vec::new(), language.paper(PaperWord::FuturesAnswer).to_owned())
-        }
+        Answer::Decided(_) | Answer::Possible(_) => (
+            Vec::new(),
+            counted.unwrap_or_else(|| language.paper(PaperWord::FuturesAnswer).to_owned()),
+        ),
     };
     Some(Asked { words, choices, answer })
 }

@@ -2,10 +2,13 @@
 
 use lockstep_core::scenario::gallery::Story;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::{Action, Open, Page};
+use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::view::story::texts;
+use crate::clerk::carry_out;
+use crate::futures;
 use crate::paper::code;
 use crate::paper::handout::{Hands, Step, steps};
 use crate::words::Language;
@@ -23,6 +26,7 @@ fn printed(model: &Model) -> Vec<Step<(usize, u64)>> {
     let hands = Hands {
         draw: &|run, _| (run.scene.branch, run.scene.moment.time_us),
         say: &|run, telling| texts(run, telling, language),
+        counted: &model.answers,
     };
     steps(&model.run, 0, language, &hands)
 }
@@ -50,6 +54,34 @@ fn the_run_gives_the_answer_of_the_next_step() {
     let asked = steps[0].question.as_ref().expect("it asks who will lead");
     assert_eq!(asked.choices, ["n1", "n2", "n3", "n4", "n5", "nobody"]);
     assert_eq!(asked.answer, "n5");
+}
+
+#[test]
+fn a_handout_is_printed_once_futures_have_answered() {
+    let mut model = told("story=who-can-be-elected");
+    let mut effects = act(&mut model, [Action::Page(Page::Print)]);
+    let mut questions = 0;
+    while let Some(Effect::Ask(errand, language)) = effects.first() {
+        assert!(!effects.contains(&Effect::Print));
+        let mut said = Vec::new();
+        let mut give = |(text, percent)| said.push(futures::Action::Part(text, percent));
+        let is_done = carry_out(*language, &errand.parts(), Vec::new(), &mut give).is_ok();
+        said.push(futures::Action::Done(is_done));
+        effects = act(&mut model, said.into_iter().map(Action::Futures));
+        questions += 1;
+    }
+    assert!(questions > 0 && effects.contains(&Effect::Print), "{effects:?}");
+    let mut answers = printed(&model).into_iter().filter_map(|step| Some(step.question?.answer));
+    assert!(answers.any(|answer| answer.starts_with("In 150 futures")));
+}
+
+#[test]
+fn who_puts_the_notice_away_waits_for_no_handout() {
+    let mut model = told("story=who-can-be-elected");
+    act(&mut model, [Action::Page(Page::Print)]);
+    assert!(act(&mut model, [Action::Page(Page::Dismiss)]).contains(&Effect::StopFutures));
+    let late = act(&mut model, [Action::Futures(futures::Action::Done(true))]);
+    assert!(!late.contains(&Effect::Print));
 }
 
 #[test]

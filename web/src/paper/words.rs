@@ -16,8 +16,10 @@ pub(crate) enum PaperWord {
     Cover,
     /// The last page.
     Answers,
-    /// In place of an answer that takes many runs.
+    /// In place of an answer that takes many runs, where the browser has not waited for it.
     FuturesAnswer,
+    /// While such an answer is counted.
+    Counting,
 }
 
 impl Language {
@@ -37,10 +39,15 @@ impl Language {
                 "Tutup bagian berikutnya sampai Anda menjawab.",
             ),
             PaperWord::Answers => choose!(self, "Answers", "Jawaban"),
+            PaperWord::Counting => choose!(
+                self,
+                "Playing futures for the handout's answers…",
+                "Memainkan masa depan untuk jawaban lembar kerja…",
+            ),
             PaperWord::FuturesAnswer => choose!(
                 self,
-                "The page answers this by playing many futures: open the story at this step.",
-                "Halaman menjawabnya dengan memutar banyak masa depan: buka cerita di langkah ini.",
+                "This answer takes many futures. For it, print with the page's own printer button.",
+                "Jawaban ini perlu banyak masa depan. Cetaklah dengan tombol printer di halaman.",
             ),
         }
     }

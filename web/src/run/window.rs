@@ -8,8 +8,11 @@ use crate::run::embed::Embed;
 pub struct Surroundings {
     /// The form that the stage has room for.
     pub form: Form,
-    /// The width and height that the page leaves for the drawing, once it is drawn; in CSS pixels.
+    /// The width and height that the page leaves for the drawing, once it is drawn; in pixels at
+    /// the usual text size.
     pub stage_px: Option<[u32; 2]>,
+    /// Whether its reader wants all of a drawing, even where that makes it too small to be read.
+    pub wants_whole: bool,
     /// How wide the timeline is in it, in pixels at the usual text size; 0 until it is measured.
     pub line_px: u32,
     /// Whether it is so low that the stage needs some of the timeline's room.

@@ -314,7 +314,7 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     act(&mut model, [Action::Open(Open::Story(Story::MinorityLeader))]);
     seek(&mut model, 3_000_000);
     act(&mut model, [Action::Page(Page::Tab(Tab::Clients))]);
-    let operations = model.run.scene.operations.iter();
+    let operations = model.run.scene.operations.rows.iter();
     let lost = operations.into_iter().find(|one| one.operation.to_string() == "put x 2");
     let lost = lost.expect("it was asked for").clone();
     let picked = Some((lost.client, lost.request));

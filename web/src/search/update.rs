@@ -265,7 +265,7 @@ fn trace(search: &mut Search, run: &Run, open: Option<List>) {
     let session = &run.session;
     let is_same = |trace: &Trace| trace.follows(session, client, request);
     if !search.trace.as_ref().is_some_and(is_same) {
-        let mut operations = run.scene.operations.iter();
+        let mut operations = run.scene.operations.rows.iter();
         let picked = operations.find(|one| (one.client, one.request) == (client, request));
         search.trace = picked.and_then(|operation| Trace::begin(session, operation));
         search.fate = None;

@@ -44,11 +44,13 @@ pub(crate) fn word(class: &'static str, at: Point, text: &str) -> Html {
 
 /// About how wide a letter of 12 units is.
 const LETTER: f64 = 6.9;
+/// How many times wider than its room a text may be, and still be pressed into it.
+const MOST_PRESSED: f64 = 1.15;
 
 /// A text that is to be read in full: one that is wider than its room is pressed into it, and only
 /// what would then be too narrow to read is cut off.
 pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    let text = shortened(text, letters(room * 1.35));
+    let text = cut(text, room * MOST_PRESSED);
     let length = (width(&text) > room).then(|| tenths(room));
     html! {
         <text
@@ -63,6 +65,27 @@ pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> H
     }
 }
 
+/// As much of a text as has room, where thin letters take less. No number is cut in two.
+fn cut(text: &str, room: f64) -> String {
+    let wide = |letter: char| if " .,:;()fijlrt".contains(letter) { 0.6 * LETTER } else { LETTER };
+    let mut left = room;
+    let mut kept = 0;
+    for (place, letter) in text.char_indices() {
+        // The three dots need room, too.
+        if left >= LETTER {
+            kept = place;
+        }
+        left -= wide(letter);
+    }
+    if left >= 0.0 {
+        return text.to_owned();
+    }
+    let (kept, rest) = text.split_at(kept);
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    let kept = if rest.starts_with(is_digit) { kept.trim_end_matches(is_digit) } else { kept };
+    format!("{}…", kept.trim_end())
+}
+
 /// About how wide a text of 12 units is.
 pub(crate) fn width(text: &str) -> f64 {
     real(text.chars().count() as u64) * LETTER
@@ -71,6 +94,14 @@ pub(crate) fn width(text: &str) -> f64 {
 /// How many letters of 12 units there is room for.
 pub(crate) fn letters(room: f64) -> usize {
     usize::try_from(whole((room / LETTER).clamp(0.0, 1_000.0) - 0.49)).unwrap_or(0)
+}
+
+/// Names with their values.
+pub(crate) fn facts(all: impl IntoIterator<Item = (&'static str, String)>) -> Html {
+    let fact = |(name, value): (&'static str, String)| {
+        html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
+    };
+    html! { <dl class="facts words">{ for all.into_iter().map(fact) }</dl> }
 }
 
 /// How long things take: of each sort, half of them, most of them, and nearly all.
@@ -108,5 +139,17 @@ pub(crate) fn times(
             </thead>
             <tbody>{ for rows.iter().copied().map(row) }</tbody>
         </table>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_cut_only_where_it_has_no_room_and_never_within_a_number() {
+        assert_eq!(cut("write x 1234", 75.0), "write x 1234");
+        assert_eq!(cut("write x 1234", 65.0), "write x…");
+        assert_eq!(cut("customers", 40.0), "custo…");
     }
 }

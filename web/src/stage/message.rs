@@ -201,10 +201,22 @@ const fn light(message: Option<MessageId>) -> run::Action {
     run::Action::Light(message)
 }
 
-/// Whether a message is drawn by itself: all are, but where they are very many only those that
-/// stand out.
-pub(crate) fn is_apart(run: &Run, message: &MessageView) -> bool {
-    !is_crowd(&run.scene.view)
+/// A message that flies no longer than this on the screen is seen in two frames at most.
+const FLEETING_MS: f64 = 34.0;
+
+/// Whether the run is played or scrubbed so fast that a message is gone before anybody could
+/// read or touch it.
+pub(crate) fn is_fleeting(run: &Run, message: &MessageView) -> bool {
+    let fleeting_us = FLEETING_MS * run.player.speed.microseconds_a_millisecond();
+    let is_played = run.player.playing && !run.is_told() && !run.window.calm;
+    let flight_us = real(message.due_us.saturating_sub(message.sent_us));
+    run.player.is_led || is_played && flight_us < fleeting_us
+}
+
+/// Whether a message is drawn by itself. One that is `fleeting`, or one of very many, is so only
+/// if it stands out.
+pub(crate) fn is_apart(run: &Run, message: &MessageView, fleeting: bool) -> bool {
+    !fleeting && !is_crowd(&run.scene.view)
         || message.held
         || run.focus.lit == Some(message.id)
         || run.selection == Some(Selection::Message(message.id))
@@ -212,12 +224,17 @@ pub(crate) fn is_apart(run: &Run, message: &MessageView) -> bool {
 
 /// All other messages: a few paths, whatever their number. The one under a mouse lights up, and is
 /// drawn by itself from then on; a finger takes hold of what is nearest.
-pub(crate) fn crowded(run: &Run, act: &Callback<run::Action>) -> Html {
+pub(crate) fn crowded(
+    run: &Run,
+    act: &Callback<run::Action>,
+    is_apart: &dyn Fn(&MessageView) -> bool,
+) -> Html {
     let (view, layout) = (Rc::clone(&run.scene.view), Rc::clone(&run.scene.layout));
-    let flocks = crowd::flocks(&view, &layout, |message| is_apart(run, message));
-    let flock = |flock: Flock| {
+    let flocks = crowd::flocks(&view, &layout, is_apart);
+    let flock = |(place, flock): (usize, Flock)| {
         html! {
-            <g key={look(flock.kind).class} class={classes!("message", look(flock.kind).class)}>
+            // By its place: new elements cost the most, and kinds come and go.
+            <g key={place} class={classes!("message", look(flock.kind).class)}>
                 <path class="tail" d={flock.trails} />
                 <path class="body" d={flock.bodies} />
                 <path class="sign" d={flock.signs} />
@@ -232,7 +249,8 @@ pub(crate) fn crowded(run: &Run, act: &Callback<run::Action>) -> Html {
             act.emit(light(nearest(&view, &layout, at)));
         }
     });
-    html! { <g class="crowd" onpointerover={over}>{ for flocks.into_iter().map(flock) }</g> }
+    let flocks = flocks.into_iter().enumerate().map(flock);
+    html! { <g class="crowd" onpointerover={over}>{ for flocks }</g> }
 }
 
 /// The stage, and the place of its drawing that an event is at.

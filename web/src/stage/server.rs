@@ -116,9 +116,9 @@ impl Sign {
     /// What an entry says in its place, where there is room.
     const fn name(self, language: Language) -> &'static str {
         match self {
-            Self::Snapshot => "snapshot",
+            Self::Snapshot => "snap.",
             Self::Blank => "no-op",
-            Self::Members => choose!(language, "members", "anggota"),
+            Self::Members => choose!(language, "config", "konfig"),
         }
     }
 
@@ -265,8 +265,8 @@ const SMALL_RADIUS: f64 = 25.0;
 /// From this radius on it is large.
 const LARGE_RADIUS: f64 = 34.0;
 
-/// Whether terms are written in servers. A small one has room for tiny letters only, which will do
-/// for nine servers in the laboratory on a phone.
+/// Whether terms are written in servers. They fill a small one, which will do for nine servers in
+/// the laboratory on a phone.
 pub(crate) fn shows_terms(layout: &Layout) -> bool {
     layout.radius >= SMALL_RADIUS || layout.lab == Lab::Raft && !layout.told
 }
@@ -353,7 +353,7 @@ fn face(props: &Props, term: &str) -> Html {
     let (size, name_y, term_y) = match props.radius {
         LARGE_RADIUS.. => ("large", "-3", "16"),
         SMALL_RADIUS.. => ("medium", "-3", "11"),
-        _ => ("small", if props.shows_term { "0" } else { "4.5" }, "10"),
+        _ => ("small", if props.shows_term { "-3" } else { "4.5" }, "10"),
     };
     let term = if props.shows_term { format!("{term} {} ", props.term) } else { String::new() };
     let paused = props.state == LaneState::Paused;
@@ -426,6 +426,7 @@ fn Strip(props: &StripProps) -> Html {
             html! { <path class="entry-sign" d={sign.path()} {transform} /> }
         });
         let base = Point::new(middle.x, middle.y + 4.2);
+        let class = classes!(class, text.is_some().then_some("written"));
         let text = text.map(|text| drawn::fitted("", base, &text, pitch - 5.0));
         html! {
             // By its place: where the log has moved on, entries are not made anew.

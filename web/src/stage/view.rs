@@ -15,7 +15,8 @@ use crate::stage::client::ClientCard;
 use crate::stage::drawn::{width, word};
 use crate::stage::links::{Links, line, pairs};
 use crate::stage::message::{
-    Chip, MessageMark, crowded, half_width, is_apart, lifts, shift, translate, under, within,
+    Chip, MessageMark, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate, under,
+    within,
 };
 use crate::stage::server::ServerMark;
 use crate::stage::{client, crowd, server};
@@ -35,6 +36,8 @@ pub(crate) struct Additions<'a> {
     pub(crate) marks: Html,
     /// What stands open at a message.
     pub(crate) menu: Html,
+    /// How wide it is drawn, in ems, where it is larger than its room.
+    pub(crate) width: Option<String>,
     /// What is written on a message.
     pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
     /// Whether a message steps back, since another transaction stands out.
@@ -70,7 +73,7 @@ pub(crate) fn drawing(
     let class = classes!("stage", form, asks.then_some("asks"), own.divide.map(|_| "parted"), long);
     let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
     let label = page.word(Word::Stage);
-    let apart: Vec<_> = view.messages.iter().filter(|message| is_apart(run, message)).collect();
+    let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
     let lifts = lifts(&chips);
@@ -79,7 +82,10 @@ pub(crate) fn drawing(
     html! {
         <svg
             {class}
+            width={own.width.clone()}
             viewBox={view_box}
+            // Not left to `:has` in a style sheet: the browser would ask in every frame.
+            data-lab={layout.lab.name()}
             role="group"
             aria-label={label}
             onpointerdown={pointer(page, layout, Pointer::Down)}
@@ -103,7 +109,7 @@ pub(crate) fn drawing(
             <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
             <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />
-            { crowded(run, &page.run) }
+            { crowded(run, &page.run, &|message| stage.is_apart(message)) }
             <g>{ for marks }</g>
             <g>{ own.marks.clone() }</g>
             <g>{ for stage.drag_line() }</g>
@@ -113,6 +119,11 @@ pub(crate) fn drawing(
 }
 
 impl Stage<'_> {
+    /// Whether a message is drawn by itself. One that steps back cannot do so among others.
+    fn is_apart(&self, message: &MessageView) -> bool {
+        is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
+    }
+
     fn server(&self, server: &ServerView) -> Html {
         let Self { run, interventions, page, .. } = *self;
         let (view, layout) = (&*run.scene.view, &*run.scene.layout);

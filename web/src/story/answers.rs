@@ -9,25 +9,23 @@ use crate::story::words::TellWord;
 use crate::story::{Action, Telling};
 use crate::ui::Page;
 
-/// Below the picture, the answers to choose from, as long as a sentence asks.
+/// Next to the sentence, the answers to choose from, as long as a sentence asks.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<Html> {
     if telling.asked(run)?.words != Words::Sentence {
         return None;
     }
-    let nodes = run.session.names().nodes();
-    let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
-    let nodes = nodes.map(|name| button(page, name.clone(), Action::Guess(name)));
     let guess = page.language.telling(TellWord::Guess);
     Some(html! {
         <div class="foot-row" role="group" aria-label={guess}>
             <span class="guess">{ guess }</span>
-            { for nodes }
+            { for nodes(telling, run, page) }
             { for buttons(telling, run, page) }
         </div>
     })
 }
 
-/// Beside a question in a line of its own: what is in the picture is tapped there.
+/// Beside a question in a line of its own: what is in the picture is tapped there. Where not
+/// all of the picture is in sight, it has buttons too.
 pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let tap = match telling.answers(run) {
         Some(Answers::Server) => Some(TellWord::TapServer),
@@ -38,12 +36,23 @@ pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
             _ => None,
         },
     };
+    let [is_hidden, _] = run.window.room().lacks(&run.scene.layout);
+    let nodes = if is_hidden { nodes(telling, run, page) } else { Vec::new() };
+    let tap = tap.filter(|_| nodes.is_empty());
     html! {
         <span class="answers" role="group" aria-label={page.language.telling(TellWord::Guess)}>
             { for tap.map(|tap| html! { <b class="tap">{ page.language.telling(tap) }</b> }) }
+            { for nodes }
             { for buttons(telling, run, page) }
         </span>
     }
+}
+
+/// The answers that are in the picture.
+fn nodes(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
+    let nodes = run.session.names().nodes();
+    let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
+    nodes.map(|name| button(page, name.clone(), Action::Guess(name))).collect()
 }
 
 /// The answers that are not in the picture.

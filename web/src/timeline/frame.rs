@@ -17,6 +17,9 @@ const TALLEST_LANE: u32 = 26;
 const LOWER_LANE: u32 = 19;
 /// The least that a lane takes, in pixels.
 const LOWEST_LANE: u32 = 14;
+/// From so many lanes on, the lowest are only as high as their names.
+const MANY_LANES: u32 = 8;
+const NAME: u32 = 12;
 /// The room for all lanes, in pixels, while the timeline has its usual height.
 const LANES: u32 = 150;
 /// The shortest window, in microseconds.
@@ -49,7 +52,8 @@ impl Frame {
     /// The same with the lowest lanes, as where two stand one above the other.
     #[must_use]
     pub fn low(self, extra: u32) -> Self {
-        Self { pitch: LOWEST_LANE + extra / self.lanes.max(1), ..self }
+        let lowest = if self.lanes < MANY_LANES { LOWEST_LANE } else { NAME };
+        Self { pitch: lowest + extra / self.lanes.max(1), ..self }
     }
 
     /// The same with lanes that leave room for something below them.

@@ -2,7 +2,7 @@
 //!
 //! The timeline is laid out in pixels of the usual size, where an em is 16 of them. It is
 //! given a height in ems and a view box, and the browser enlarges all of it. What the browser
-//! measures on it is divided by [`text_scale`].
+//! measures on it is divided by [`text_scale`], and so is the room of the stage.
 
 use js_sys::{Function, Reflect};
 use wasm_bindgen::JsCast;

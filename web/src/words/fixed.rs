@@ -116,6 +116,8 @@ words! {
     Rules: "Rules", "Aturan";
     OpenPanel: "Open details", "Buka rincian";
     ClosePanel: "Close details", "Tutup rincian";
+    WholePicture: "Whole picture", "Seluruh gambar";
+    LargerPicture: "Larger", "Perbesar";
     ClearSelection: "Clear selection", "Hapus pilihan";
     Durable: "durable", "di disk";
     Log: "log", "log";

@@ -7,6 +7,7 @@ use crate::app::update::{playing, say};
 use crate::author;
 use crate::branches;
 use crate::branches::{Action, ENTRY_FIELD, Request};
+use crate::inspect::Tab;
 use crate::run::Play;
 
 /// Something about names, notes and comparisons.
@@ -22,7 +23,9 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
     let window = model.timeline.filter.messages.then(|| model.timeline.window_us(&model.run));
     let more = branches::update::keep_up(&mut model.branches, &model.run, window);
     branches::update::draw(&mut model.branches, &model.run, &model.timeline);
-    more
+    let compared = model.branches.compared.as_mut().filter(|_| model.tab == Tab::Clients);
+    let compared = compared.filter(|_| !model.run.session.config().lab().has_store());
+    more | compared.is_some_and(|compared| branches::figures::follow(compared, &model.run))
 }
 
 /// After every action: the branch that has become the current one is to be seen.

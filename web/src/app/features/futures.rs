@@ -1,12 +1,13 @@
 //! Futures on the page: the clerk counts them, the side panel or a story shows what it finds, and a
 //! future that is opened grows as a branch.
 
-use lockstep_core::lab::odds::{Future, Outcome};
+use lockstep_core::lab::odds::Future;
 use lockstep_core::scenario::{Answer, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 
 use crate::app::effect::Effect;
+use crate::app::features::paper;
 use crate::app::model::Model;
 use crate::app::update::open::install;
 use crate::app::update::{page, share};
@@ -14,7 +15,8 @@ use crate::clerk::Errand;
 use crate::clerk::futures::pack;
 use crate::futures;
 use crate::futures::shares::candidates;
-use crate::futures::{Action, Asked, Mode, Request};
+use crate::futures::update::actions_for;
+use crate::futures::{Action, Asked, Request};
 use crate::inspect::Tab;
 use crate::playback::update as playback;
 use crate::run::{Origin, Selection};
@@ -24,6 +26,9 @@ use crate::words::Language;
 
 /// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    if model.answers.is_counting() && matches!(action, Action::Part(..) | Action::Done(_)) {
+        return paper::hear(model, action);
+    }
     let asked = futures::update::update(&mut model.futures, &mut model.run, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
@@ -74,27 +79,22 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
 /// What it takes to ask what the story asks at the cursor, unless that is done.
 fn question_of_story(model: &Model) -> Option<Vec<Action>> {
     let (run, session) = (&model.run, &model.run.session);
-    let telling = model.story.as_ref().filter(|_| !model.author.writes())?;
+    // The clerk has one question at a time, and a handout's comes first.
+    let is_busy = model.author.writes() || model.answers.is_counting();
+    let telling = model.story.as_ref().filter(|_| !is_busy)?;
     let question = telling.asked(run).filter(|_| !session.is_travelling())?;
     // Whoever comes to the question again guesses again.
     let known = here(model).map(|(asked, _)| asked).filter(|asked| asked.shown.is_none());
-    match &question.answer {
-        Answer::Decided(goal) => {
-            let outcome = Outcome::read(goal, session.config().lab(), session.names()).ok()?;
-            let is_new = known.is_none_or(|asked| asked.outcome.as_ref() != Some(&outcome));
-            is_new.then(|| vec![Action::FromWhen(outcome)])
-        }
-        Answer::Possible(query) if known.and_then(Asked::query) != Some(query) => Some(vec![
-            Action::Mode(Mode::CanHappen),
-            Action::Query(query.clone()),
-            Action::Later(run.until_us.saturating_sub(session.moment().time_us).max(1)),
-            Action::Ask,
-        ]),
-        _ => None,
-    }
+    let actions = actions_for(&question.answer, run);
+    let is_known = known.is_some_and(|asked| match (&question.answer, actions.first()) {
+        (Answer::Possible(query), _) => asked.query() == Some(query),
+        (_, Some(Action::FromWhen(outcome))) => asked.outcome.as_ref() == Some(outcome),
+        _ => false,
+    });
+    (!is_known).then_some(actions)
 }
 
-fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
+pub(crate) fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Count(link, question) => {
             // The answer takes the place of all that a story said of a guess.

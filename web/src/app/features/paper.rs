@@ -4,9 +4,11 @@ use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::scenario::{Cursor, Scenario};
 
 use crate::app::effect::Effect;
+use crate::app::features;
 use crate::app::features::author::from_its_beginning;
-use crate::app::model::{Dialog, Model};
+use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, say, short_link};
+use crate::futures::{self, Progress};
 use crate::saved::trail::is_only_told;
 use crate::story::Telling;
 
@@ -22,8 +24,33 @@ pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {
     Vec::new()
 }
 
-/// The page is drawn for paper, and then the browser is asked to print it.
+/// The clerk has found something for the handout.
+pub(crate) fn hear(model: &mut Model, action: futures::Action) -> Vec<Effect> {
+    model.answers.hear(action);
+    if model.answers.is_counting() { Vec::new() } else { print(model) }
+}
+
+/// After every action: whoever puts the notice away, or goes elsewhere, wants no handout any more.
+pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
+    let is_awaited = matches!(model.notice, Some(Notice::Counting));
+    if !model.answers.is_counting() || is_awaited && model.story.is_some() {
+        return None;
+    }
+    model.answers.give_up();
+    model.notice.take_if(|_| is_awaited);
+    Some(Effect::StopFutures)
+}
+
+/// The page is drawn for paper, and then the browser is asked to print it. Before that, futures
+/// answer what a story asks of them.
 pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
+    let is_handout = model.story.is_some() && model.find.shown.is_none();
+    if let Some(count) = is_handout.then(|| model.answers.next(&model.run)).flatten() {
+        // The clerk has one question at a time. The story will ask its own again.
+        model.futures.asked.take_if(|asked| matches!(asked.progress, Progress::Counting(_)));
+        (model.dialog, model.notice) = (None, Some(Notice::Counting));
+        return features::futures::carry_out(model, count);
+    }
     (model.run.window.prints, model.run.player.playing) = (true, false);
     (model.dialog, model.notice) = (None, None);
     vec![Effect::Dress(model.preferences, model.theme()), Effect::Print]

@@ -110,6 +110,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(features::film::go_on(model));
+    effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));

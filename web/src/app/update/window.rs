@@ -17,6 +17,10 @@ pub(crate) fn changed(model: &mut Model, change: Window) -> Vec<Effect> {
             model.run.resize(size_px);
             return Vec::new();
         }
+        Window::Whole(whole) => {
+            model.run.window.wants_whole = whole;
+            return Vec::new();
+        }
         Window::Low(low) => {
             model.run.window.low = low;
             return Vec::new();

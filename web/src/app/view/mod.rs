@@ -77,6 +77,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
     if model.run.window.embed.is_some() {
         return embedded(model, page);
     }
+    let has_tree = model.run.scene.branches.len() > 1 && model.branches.compared.is_none();
     html! {
         <div class="page">
             <header::Header
@@ -85,7 +86,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
                 theme={model.theme()}
                 quiz={model.quiz.is_some()}
             />
-            <main class="layout">
+            <main class={classes!("layout", has_tree.then_some("branched"))}>
                 { stage_card::card(model, page) }
                 { panel::card(model, page) }
                 { timeline_card::card(model, page) }

@@ -67,6 +67,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             { page.language.saved(SavedWord::Details) }
                         </button>
                         { paper::code_button(page) }
+                        <span class="narrow-only">{ paper::print_button(model, page) }</span>
                         { about::film(page) }
                     }
                     if *notice == Notice::Broken {

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::view::{Context, about, lab_page};
+use crate::branches::figures;
 use crate::futures;
 use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
 use crate::labs::LabPage;
@@ -76,7 +77,12 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         },
         Tab::Clients => clients::list(run, search.fate.as_deref(), &own),
     };
-    lab.panel(&shown, &of_labs, tab).unwrap_or_else(shared)
+    let compared = model.branches.compared.as_ref().filter(|_| tab == Tab::Clients);
+    let language = page.language;
+    let beside =
+        compared.map(|it| figures::table(it, run, language, &|view| lab.figures(language, view)));
+    let content = lab.panel(&shown, &of_labs, tab).unwrap_or_else(shared);
+    html! { <>{ beside.unwrap_or_default() }{ content }</> }
 }
 
 /// What only the lab knows of the selected node: what a server carries, or all of a node that is

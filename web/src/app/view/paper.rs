@@ -25,9 +25,10 @@ pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Optio
     let draw = |run: &Run, step: &Caption| {
         let interventions = &nothing_in_hand;
         let shown = Shown { run, step: Some(step), interventions, sheet: None, ..model.shown() };
-        stage_card::picture(&shown, page, Html::default(), Html::default())
+        stage_card::picture(&shown, page)
     };
-    let hands = Hands { draw: &draw, say: &|run, telling| story::texts(run, telling, language) };
+    let say = |run: &Run, telling: &Telling| story::texts(run, telling, language);
+    let hands = Hands { draw: &draw, say: &say, counted: &model.answers };
     let steps = steps(&model.run, telling.branch, language, &hands);
     let head = Head {
         title: story::title(model, telling, language),
@@ -47,7 +48,7 @@ pub(crate) fn wall(model: &Model, page: &Context, link: &str) -> Html {
 pub(crate) fn printer(page: &Context) -> Html {
     let label = page.language.paper(PaperWord::PrintHandout);
     let button = icon_button(page, label, paths::PRINTER, Action::Page(Page::Print));
-    html! { <span class="wide-only">{ button }</span> }
+    html! { <span class="printer">{ button }</span> }
 }
 
 /// Shows the link of this moment as a code.

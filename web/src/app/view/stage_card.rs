@@ -3,11 +3,12 @@
 use lockstep_core::lab::{Event, Names};
 use yew::prelude::*;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::desk;
 use crate::app::view::{Context, lab_page, notice};
+use crate::geometry::room::LEAST_SCALE;
 use crate::interventions;
 use crate::labs;
 use crate::labs::Shown;
@@ -19,6 +20,11 @@ use crate::stage;
 use crate::stage::view::Additions;
 use crate::story::marks::marks;
 use crate::table::Own;
+use crate::words::Word;
+use crate::words::number::tenths;
+
+/// The size of the text round a drawing, in pixels at the usual text size.
+const EM_PX: f64 = 14.0;
 
 /// The stage's card: headline, drawing, what happened last, what the page has to say
 /// (over what happened last, where it hides no control), and the interventions.
@@ -26,7 +32,9 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let scene = &model.run.scene;
     // Not left to `:has` in a style sheet: the browser would style the card anew in every frame.
     let charted = model.metrics.is_open.then_some("charted");
-    let class = classes!("card", "stage-card", charted, model.branches.other().map(|_| "compares"));
+    let layered = (!scene.lab.layers().is_empty()).then_some("layered");
+    let compares = model.branches.other().map(|_| "compares");
+    let class = classes!("card", "stage-card", charted, layered, compares);
     html! {
         <section {class} aria-labelledby="headline">
             { head(page, model, model.run.said(page.language)) }
@@ -51,14 +59,53 @@ fn charts(model: &Model, page: &Context) -> Html {
     metrics::view::charts(&model.metrics, &model.run, model.branches.other(), window, &page)
 }
 
-/// The drawing, with what the lab adds to it.
+/// The drawing in its room, with what the lab adds to it. Where all of it would be too small to be
+/// read, it is larger than the room and scrolls, unless the reader asks for the whole.
 pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
     let menu = desk().map(|desk| desk.menu(model, page)).unwrap_or_default();
-    picture(&model.shown(), page, marked(model, page), menu)
+    let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
+    let scrolls = is_cramped && !is_whole;
+    let width =
+        scrolls.then(|| tenths(model.run.scene.layout.width * LEAST_SCALE / EM_PX + 0.05) + "em");
+    let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
+    html! {
+        <div class={classes!("room", scrolls.then_some("scrolls"))}>
+            if is_cramped {
+                <button class="button fit" onclick={other}>
+                    { page.word(if is_whole { Word::LargerPicture } else { Word::WholePicture }) }
+                </button>
+            }
+            <div class="pane">
+                { drawn(&model.shown(), page, [marked(model, page), menu], width) }
+            </div>
+        </div>
+    }
 }
 
-/// The same of any run, with what its nodes are marked with and what stands open at a message.
-pub(crate) fn picture(shown: &Shown<'_>, page: &Context, marks: Html, menu: Html) -> Html {
+/// Whether the drawing is too large for its room. It is always whole on paper, within another page,
+/// on the first page and for an author; and a low room hides no answer to a question.
+fn is_cramped(model: &Model) -> bool {
+    let (window, telling) = (&model.run.window, model.story.as_ref());
+    let [too_narrow, too_low] = window.room().lacks(&model.run.scene.layout);
+    let is_whole = window.prints
+        || window.embed.is_some()
+        || telling.is_some_and(|telling| telling.is_home || model.author.writes());
+    let asks = telling.is_some_and(|telling| telling.asked(&model.run).is_some());
+    !is_whole && (too_narrow || too_low && !asks)
+}
+
+/// The whole drawing of any run, with nothing marked in it.
+pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
+    drawn(shown, page, Default::default(), None)
+}
+
+/// A drawing, with what its nodes are marked with and what stands open at a message.
+fn drawn(
+    shown: &Shown<'_>,
+    page: &Context,
+    [marks, menu]: [Html; 2],
+    width: Option<String>,
+) -> Html {
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let own = Additions {
@@ -67,6 +114,7 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Context, marks: Html, menu: Html
         cast: lab.cast(shown, &of_lab),
         marks,
         menu,
+        width,
         says: &|message| lab.says(shown, message, lit),
         is_dim: &|message| lab.is_dim(shown.run, message, lit),
     };

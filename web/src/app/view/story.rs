@@ -151,7 +151,7 @@ pub(crate) fn texts(run: &Run, telling: &Telling, language: Language) -> (String
     (sentence(run, telling, language), question)
 }
 
-/// Below the picture: the answers to what is asked, and what can be done to what is selected.
+/// Next to the picture: the answers to what is asked, and what can be done to what is selected.
 fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
     let answers = answers::row(telling, &model.run, &page.of(Action::Story));
     let is_free = telling.asked(&model.run).is_none() || model.run.selection.is_some();

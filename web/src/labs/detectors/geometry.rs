@@ -16,6 +16,8 @@ pub(super) const LINE: f64 = 22.0;
 pub(super) const IN_A_LINE: u8 = 4;
 /// The least width of the chart, and its height on a phone.
 const CHART: (f64, f64) = (330.0, 176.0);
+/// The least room of two nodes without a chart: they stand in one row, and so can be large.
+const TWO: (f64, f64) = (600.0, 150.0);
 /// Between the nodes and the chart.
 const GAP: f64 = 20.0;
 /// On a phone: what is left free at both sides.
@@ -58,6 +60,7 @@ impl Layout {
         let least = columns * (slim + between) - between + 2.0;
         let chart = if beats { CHART.0 + GAP } else { 0.0 };
         (self.width, self.height) = match nodes {
+            2 if !beats => room.filled_by_few(TWO.0, TWO.1),
             ..FEW if !beats => room.filled_by_few(640.0, LOWEST),
             _ => room.filled((least + chart).max(480.0), LOWEST),
         };

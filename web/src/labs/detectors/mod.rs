@@ -22,6 +22,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Layout, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed};
@@ -130,6 +131,10 @@ impl LabPage for DetectorsPage {
             Tab::Clients => language.detectors(DetectorWord::Figures),
             _ => language.tab(tab),
         })
+    }
+
+    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+        view::all_figures(language, own(view))
     }
 
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {

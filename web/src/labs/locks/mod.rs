@@ -16,6 +16,7 @@ use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
+use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Layout, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, Tool, selected_node};
@@ -25,7 +26,7 @@ use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::run::{Reason, Run};
 use crate::table::Own;
 use crate::ui::Page;
-use crate::words::{Language, choose};
+use crate::words::Language;
 
 pub(crate) use crate::labs::locks::form::FORM;
 pub(crate) use crate::labs::locks::said::WORDS;
@@ -78,14 +79,6 @@ impl LabPage for LocksPage {
         view::legend(page)
     }
 
-    fn signs(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "X: exclusive · S: shared · #1: token · ?: has not heard",
-            "X: exclusive · S: shared · #1: token · ?: belum tahu",
-        )
-    }
-
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         view::backdrop(shown, page, own(&shown.run.scene.view))
     }
@@ -96,6 +89,10 @@ impl LabPage for LocksPage {
 
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
         (tab == Tab::Clients).then(|| view::panel(page, own(&shown.run.scene.view)))
+    }
+
+    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+        view::figures::all(language, own(view))
     }
 
     fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {

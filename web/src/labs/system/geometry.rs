@@ -60,7 +60,7 @@ pub(super) fn open(layout: &Layout) -> Option<Lab> {
 pub(super) fn table(names: Names, form: Form, told: bool, open: Option<Lab>) -> Layout {
     let (width, label, row) = match form {
         Form::Wide if told => (1_000.0, 92.0, 50.0),
-        Form::Wide => (900.0, 92.0, 42.0),
+        Form::Wide => (900.0, 92.0, 41.0),
         Form::Narrow if names.servers > 3 => (378.0, UPRIGHT, 64.0),
         Form::Narrow => (378.0, 80.0, 45.0),
     };

@@ -22,6 +22,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Lane, Layout, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, Tool};
@@ -142,6 +143,10 @@ impl LabPage for SystemPage {
         } else {
             language.tab(tab)
         })
+    }
+
+    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+        view::panel::all_figures(language, view)
     }
 
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {

@@ -3,20 +3,21 @@
 use lockstep_core::lab::brokers::QueueView;
 use yew::prelude::*;
 
+use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::brokers::words::QueueWord;
-use crate::stage::drawn::times;
+use crate::stage::drawn::{facts, times};
 use crate::ui::Page;
+use crate::words::Language;
 
-/// The figures that people ask for.
-pub(in crate::labs::brokers) fn figures(page: &Page<Action>, view: &QueueView) -> Html {
+fn counts(language: Language, view: &QueueView) -> [(&'static str, String); 10] {
     let metrics = &view.metrics;
     let count = |count: u64| count.to_string();
     let moved = format!("{} / {}", metrics.moved, metrics.moved_of);
-    let facts = [
+    [
         (QueueWord::Ready, count(metrics.ready)),
         (QueueWord::IsOut, count(metrics.out)),
-        (QueueWord::Oldest, page.language.duration(metrics.oldest_us)),
+        (QueueWord::Oldest, language.duration(metrics.oldest_us)),
         (QueueWord::Deliveries, count(metrics.deliveries)),
         (QueueWord::Redeliveries, count(metrics.redeliveries)),
         (QueueWord::WorkedOn, count(metrics.works)),
@@ -24,16 +25,23 @@ pub(in crate::labs::brokers) fn figures(page: &Page<Action>, view: &QueueView) -
         (QueueWord::Done, count(metrics.done)),
         (QueueWord::Dead, count(metrics.dead)),
         (QueueWord::Moved, moved),
-    ];
-    let fact = |(word, value): (QueueWord, String)| {
-        let name = page.language.queue(word);
-        html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
-    };
+    ]
+    .map(|(word, value)| (language.queue(word), value))
+}
+
+/// The figures in one list.
+pub(in crate::labs::brokers) fn all_figures(language: Language, view: &QueueView) -> Vec<Figure> {
+    let stored = of_times(language, language.queue(QueueWord::TimeToStore), view.metrics.stored);
+    of_facts(counts(language, view)).chain(stored).collect()
+}
+
+/// The figures that people ask for.
+pub(in crate::labs::brokers) fn figures(page: &Page<Action>, view: &QueueView) -> Html {
     let title = page.language.queue(QueueWord::TimeToStore);
-    let puts = (page.language.queue(QueueWord::Puts), metrics.stored);
+    let puts = (page.language.queue(QueueWord::Puts), view.metrics.stored);
     html! {
         <div class="queue-figures">
-            <dl class="facts words">{ for facts.map(fact) }</dl>
+            { facts(counts(page.language, view)) }
             <h3 class="section">{ title }</h3>
             { times(page.language, title, &[puts]) }
         </div>

@@ -22,7 +22,7 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 pub(super) use crate::labs::brokers::view::cards::cast;
-pub(super) use crate::labs::brokers::view::figures::{figures, promises};
+pub(super) use crate::labs::brokers::view::figures::{all_figures, figures, promises};
 pub(super) use crate::labs::brokers::view::inspect::of_node;
 pub(super) use crate::labs::brokers::view::put::bar as put_bar;
 pub(super) use crate::labs::brokers::view::ring::ring;

@@ -146,7 +146,7 @@ impl Language {
 
     /// After a message's name: for which time it is put or delivered.
     pub(in crate::labs::brokers) fn queue_try(self, tries: u64) -> String {
-        say!(self, ", try {tries}", ", kali ke-{tries}")
+        say!(self, ", try {tries}", ", ke-{tries}")
     }
 
     /// How much a producer has to do.

@@ -1,39 +1,22 @@
 //! How well the caches serve: hits, misses by their cause, messages, and how long accesses take.
 
 use lockstep_core::lab::cache::CacheView;
+use lockstep_core::lab::times::Times;
 use yew::prelude::*;
 
+use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::cache::words::StageWord;
-use crate::stage::drawn::times;
+use crate::stage::drawn::{facts, times};
 use crate::ui::Page;
+use crate::words::Language;
 use crate::words::number::grouped;
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
     let word = |word| page.language.stage(word);
     let metrics = &cache.metrics;
-    let misses = metrics.misses;
     let all = metrics.accesses.saturating_sub(metrics.hits);
-    let accesses = [
-        (StageWord::AllAccesses, grouped(metrics.accesses)),
-        (StageWord::HitRate, share(metrics.hits, metrics.accesses)),
-        (StageWord::SilentUpgrades, grouped(metrics.silent_upgrades)),
-        (StageWord::Invalidations, grouped(metrics.invalidations)),
-        (StageWord::Messages, grouped(metrics.messages)),
-        (StageWord::WriteBacks, grouped(metrics.write_backs)),
-    ];
-    let latency = [(StageWord::AllAccesses, metrics.access), (StageWord::Missed, metrics.miss)];
-    let causes = [
-        (StageWord::Cold, misses.cold),
-        (StageWord::Capacity, misses.capacity),
-        (StageWord::Dropped, misses.dropped),
-        (StageWord::Coherence, misses.coherence),
-        (StageWord::FalseSharing, misses.false_sharing),
-    ];
-    let fact = |name: &'static str, value: String| {
-        html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
-    };
     let cause = |(cause, count): (StageWord, u64)| {
         let percent = share(count, all);
         html! {
@@ -50,21 +33,57 @@ pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
             </tr>
         }
     };
-    let latency = latency.map(|(name, times)| (word(name), times));
     html! {
         <div class="lock-figures cache-figures">
             <h3 class="section">{ word(StageWord::Accesses) }</h3>
-            <dl class="facts words">
-                { for accesses.into_iter().map(|(name, value)| fact(word(name), value)) }
-            </dl>
+            { facts(accesses(page.language, cache)) }
             <h3 class="section">{ word(StageWord::Misses) }</h3>
             <table class="peers figures">
-                <tbody>{ for causes.into_iter().map(cause) }</tbody>
+                <tbody>{ for causes(cache).into_iter().map(cause) }</tbody>
             </table>
             <h3 class="section">{ word(StageWord::Latency) }</h3>
-            { times(page.language, word(StageWord::Latency), &latency) }
+            { times(page.language, word(StageWord::Latency), &latency(page.language, cache)) }
         </div>
     }
+}
+
+/// The same in one list.
+pub(crate) fn all(language: Language, cache: &CacheView) -> Vec<Figure> {
+    let mut all: Vec<_> = of_facts(accesses(language, cache)).collect();
+    let miss = |(cause, count)| (format!("miss: {}", language.stage(cause)), grouped(count));
+    all.extend(causes(cache).map(miss));
+    all.extend(latency(language, cache).iter().flat_map(|it| of_times(language, it.0, it.1)));
+    all
+}
+
+fn accesses(language: Language, cache: &CacheView) -> [(&'static str, String); 6] {
+    let metrics = &cache.metrics;
+    [
+        (StageWord::AllAccesses, grouped(metrics.accesses)),
+        (StageWord::HitRate, share(metrics.hits, metrics.accesses)),
+        (StageWord::SilentUpgrades, grouped(metrics.silent_upgrades)),
+        (StageWord::Invalidations, grouped(metrics.invalidations)),
+        (StageWord::Messages, grouped(metrics.messages)),
+        (StageWord::WriteBacks, grouped(metrics.write_backs)),
+    ]
+    .map(|(name, value)| (language.stage(name), value))
+}
+
+/// How many misses each cause has.
+fn causes(cache: &CacheView) -> [(StageWord, u64); 5] {
+    let misses = cache.metrics.misses;
+    [
+        (StageWord::Cold, misses.cold),
+        (StageWord::Capacity, misses.capacity),
+        (StageWord::Dropped, misses.dropped),
+        (StageWord::Coherence, misses.coherence),
+        (StageWord::FalseSharing, misses.false_sharing),
+    ]
+}
+
+fn latency(language: Language, cache: &CacheView) -> [(&'static str, Times); 2] {
+    [(StageWord::AllAccesses, cache.metrics.access), (StageWord::Missed, cache.metrics.miss)]
+        .map(|(name, times)| (language.stage(name), times))
 }
 
 /// So many of all, in whole per cent.

@@ -29,7 +29,7 @@ use lockstep_core::lab::raft::view::MessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-pub(crate) use crate::labs::cache::view::figures::panel;
+pub(crate) use crate::labs::cache::view::figures::{all as all_figures, panel};
 pub(crate) use crate::labs::cache::view::inspect::of_node;
 pub(crate) use crate::labs::cache::view::legend::legend;
 pub(crate) use crate::labs::cache::view::table::{dialog as table_dialog, panel as table};

@@ -269,11 +269,15 @@ fn texts(page: &Page<Action>, copy: &CopyView, (x, middle): (f64, f64), room: f6
     };
     let awaited =
         page.language.awaited(copy.status, copy.acks, copy.stalled.first().map(AsRef::as_ref));
+    // On a slim card only what it waits for.
+    let is_slim = width(&awaited) > room + x - below.x;
+    let bare = awaited.strip_prefix(page.language.awaits()).filter(|_| is_slim);
+    let awaited = bare.map_or(awaited.as_str(), str::trim_start);
     html! {
         <g>
             <g>{ for (for_words > 0.0).then(|| held(first, for_words)) }</g>
             { fitted("transient", Point::new(x + for_words, first), &name, room - for_words) }
-            { fitted("transient", below, &awaited, room + x - below.x) }
+            { fitted("transient", below, awaited, room + x - below.x) }
         </g>
     }
 }

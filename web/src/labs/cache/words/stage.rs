@@ -246,16 +246,22 @@ impl Language {
     /// What a copy in a transient state waits for, and which request it lets wait meanwhile.
     #[must_use]
     pub fn awaited(self, state: CacheState, acks: Option<u8>, stalled: Option<&str>) -> String {
+        let awaits = self.awaits();
         let what = match (state.awaits_data(), state.awaits_acks(), acks) {
-            (true, true, _) => say!(self, "awaits data, acks", "tunggu data, ack"),
-            (true, false, _) => say!(self, "awaits data", "tunggu data"),
+            (true, true, _) => say!(self, "{awaits} data, acks", "{awaits} data, ack"),
+            (true, false, _) => format!("{awaits} data"),
             (false, true, Some(acks)) => self.acks_left(acks),
-            (false, ..) => say!(self, "awaits an ack", "tunggu ack"),
+            (false, ..) => say!(self, "{awaits} an ack", "{awaits} ack"),
         };
         match stalled {
             Some(stalled) => say!(self, "{what}; {stalled} waits", "{what}; {stalled} antre"),
             None => what,
         }
+    }
+
+    /// The word before what a line waits for.
+    pub(in crate::labs::cache) const fn awaits(self) -> &'static str {
+        choose!(self, "awaits", "tunggu")
     }
 
     /// How much of a table has been seen: in this run, and in all.

@@ -4,10 +4,37 @@ use lockstep_core::lab::detectors::DetectorsView;
 use lockstep_core::lab::detectors::view::DetectorMetrics;
 use yew::prelude::*;
 
+use crate::branches::figures::Figure;
 use crate::labs::detectors::view::tradeoff::tradeoff;
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
 use crate::ui::Page;
+use crate::words::Language;
+
+/// What is counted of each detector.
+const COLUMNS: [DetectorWord; 3] =
+    [DetectorWord::Mistakes, DetectorWord::FoundIn, DetectorWord::Slowest];
+
+/// What stands in these columns.
+fn values(language: Language, metrics: &DetectorMetrics) -> [String; 3] {
+    let found = &metrics.found;
+    let time =
+        |time_us| if found.count > 0 { language.duration(time_us) } else { "–".to_owned() };
+    [metrics.mistakes.to_string(), time(found.p50_us), time(found.longest_us)]
+}
+
+/// The figures of all detectors in one list.
+pub(in crate::labs::detectors) fn all_figures(
+    language: Language,
+    view: &DetectorsView,
+) -> Vec<Figure> {
+    let of_one = |metrics: &DetectorMetrics| {
+        let by = language.detector_name(metrics.by);
+        let names = COLUMNS.map(|word| format!("{by}: {}", language.detectors(word)));
+        names.into_iter().zip(values(language, metrics))
+    };
+    view.metrics.iter().flat_map(of_one).collect()
+}
 
 /// The figures of this run, and what other settings would cost.
 pub(in crate::labs::detectors) fn figures(
@@ -16,26 +43,16 @@ pub(in crate::labs::detectors) fn figures(
     view: &DetectorsView,
 ) -> Html {
     let language = page.language;
-    let heads = [
-        DetectorWord::Detector,
-        DetectorWord::Mistakes,
-        DetectorWord::FoundIn,
-        DetectorWord::Slowest,
-    ];
     let head = |word: DetectorWord| {
         let text = language.detectors(word);
         html! { <th key={text} scope="col">{ text }</th> }
     };
+    let heads = [DetectorWord::Detector].into_iter().chain(COLUMNS);
     let row = |metrics: &DetectorMetrics| {
-        let DetectorMetrics { by, mistakes, found } = metrics;
-        let time =
-            |time_us| if found.count > 0 { language.duration(time_us) } else { "–".to_owned() };
         html! {
-            <tr key={by.name()}>
-                <th scope="row">{ language.detector_name(*by) }</th>
-                <td>{ *mistakes }</td>
-                <td>{ time(found.p50_us) }</td>
-                <td>{ time(found.longest_us) }</td>
+            <tr key={metrics.by.name()}>
+                <th scope="row">{ language.detector_name(metrics.by) }</th>
+                { for values(language, metrics).map(|value| html! { <td>{ value }</td> }) }
             </tr>
         }
     };

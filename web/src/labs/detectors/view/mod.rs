@@ -21,7 +21,7 @@ use lockstep_core::lab::detectors::view::ThoughtView;
 use yew::prelude::*;
 
 pub(super) use crate::labs::detectors::view::cards::cast;
-pub(super) use crate::labs::detectors::view::figures::{figures, promises};
+pub(super) use crate::labs::detectors::view::figures::{all_figures, figures, promises};
 pub(super) use crate::labs::detectors::view::inspect::of_node;
 pub(super) use crate::labs::detectors::view::opinions::opinions;
 pub(super) use crate::labs::detectors::view::watch::watch;

@@ -2,38 +2,32 @@
 
 use lockstep_core::lab::locks::LocksView;
 use lockstep_core::lab::locks::view::LockerView;
+use lockstep_core::lab::times::Times;
 use lockstep_core::lock::command::Cause;
 use yew::prelude::*;
 
+use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::locks::view::graph;
 use crate::labs::locks::view::inspect::th;
 use crate::labs::locks::words::LockWord;
 use crate::run;
-use crate::stage::drawn::times;
+use crate::stage::drawn::{facts, times};
 use crate::ui::Page;
-use crate::words::Word;
+use crate::words::{Language, Word};
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, locks: &LocksView) -> Html {
     let word = |word| page.language.lock(word);
-    let metrics = &locks.metrics;
-    // How long it takes to get a lock, and to break a deadlock.
-    let rows = [
-        (LockWord::FreeLock, metrics.free),
-        (LockWord::ContendedLock, metrics.contended),
-        (LockWord::Detection, metrics.detection),
-    ]
-    .map(|(name, times)| (word(name), times));
     html! {
         <div class="lock-figures">
             <h3 class="section">{ word(LockWord::Transactions) }</h3>
             { transactions(page, locks) }
             <h3 class="section">{ word(LockWord::Figures) }</h3>
-            { times(page.language, word(LockWord::Figures), &rows) }
-            { counts(page, locks) }
+            { times(page.language, word(LockWord::Figures), &waits(page.language, locks)) }
+            { facts(counts(page.language, locks)) }
             <h3 class="section">{ word(LockWord::Aborts) }</h3>
-            { aborts(page, locks) }
+            { facts(aborts(page.language, locks)) }
         </div>
     }
 }
@@ -70,9 +64,31 @@ fn transactions(page: &Page<Action>, locks: &LocksView) -> Html {
     }
 }
 
-fn counts(page: &Page<Action>, locks: &LocksView) -> Html {
+/// The same in one list.
+pub(crate) fn all(language: Language, locks: &LocksView) -> Vec<Figure> {
+    let done: u64 = locks.clients.iter().map(|client| client.ended).sum();
+    let mut all = vec![(language.lock(LockWord::Done).to_owned(), done.to_string())];
+    all.extend(of_facts(counts(language, locks)));
+    let abort = |(cause, count)| (format!("{}: {cause}", language.lock(LockWord::Aborts)), count);
+    all.extend(aborts(language, locks).map(abort));
+    all.extend(waits(language, locks).iter().flat_map(|it| of_times(language, it.0, it.1)));
+    all
+}
+
+/// How long it takes to get a lock, and to break a deadlock.
+fn waits(language: Language, locks: &LocksView) -> [(&'static str, Times); 3] {
     let metrics = &locks.metrics;
-    let facts = [
+    [
+        (LockWord::FreeLock, metrics.free),
+        (LockWord::ContendedLock, metrics.contended),
+        (LockWord::Detection, metrics.detection),
+    ]
+    .map(|(name, times)| (language.lock(name), times))
+}
+
+fn counts(language: Language, locks: &LocksView) -> [(&'static str, String); 7] {
+    let metrics = &locks.metrics;
+    [
         (LockWord::Grants, metrics.grants),
         (LockWord::WaitingNow, metrics.waiting),
         (LockWord::LongestQueue, metrics.longest_queue),
@@ -80,19 +96,11 @@ fn counts(page: &Page<Action>, locks: &LocksView) -> Html {
         (LockWord::Overtakes, metrics.overtakes),
         (LockWord::Accepted, locks.vault.accepted),
         (LockWord::Refused, locks.vault.refused),
-    ];
-    let fact = |(word, count): (LockWord, u64)| {
-        let name = page.language.lock(word);
-        html! { <div key={name}><dt>{ name }</dt><dd>{ count }</dd></div> }
-    };
-    html! { <dl class="facts words">{ for facts.into_iter().map(fact) }</dl> }
+    ]
+    .map(|(word, count)| (language.lock(word), count.to_string()))
 }
 
-fn aborts(page: &Page<Action>, locks: &LocksView) -> Html {
-    let fact = |(cause, count): (Cause, u64)| {
-        let name = page.language.abort_cause(cause);
-        html! { <div key={name}><dt>{ name }</dt><dd>{ count }</dd></div> }
-    };
+fn aborts(language: Language, locks: &LocksView) -> impl Iterator<Item = (&'static str, String)> {
     let all = Cause::ALL.into_iter().zip(locks.metrics.aborts);
-    html! { <dl class="facts words">{ for all.map(fact) }</dl> }
+    all.map(move |(cause, count)| (language.abort_cause(cause), count.to_string()))
 }

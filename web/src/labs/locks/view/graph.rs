@@ -18,7 +18,6 @@ use yew::prelude::*;
 
 use crate::geometry::{Layout, Point};
 use crate::labs::locks::geometry::LockPlaces;
-use crate::labs::locks::view::letter;
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::run;
@@ -205,8 +204,11 @@ fn LockerCard(props: &Props) -> Html {
 
 /// What it believes to hold. What the table does not say too is struck out.
 fn beliefs(page: &Page<Action>, client: &LockerView, at: Point, room: usize) -> Html {
+    // With their tokens where there is room for them all. Their modes are in the table.
+    let full = |held: &BeliefView| format!("{} token {}", held.resource, held.token);
+    let length: usize = client.holds.iter().map(|held| full(held).chars().count() + 1).sum();
     let text =
-        |held: &BeliefView| format!("{} {}#{}", held.resource, letter(held.mode), held.token);
+        |held: &BeliefView| if length <= room + 1 { full(held) } else { held.resource.to_string() };
     let mut left = room;
     let mut parts: Vec<(String, bool)> = Vec::new();
     for (nth, held) in client.holds.iter().enumerate() {

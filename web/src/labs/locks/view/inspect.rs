@@ -12,7 +12,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;
-use crate::labs::locks::view::{graph, letter};
+use crate::labs::locks::view::{graph, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown, timers};
 use crate::run;
@@ -91,7 +91,7 @@ fn of_client(
         let word = page.language.lock(LockWord::Ahead);
         let ahead = waits.ahead.map_or_else(String::new, |ahead| format!(" · {ahead} {word}"));
         let since = page.language.duration(now_us.saturating_sub(waits.since_us));
-        let text = format!("{} {}{ahead} · {since}", waits.resource, letter(waits.mode));
+        let text = format!("{} {}{ahead} · {since}", waits.resource, mode_name(waits.mode));
         facts.push(fact(page, LockWord::Awaits, text));
     }
     if let Some(mishap) = &client.mishap {
@@ -167,7 +167,7 @@ fn script(page: &Page<Action>, client: &LockerView) -> Html {
 /// What it believes to hold.
 fn held(page: &Page<Action>, client: &LockerView) -> Html {
     let item = |held: &BeliefView| {
-        let text = format!("{} {} #{}", held.resource, letter(held.mode), held.token);
+        let text = format!("{} {}, token {}", held.resource, mode_name(held.mode), held.token);
         let class = if held.valid { "valid" } else { "void" };
         html! {
             <li key={held.resource.clone()} {class}>
@@ -334,13 +334,17 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
         let holders = one
             .holders
             .iter()
-            .map(|held| format!("{} {} #{}", held.client, letter(held.mode), held.token));
+            .map(|held| format!("{} {}, token {}", held.client, mode_name(held.mode), held.token));
         let queue = one.queue.iter().map(|waiter| {
             format!(
                 "{} {}{}",
                 waiter.client,
-                letter(waiter.mode),
-                if waiter.upgrade { "↑" } else { "" }
+                mode_name(waiter.mode),
+                if waiter.upgrade {
+                    format!(" ({})", page.language.lock(LockWord::Upgrade))
+                } else {
+                    String::new()
+                }
             )
         });
         let (holders, queue): (Vec<_>, Vec<_>) = (holders.collect(), queue.collect());

@@ -65,7 +65,7 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) ->
     }
 }
 
-/// The letter of a mode, as it is drawn.
-pub(crate) fn letter(mode: &str) -> &'static str {
-    if mode == "x" { "X" } else { "S" }
+/// What a mode is called: in every language, and in the style sheet.
+pub(crate) fn mode_name(mode: &str) -> &'static str {
+    if mode == "x" { "exclusive" } else { "shared" }
 }

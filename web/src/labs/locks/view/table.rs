@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::geometry::Point;
 use crate::labs::locks::geometry::{LockPlaces, TABLE_HEAD};
-use crate::labs::locks::view::letter;
+use crate::labs::locks::view::mode_name;
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::run;
@@ -41,9 +41,12 @@ pub(crate) fn table(
     let heads = [LockWord::Resource, LockWord::HeldBy, LockWord::WaitingInOrder];
     let head = |(word, x): (LockWord, f64)| {
         let text = page.language.lock(word);
+        // Where a pill has no room for the word, this explains its number.
+        let token = if word == LockWord::HeldBy { ", #token" } else { "" };
+        let said = format!("{text}{token} ");
         let y = tenths(area.top + 29.0);
         html! {
-            <text key={text} class="column-head" x={tenths(x)} {y}>{ format!("{text} ") }</text>
+            <text key={text} class="column-head" x={tenths(x)} {y}>{ said }</text>
         }
     };
     let names = shown.run.session.names();
@@ -76,10 +79,9 @@ fn caption(page: &Page<Action>, table: &TableView, alone: bool) -> String {
 #[derive(Clone, Debug, PartialEq)]
 struct Pill {
     client: NodeName,
-    /// What is written in it: in words, in signs, and as little as says anything.
-    texts: [String; 3],
+    /// What is written in it: from all that there is to say down to the client's name.
+    texts: [String; 4],
     class: Classes,
-    title: &'static str,
 }
 
 /// A pill where it is drawn.
@@ -112,7 +114,8 @@ impl Row<'_> {
             _ => format!("{}·{}", shortened(&resource.name, room - 2), resource.group + 1),
         };
         let lines = ((places.row - 4.0) / LINE).max(1.0);
-        let holders = resource.holders.iter().map(|one| self.holder(one)).collect();
+        let holders = resource.holders.iter().enumerate();
+        let holders = holders.map(|(nth, one)| self.holder(one, nth == 0)).collect();
         let waiters = resource.queue.iter().map(|one| self.waiter(one)).collect();
         let holders = laid_out(holders, Point::new(held, *top), waiting - held - 6.0, lines);
         let waiters = laid_out(waiters, Point::new(waiting, *top), right - waiting, lines);
@@ -143,22 +146,28 @@ impl Row<'_> {
         }
     }
 
-    fn holder(&self, one: &HolderView) -> Pill {
+    /// All holders have the same mode: where room is short, only the first one says it.
+    fn holder(&self, one: &HolderView, is_first: bool) -> Pill {
         let HolderView { client, mode, token, believed } = one;
         let on_cycle = self.locks.edges.iter().any(|edge| {
             edge.on_cycle && edge.to == *client && !edge.soft && self.is_awaited_by(edge.from)
         });
-        let (unaware, sign) = if *believed { (None, "") } else { (Some("unaware"), "?") };
+        let unaware = (!believed).then_some("unaware");
         let title = unaware.map_or("", |_| self.page.language.lock(LockWord::Unaware));
+        let brief = match unaware {
+            Some(_) => format!("{client} {title}"),
+            None if is_first => format!("{client} {} #{token}", mode_name(mode)),
+            None => format!("{client} #{token}"),
+        };
         Pill {
             client: *client,
             texts: [
                 format!("{client} {}, token {token}{}", mode_name(mode), remark(title)),
-                format!("{client} {} #{token}{sign}", letter(mode)),
-                format!("{client}{sign}"),
+                brief,
+                if is_first { format!("{client} {}", mode_name(mode)) } else { client.to_string() },
+                client.to_string(),
             ],
             class: classes!("pill", "holds", mode_name(mode), on_cycle.then_some("lit"), unaware),
-            title,
         }
     }
 
@@ -168,23 +177,23 @@ impl Row<'_> {
 
     fn waiter(&self, one: &WaiterView) -> Pill {
         let WaiterView { client, mode, upgrade } = one;
-        let (sign, title) =
-            if *upgrade { ("↑", self.page.language.lock(LockWord::Upgrade)) } else { ("", "") };
+        let title = if *upgrade { self.page.language.lock(LockWord::Upgrade) } else { "" };
         let on_cycle = self.locks.cycle.contains(client).then_some("lit");
         Pill {
             client: *client,
             texts: [
                 format!("{client} {}{}", mode_name(mode), remark(title)),
-                format!("{client} {}{sign}", letter(mode)),
-                format!("{client}{sign}"),
+                format!("{client} {}", if *upgrade { title } else { mode_name(mode) }),
+                // Only who would keep others out says so.
+                if *mode == "x" { format!("{client} excl.") } else { client.to_string() },
+                client.to_string(),
             ],
             class: classes!("pill", "waits", mode_name(mode), on_cycle),
-            title,
         }
     }
 
     fn pill(&self, placed: Placed) -> Html {
-        let Placed { pill: Pill { client, class, title, .. }, at, text, rest } = placed;
+        let Placed { pill: Pill { client, class, texts: [whole, ..] }, at, text, rest } = placed;
         let node = self.names.id(client).filter(|_| !rest);
         let touch = node.map(|node| self.page.act::<MouseEvent>(run::Action::Touch(node)));
         let width = width(&text);
@@ -195,7 +204,7 @@ impl Row<'_> {
                 transform={translate(at)}
                 onclick={touch}
             >
-                <title>{ title }</title>
+                <title>{ whole }</title>
                 <rect width={tenths(width)} height={tenths(PILL)} rx={tenths(PILL / 2.0)} />
                 <text x={tenths(width / 2.0)} y="14.8">{ format!("{text} ") }</text>
             </g>
@@ -208,11 +217,6 @@ fn remark(text: &str) -> String {
     if text.is_empty() { String::new() } else { format!(", {text}") }
 }
 
-/// What a mode is called: in every language, and in the style sheet.
-fn mode_name(mode: &str) -> &'static str {
-    if mode == "x" { "exclusive" } else { "shared" }
-}
-
 fn width(text: &str) -> f64 {
     real(text.chars().count() as u64) * LETTER + SIDES
 }
@@ -221,7 +225,7 @@ fn width(text: &str) -> f64 {
 /// none even so, the last says how many more there are.
 fn laid_out(pills: Vec<Pill>, corner: Point, room: f64, lines: f64) -> Vec<Placed> {
     let (mut texts, mut places) = (Vec::new(), Vec::new());
-    for detail in 0..3 {
+    for detail in 0..4 {
         texts = pills.iter().map(|pill| pill.texts[detail].clone()).collect();
         places = flow(&texts, room, lines);
         if places.len() == pills.len() && texts.iter().all(|text| width(text) <= room) {
@@ -265,7 +269,7 @@ mod tests {
 
     #[test]
     fn pills_go_on_in_the_next_line_and_end_with_the_last() {
-        let texts = ["c1 S #4", "c2 S #5", "c3 S #6"].map(str::to_owned);
+        let texts = ["c1 #4", "c2 #5", "c3 #6"].map(str::to_owned);
         let room = 2.0 * width(&texts[0]) + GAP;
         let places = flow(&texts, room, 2.0);
         assert_eq!(places.len(), 3);
@@ -277,16 +281,16 @@ mod tests {
     fn where_there_is_no_room_it_is_said_how_many_more_there_are() {
         let pill = |number| Pill {
             client: NodeName::Client(number),
-            texts: [" shared, token 100", " S #100", ""].map(|rest| format!("c{number}{rest}")),
+            texts: [" shared, token 100", " shared #100", " shared", ""]
+                .map(|rest| format!("c{number}{rest}")),
             class: Classes::new(),
-            title: "",
         };
         let pills: Vec<Pill> = (1..=8).map(pill).collect();
         let placed = laid_out(pills.clone(), Point::new(0.0, 0.0), 150.0, 1.0);
         let texts: Vec<&str> = placed.iter().map(|one| one.text.as_str()).collect();
         assert_eq!(texts, ["c1", "c2", "c3", "+5"]);
         let placed = laid_out(pills[..1].to_vec(), Point::new(0.0, 0.0), 150.0, 1.0);
-        assert_eq!(placed[0].text, "c1 S #100");
+        assert_eq!(placed[0].text, "c1 shared #100");
         let placed = laid_out(pills[..1].to_vec(), Point::new(0.0, 0.0), 200.0, 1.0);
         assert_eq!(placed[0].text, "c1 shared, token 100");
     }

@@ -100,9 +100,9 @@ fn shelf(page: &Page<Action>, one: &ShelfView, [left, top, width]: [f64; 3]) -> 
     let room = width - 8.0;
     let mut tokens = format!("token {} {seen}", one.seen);
     if one.told > one.seen {
-        tokens = format!("#{} {seen}, {told} #{}", one.seen, one.told);
+        tokens = format!("token {} {seen}, {told} {}", one.seen, one.told);
     }
-    if tokens.chars().count() > letters(room * 1.2) {
+    if tokens.chars().count() > letters(room * 1.1) {
         tokens = format!("token {}", one.seen.max(one.told));
     }
     let name = shortened(&one.resource, letters(room).saturating_sub(2));

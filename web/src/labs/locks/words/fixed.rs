@@ -170,7 +170,7 @@ impl Language {
             LockWord::Refused => choose!(self, "refused", "ditolak"),
             LockWord::Value => choose!(self, "value", "nilai"),
             LockWord::GraphOf => choose!(self, "graph of", "graf dari"),
-            LockWord::Unaware => choose!(self, "has not heard", "belum tahu"),
+            LockWord::Unaware => choose!(self, "not told yet", "belum tahu"),
             LockWord::Nothing => choose!(self, "nothing", "tidak ada"),
             LockWord::Ahead => choose!(self, "ahead", "di depan"),
             LockWord::Edges => choose!(self, "edges", "sisi"),

@@ -1,10 +1,12 @@
 //! The side panel: a node with all its layers, and the shop's books.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::raft::view::RaftView;
 use lockstep_core::lab::system::view::{ItemView, OrderView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
+use crate::branches::figures::Figure;
 use crate::labs;
 use crate::labs::system::own;
 use crate::labs::system::view::order::button;
@@ -33,6 +35,20 @@ pub(crate) fn inside(
         }
     };
     first.into_iter().chain(layers.map(folded)).collect()
+}
+
+/// How much of each item is sold, and the figures of all layers.
+pub(crate) fn all_figures(language: Language, view: &RaftView) -> Vec<Figure> {
+    let sold = |item: &ItemView| {
+        (format!("{}: {}", item.name, language.system(SystemWord::Sold)), item.sold.to_string())
+    };
+    let of_layer = |lab: &Lab| {
+        let figures = labs::page(*lab).figures(language, view).into_iter();
+        let layer = language.lab(*lab);
+        figures.map(move |(name, value)| (format!("{layer} · {name}"), value))
+    };
+    let stock = own(view).shop.stock.iter().map(sold);
+    stock.chain(Lab::System.layers().iter().flat_map(of_layer)).collect()
 }
 
 /// What is in stock, and what became of the last orders.
