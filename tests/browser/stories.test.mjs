@@ -95,7 +95,8 @@ for (const [form, window] of Object.entries({ projector, phone })) {
   test(`every text of the stories can be read, and nothing moves but the run (${form})`, () =>
     withPage({ ...window, fresh: true, reducedMotion: "reduce" }, async (page) => {
       await open(page, { told: true });
-      const least = form === "phone" ? 12 : 14;
+      // A phone shows all of a high picture, rather than a part of it in larger letters.
+      const least = form === "phone" ? 11 : 14;
       const small = [];
       for (const file of told) {
         await openStory(page, file);

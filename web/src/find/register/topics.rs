@@ -25,13 +25,13 @@ pub(super) static ELECTION: Topic = Topic {
             Story::LeaderCrash,
             [
                 "leader crash, failover, timeout, unknown outcome",
-                "leader mati, failover, ambil alih, timeout",
+                "leader mati, server mati, failover, ambil alih, timeout",
             ],
         ),
         (
             Story::SmallestCluster,
             [
-                "quorum, majority, fault tolerance, odd number of nodes, lost quorum",
+                "quorum, majority, fault tolerance, odd number of nodes, how many replicas",
                 "kuorum, mayoritas, toleransi kesalahan, jumlah node ganjil",
             ],
         ),
@@ -58,7 +58,7 @@ pub(super) static SPLIT_BRAIN: Topic = Topic {
             Story::StaleLease,
             [
                 "stale read, clock skew, clock synchronization, linearizability",
-                "data basi, sinkronisasi jam, linearizability",
+                "data basi, sinkronisasi jam, sinkronisasi waktu, linearizability",
             ],
         ),
         (
@@ -321,8 +321,8 @@ pub(super) static DUPLICATES: Topic = Topic {
 pub(super) static LOST_MESSAGES: Topic = Topic {
     name: ["Lost messages", "Pesan hilang"],
     terms: [
-        "message queue, message broker, at most once",
-        "antrean pesan, antrian, message broker, at most once",
+        "message queue, message broker, producer and consumer, at most once",
+        "antrean pesan, message broker, produsen dan konsumen, at most once",
     ],
     stories: &[
         (
@@ -350,7 +350,7 @@ pub(super) static POISON: Topic = Topic {
         (
             Story::Brokers(BrokerStory::HeadOfLine),
             [
-                "head-of-line blocking, ordering, FIFO, backlog",
+                "head-of-line blocking, ordering, FIFO, backlog, consumer lag",
                 "head-of-line blocking, urutan pesan, FIFO, macet",
             ],
         ),

@@ -1,0 +1,37 @@
+// Measures how far down the list of questions the right story ends, in screens of a laptop and of a phone: 1 is the lower edge
+// of the first. Where the page has a search, the topic is typed first; an older page has only the list.
+// usage: node find-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
+
+import { chromium } from "playwright-core";
+
+const [, , url, executablePath = "/usr/bin/chromium"] = process.argv;
+
+// A topic, and some words of the question that is about it.
+const WANTED = {
+  "split vote": "campaign at once",
+  deadlock: "Who gives way",
+  MESI: "four letters",
+  twice: "fifty times",
+};
+
+const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
+for (const [width, height] of [[1280, 720], [390, 844]]) {
+  const page = await browser.newPage({ viewport: { width, height }, reducedMotion: "reduce", serviceWorkers: "block" });
+  await page.goto(url);
+  await page.waitForFunction(() => globalThis.lockstep);
+  await page.locator(".openings > .button").last().click();
+  await page.locator(".openings").waitFor({ state: "detached" });
+  const search = page.getByRole("search").locator("input");
+  const screens = [];
+  for (const [topic, words] of Object.entries(WANTED)) {
+    if (await search.count()) {
+      await search.fill(topic);
+      await page.locator("mark").first().waitFor();
+    }
+    const card = await page.locator("main :is(a, button):visible", { hasText: words }).first().boundingBox();
+    screens.push(`${topic} ${((card.y + card.height) / height).toFixed(1)}`);
+  }
+  console.log(`${width} × ${height}: ${screens.join(", ")}`);
+  await page.close();
+}
+await browser.close();
