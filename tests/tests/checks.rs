@@ -135,7 +135,7 @@ fn configuration_safety_convicts_wrong_quorums_and_wrong_members() {
 #[test]
 fn what_is_due_is_asked_for_by_checks_of_their_own() {
     convicts(RaftCheck::MajorityDecides, Bug::CountWhenSent);
-    convicts(RaftCheck::LeaderStays, Bug::HeartbeatsIgnored);
+    convicts(RaftCheck::TimeoutsKept, Bug::HeartbeatsIgnored);
     convicts(RaftCheck::ChangeFinished, Bug::JointNotLeft);
     convicts(RaftCheck::AllApply, Bug::CommitNeedsEntries);
     convicts(RaftCheck::RequestsAnswered, Bug::OneReadWaits);
@@ -152,7 +152,10 @@ fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
     };
     let session = played(&config, Vec::new(), 3 * SECOND_US);
     for report in session.verdicts(BUDGET) {
-        assert_eq!(report.verdict, Verdict::Holds, "{}", report.check.name());
+        // No server was down.
+        let is_open = report.check == RaftCheck::MajoritySuffices;
+        let expected = if is_open { Verdict::NotReached } else { Verdict::Holds };
+        assert_eq!(report.verdict, expected, "{}", report.check.name());
     }
 }
 

@@ -1,8 +1,7 @@
 //! Each planted bug, of any protocol, is convicted by a named check in a small story of the
 //! gallery, and the very same run without the bug is clean.
 
-use lockstep_core::check::cache::CacheCheck;
-use lockstep_core::check::lock::LockCheck;
+use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
@@ -51,7 +50,10 @@ fn verdicts(session: &Session) -> Vec<CheckReport> {
 
 fn failing(session: &Session) -> Vec<Check> {
     let fails = |report: &CheckReport| matches!(report.verdict, Verdict::Fails(_));
-    verdicts(session).into_iter().filter(fails).map(|report| report.check).collect()
+    let mut checks: Vec<Check> =
+        verdicts(session).into_iter().filter(fails).map(|report| report.check).collect();
+    checks.sort_by_key(|check| check.number());
+    checks
 }
 
 /// The checks that a story expects to fail.
@@ -93,11 +95,19 @@ fn without_the_bug_the_same_run_is_clean_and_the_check_had_something_to_judge() 
 }
 
 #[test]
-fn the_stories_convict_by_every_check_of_the_lock_manager_and_of_the_cache() {
-    let convicting: Vec<Check> = told().flat_map(|(_, scenario)| expected(&scenario)).collect();
-    let locks = LockCheck::ALL.into_iter().map(Check::Lock);
-    for check in locks.chain(CacheCheck::ALL.into_iter().map(Check::Cache)) {
-        assert!(convicting.contains(&check), "{check:?} convicts nobody");
+fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
+    let manual = include_str!("../../docs/scenario-files.md");
+    let (_, table) = manual.split_once("\n## Checks\n").expect("it has that section");
+    let stories: Vec<_> = told().map(|(bug, scenario)| (bug.name(), expected(&scenario))).collect();
+    // These two say that something has happened, and cannot fail.
+    let milestones = [RaftCheck::LeaderElected, RaftCheck::EntryCommitted].map(Check::Raft);
+    for check in Check::all().filter(|check| !milestones.contains(check)) {
+        let start = format!("| `{}` |", check.name());
+        let row = table.lines().find(|row| row.starts_with(&start)).expect("each check has a row");
+        let is_shown = |(bug, failing): &(&str, Vec<Check>)| {
+            row.ends_with(&format!("| `{bug}` |")) && failing.contains(&check)
+        };
+        assert!(stories.iter().any(is_shown), "{row}");
     }
 }
 

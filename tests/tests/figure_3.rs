@@ -105,7 +105,7 @@ fn election_safety_convicts_a_server_that_does_not_persist_its_vote() {
         .campaign(0, N1)
         .reboot(60, N3)
         .campaign(61, N2)
-        .convicts(Bug::VoteNotPersisted, RaftCheck::ElectionSafety, &[]);
+        .convicts(Bug::VoteNotPersisted, RaftCheck::ElectionSafety, &[RaftCheck::PromisesStored]);
 }
 
 /// Syncs take 50 ms. `n3` answers `n1` before its vote is on disk, crashes, and votes for `n2`.
@@ -118,7 +118,7 @@ fn election_safety_convicts_a_server_that_answers_before_it_synced() {
         .campaign(0, N1)
         .reboot(67, N3)
         .campaign(68, N2)
-        .convicts(Bug::AnswerBeforeSync, RaftCheck::ElectionSafety, &[]);
+        .convicts(Bug::AnswerBeforeSync, RaftCheck::ElectionSafety, &[RaftCheck::PromisesStored]);
 }
 
 /// The log of `n2` is shorter than its leader's, which takes that for a reason to shorten its own.
@@ -138,7 +138,7 @@ fn log_matching_convicts_a_follower_that_does_not_compare() {
         .starting(2, &[&[1, 2], &[1, 2], &[1, 1]])
         .campaign(0, N1)
         .write(45)
-        .convicts(Bug::NoConsistencyCheck, RaftCheck::LogMatching, &[]);
+        .convicts(Bug::NoConsistencyCheck, RaftCheck::LogMatching, &[RaftCheck::PromisesStored]);
 }
 
 /// `n3` is down while an entry is committed; then `n1` crashes, and `n2` votes for `n3`, whose log

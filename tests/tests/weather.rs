@@ -97,7 +97,7 @@ fn no_planted_bugs_together_make_an_assertion_fail() {
     let mut convicted = BTreeMap::<_, u64>::new();
     for seed in 0..300_u64 {
         let mut trial = draw(seed, Demand { wild: true, ..Demand::default() }).trial;
-        let planted = |bug: &Bug| seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> bug.number() & 3 == 3;
+        let planted = |bug: &Bug| seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> *bug as u8 & 3 == 3;
         trial.config.bugs = Bug::ALL.into_iter().filter(planted).collect();
         // That it returns is what is tested.
         if let Some(conviction) = trial.conviction() {

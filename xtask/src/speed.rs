@@ -17,13 +17,13 @@ use std::fs;
 ///
 /// The two generals have no budget: their runs are over after a few steps.
 const BUDGETS: [(&str, u64); 7] = [
-    ("raft", 1_976),
-    ("locks", 3_270),
-    ("cache", 2_675),
-    ("queue", 2_947),
-    ("detectors", 2_446),
-    ("system", 4_080),
-    (COMMITS, 31_772),
+    ("raft", 2_234),
+    ("locks", 3_624),
+    ("cache", 2_878),
+    ("queue", 3_167),
+    ("detectors", 2_740),
+    ("system", 4_268),
+    (COMMITS, 35_722),
 ];
 
 /// What stands in the table for commands that five servers commit. All else is a lab.

@@ -65,11 +65,23 @@ pub enum Bug {
     /// A broker that comes back takes messages by the ring that it knew, before it has heard of the
     /// newest.
     OldRingTrusted,
+    /// What was not acknowledged in time no longer counts against the credit of its consumer.
+    SilenceFreesCredit,
+    /// A late acknowledgement counts though that is switched off.
+    LateAckCounts,
+    /// A consumer asks for more time once, not for as long as it works.
+    ExtendsOnce,
+    /// The ledger books an effect again though it is to know it.
+    LedgerForgets,
+    /// The keeper drops a broker after a few missing heartbeats, whatever the grace is.
+    GraceIgnored,
+    /// Where writes reach the disk later, they do only the first time.
+    FlushedOnce,
 }
 
 impl Bug {
     /// Every bug, in the order of its number.
-    pub const ALL: [Self; 26] = [
+    pub const ALL: [Self; 32] = [
         Self::AckBeforeSync,
         Self::OneCopyEnough,
         Self::GiveAndForget,
@@ -96,6 +108,12 @@ impl Bug {
         Self::CountInMemory,
         Self::DoneSaidOnce,
         Self::OldRingTrusted,
+        Self::SilenceFreesCredit,
+        Self::LateAckCounts,
+        Self::ExtendsOnce,
+        Self::LedgerForgets,
+        Self::GraceIgnored,
+        Self::FlushedOnce,
     ];
 
     /// Its number: its place in [`Bug::ALL`].
@@ -134,6 +152,12 @@ impl Bug {
             Self::CountInMemory => "count_in_memory",
             Self::DoneSaidOnce => "done_said_once",
             Self::OldRingTrusted => "old_ring_trusted",
+            Self::SilenceFreesCredit => "silence_frees_credit",
+            Self::LateAckCounts => "late_ack_counts",
+            Self::ExtendsOnce => "extends_once",
+            Self::LedgerForgets => "ledger_forgets",
+            Self::GraceIgnored => "grace_ignored",
+            Self::FlushedOnce => "flushed_once",
         }
     }
 }

@@ -10,6 +10,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::message::Packet;
 use super::note::Note;
@@ -350,7 +351,9 @@ impl Consumer {
                     let (id, delivery) = (held.id, held.delivery);
                     kernel.send(held.from, Packet::Extend { id, delivery });
                 }
-                self.extend_later(kernel);
+                if !self.setup.has(Bug::ExtendsOnce) {
+                    self.extend_later(kernel);
+                }
             }
             Timer::Renewal => {
                 let renews_all = Self::tells_what_it_has(kernel);

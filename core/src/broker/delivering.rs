@@ -184,7 +184,13 @@ impl Broker {
                 self.queue.drop_hidden(id);
                 continue;
             };
-            let was_in_flight = self.queue.clear_in_flight(id).is_some();
+            let in_flight = self.queue.clear_in_flight(id);
+            if let Some(InFlight { consumer: Some(consumer), delivery }) = in_flight
+                && self.setup.has(Bug::SilenceFreesCredit)
+            {
+                self.take_back(consumer, id, delivery);
+            }
+            let was_in_flight = in_flight.is_some();
             if was_in_flight {
                 self.note(kernel, Note::TimedOut(id));
             }
@@ -263,7 +269,7 @@ impl Broker {
             return;
         }
         let in_time = self.is_in_flight(id, delivery);
-        let is_late_valid = self.setup.features.late_acks
+        let is_late_valid = (self.setup.features.late_acks || self.setup.has(Bug::LateAckCounts))
             && (state == State::Waiting || !kernel.rules().has(OldRule::LastAckRefused));
         let is_valid = state == State::Done || in_time || is_late_valid;
         if !is_valid {

@@ -10,6 +10,7 @@
 
 use std::rc::Rc;
 
+use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::message::Packet;
 use super::note::Note;
@@ -81,6 +82,12 @@ impl Keeper {
         &self.ring
     }
 
+    /// The brokers that a person has removed, or never added.
+    #[must_use]
+    pub const fn excluded(&self) -> NodeSet {
+        self.excluded
+    }
+
     /// The brokers that it has not heard for longer than the grace.
     #[must_use]
     pub const fn missing(&self) -> NodeSet {
@@ -121,7 +128,9 @@ impl Keeper {
         set_timer(kernel, Timer::Heartbeat, HEARTBEAT_US);
         let now_us = steady_us(kernel);
         // Heartbeats come at intervals, and are under way for a while.
-        let grace_us = self.setup.features.grace_us + 3 * HEARTBEAT_US;
+        let grace_us =
+            if self.setup.has(Bug::GraceIgnored) { 0 } else { self.setup.features.grace_us };
+        let grace_us = grace_us + 3 * HEARTBEAT_US;
         let is_silent =
             |node: &NodeId| now_us.saturating_sub(self.known[node.index()].heard_us) > grace_us;
         let missing: NodeSet = self.setup.layout.brokers().filter(is_silent).collect();

@@ -5,6 +5,7 @@
 //! the ledger can make effects *idempotent*: it knows each by its message's name, and books it
 //! once.
 
+use super::bug::Bug;
 use super::kernel::Kernel;
 use super::message::Packet;
 use super::note::Note;
@@ -54,7 +55,7 @@ impl Ledger {
     pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut Kernel<'_>) {
         let Packet::Book { id, .. } = *packet else { return };
         let before = self.effects(id);
-        if before > 0 && self.setup.features.effects_once {
+        if before > 0 && self.setup.features.effects_once && !self.setup.has(Bug::LedgerForgets) {
             kernel.note(|| Note::BookedBefore(id));
         } else {
             self.effects.insert(id, before + 1);

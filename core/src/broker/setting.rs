@@ -33,7 +33,8 @@ impl Sync {
     }
 
     /// How long it takes until a write is sent to the disk, in microseconds.
-    pub(super) const fn every_us(self) -> u64 {
+    #[must_use]
+    pub const fn every_us(self) -> u64 {
         match self {
             Self::Always => 0,
             Self::EverySecond => 1_000 * MILLISECOND_US,

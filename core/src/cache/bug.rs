@@ -50,11 +50,17 @@ pub enum Bug {
     /// Each write puts off the write-back: the time within which it is due counts from the last
     /// write and not from the first.
     WriteBackPostponed,
+    /// A flush is done when the write-back is sent, not when the home has acknowledged it.
+    FlushNotAwaited,
+    /// A cache takes one more line without giving another one up.
+    CapacityIgnored,
+    /// The home never gives a silent cache up, though there are leases.
+    LeaseNeverOver,
 }
 
 impl Bug {
     /// Every bug, in the order of its number.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 22] = [
         Self::InvalidationsNotAwaited,
         Self::InvalidationIgnored,
         Self::StaleWriteBack,
@@ -74,6 +80,9 @@ impl Bug {
         Self::ReclaimTooEarly,
         Self::LossNotReported,
         Self::WriteBackPostponed,
+        Self::FlushNotAwaited,
+        Self::CapacityIgnored,
+        Self::LeaseNeverOver,
     ];
 
     /// Its number: its place in [`Bug::ALL`]. Numbers are never used again.
@@ -105,6 +114,9 @@ impl Bug {
             Self::ReclaimTooEarly => "reclaim_too_early",
             Self::LossNotReported => "loss_not_reported",
             Self::WriteBackPostponed => "write_back_postponed",
+            Self::FlushNotAwaited => "flush_not_awaited",
+            Self::CapacityIgnored => "capacity_ignored",
+            Self::LeaseNeverOver => "lease_never_over",
         }
     }
 }

@@ -44,11 +44,27 @@ pub enum Bug {
     RestartUnheard,
     /// Whom to probe is drawn each time, so that somebody may never be.
     RandomTarget,
+    /// Akka's φ goes by the deviation that it has measured, however small.
+    FloorIgnored,
+    /// A node looks at a silence when the most patient detector is due, not the first.
+    LatestDeadline,
+    /// Heartbeats go on while the worker that is to send them stands still.
+    BeatsWhileStuck,
+    /// The timer of a suspicion runs on when the suspect has objected.
+    SuspicionRunsOn,
+    /// A helper's word that it has heard nothing counts as the answer of the node that is probed.
+    NackIsAck,
+    /// A node of Lifeguard does not trust itself more when its probes are answered.
+    DoubtStays,
+    /// That a node is alive is believed, and not passed on.
+    GoodNewsKept,
+    /// The incarnation is written to the disk at the start, and not when it is raised.
+    NumberKeptOnce,
 }
 
 impl Bug {
     /// Every bug, in the order of its number.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 24] = [
         Self::WaitsForSecondBeat,
         Self::MaxWithoutAccusers,
         Self::DeafToRefutation,
@@ -65,6 +81,14 @@ impl Bug {
         Self::HearsayRevives,
         Self::RestartUnheard,
         Self::RandomTarget,
+        Self::FloorIgnored,
+        Self::LatestDeadline,
+        Self::BeatsWhileStuck,
+        Self::SuspicionRunsOn,
+        Self::NackIsAck,
+        Self::DoubtStays,
+        Self::GoodNewsKept,
+        Self::NumberKeptOnce,
     ];
 
     /// Its number: its place in [`Bug::ALL`].
@@ -93,6 +117,14 @@ impl Bug {
             Self::HearsayRevives => "hearsay_revives",
             Self::RestartUnheard => "restart_unheard",
             Self::RandomTarget => "random_target",
+            Self::FloorIgnored => "floor_ignored",
+            Self::LatestDeadline => "latest_deadline",
+            Self::BeatsWhileStuck => "beats_while_stuck",
+            Self::SuspicionRunsOn => "suspicion_runs_on",
+            Self::NackIsAck => "nack_is_ack",
+            Self::DoubtStays => "doubt_stays",
+            Self::GoodNewsKept => "good_news_kept",
+            Self::NumberKeptOnce => "number_kept_once",
         }
     }
 }

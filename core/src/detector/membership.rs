@@ -28,8 +28,7 @@ pub const MOST_SCORE: u8 = 7;
 pub struct Member {
     /// What it thinks.
     pub claim: Claim,
-    /// The greatest of all claims that it has heard since the other was on its list.
-    pub heard: Claim,
+
     /// Who has told it what it thinks.
     pub told_by: NodeId,
     /// Since when it thinks so, on its steady clock, in microseconds.
@@ -44,8 +43,7 @@ pub struct Membership {
     pub(super) group: Group,
     /// The node's own incarnation.
     pub(super) incarnation: u32,
-    /// The highest incarnation with which it was accused in this life.
-    pub(super) accused: Option<u32>,
+
     /// By node; its own entry is never used.
     pub(super) members: Vec<Member>,
     /// Who is still to be probed in this round, the next one last.
@@ -75,11 +73,11 @@ impl Membership {
     pub fn new(group: Group, setup: &Setup, incarnation: u32) -> Self {
         let claim = Claim::alive(0);
         let told_by = setup.node;
-        let member = Member { claim, heard: claim, told_by, since_us: 0, suspicion: None };
+        let member = Member { claim, told_by, since_us: 0, suspicion: None };
         Self {
             group,
             incarnation,
-            accused: None,
+
             members: vec![member; usize::from(setup.nodes)],
             round: Vec::new(),
             probe: None,
@@ -99,12 +97,6 @@ impl Membership {
     #[must_use]
     pub const fn incarnation(&self) -> u32 {
         self.incarnation
-    }
-
-    /// The highest incarnation with which it was accused in this life.
-    #[must_use]
-    pub const fn accused(&self) -> Option<u32> {
-        self.accused
     }
 
     /// What it knows of another node.
@@ -171,6 +163,9 @@ impl Membership {
                 self.say(from, Speech::Ack(number), Some(incarnation), setup, kernel);
             }
             Speech::Ack(number) => self.answered(number, setup, kernel),
+            Speech::Nack(number) if setup.has(Bug::NackIsAck) => {
+                self.answered(number, setup, kernel)
+            }
             Speech::Nack(number) => self.refused(number),
             Speech::PingRequest(number, target) => {
                 self.run_errand((from, number), target, setup, kernel);
@@ -260,13 +255,12 @@ impl Membership {
             if claim.opinion != Opinion::Alive || !may_return {
                 return;
             }
-            member.heard = claim;
         } else {
             let objects = claim.opinion == Opinion::Alive && before.opinion != Opinion::Alive;
             if objects && setup.has(Bug::DeafToRefutation) {
                 return;
             }
-            member.heard = member.heard.max(claim);
+
             if claim == before && claim.opinion == Opinion::Suspect {
                 return self.hear_accuser(rumour, setup, kernel);
             }
@@ -285,7 +279,9 @@ impl Membership {
             self.members[about.index()].suspicion =
                 Some(Suspicion { since_us, until_us, accusers, further: 0, patience });
         }
-        self.spread(rumour);
+        if claim.opinion != Opinion::Alive || !setup.has(Bug::GoodNewsKept) {
+            self.spread(rumour);
+        }
     }
 
     /// A rumour is believed from now on.
@@ -294,7 +290,8 @@ impl Membership {
         let (by, now_us) = (self.group.detector(), kernel.steady_now_us());
         let member = &mut self.members[about.index()];
         let before = member.claim.opinion;
-        let suspicion = member.suspicion.take();
+        let runs_on = claim.opinion == Opinion::Alive && setup.has(Bug::SuspicionRunsOn);
+        let suspicion = member.suspicion.take_if(|_| !runs_on);
         (member.claim, member.told_by, member.since_us) = (claim, teller, now_us);
         match (before, claim.opinion) {
             (Opinion::Alive, Opinion::Alive) | (Opinion::Suspect, Opinion::Suspect) => {}
@@ -343,7 +340,6 @@ impl Membership {
             return;
         }
         if is_accused {
-            self.accused = self.accused.max(Some(incarnation));
             self.doubt(1, kernel);
         }
         let raised = !setup.has(Bug::RefutesEqual);

@@ -76,6 +76,12 @@ impl Node {
         self.life
     }
 
+    /// How many heartbeats it has sent to each of the others in this life.
+    #[must_use]
+    pub const fn beats(&self) -> u32 {
+        self.beats
+    }
+
     /// What it has recorded of another node's heartbeats.
     #[must_use]
     pub fn watch(&self, node: NodeId) -> &Watch {
@@ -147,7 +153,7 @@ impl Node {
     fn beat(&mut self, kernel: &mut Kernel<'_>) {
         let Setup { features, .. } = self.setup;
         self.set_beat(features.beat_us, kernel);
-        let by_worker = features.sent_by == Sender::Worker;
+        let by_worker = features.sent_by == Sender::Worker && !self.setup.has(Bug::BeatsWhileStuck);
         if features.heartbeats && !(by_worker && self.worker.is_stuck()) {
             self.beats += 1;
             let (life, number, apart) = (self.life, self.beats, features.own_connection);
@@ -243,7 +249,7 @@ impl Node {
         let own = &mut self.groups[group as usize];
         let before = own.incarnation();
         change(own, &self.setup, kernel);
-        if own.incarnation() != before {
+        if own.incarnation() != before && !self.setup.has(Bug::NumberKeptOnce) {
             self.keep(kernel);
         }
     }

@@ -139,8 +139,7 @@ impl Membership {
                 && forget_us > 0
                 && member.since_us + forget_us <= now_us
             {
-                let claim = Claim { incarnation: 0, opinion: Opinion::Forgotten };
-                (member.claim, member.heard) = (claim, claim);
+                member.claim = Claim { incarnation: 0, opinion: Opinion::Forgotten };
                 self.hush(about);
                 let by = self.group.detector();
                 kernel.note(|| Note::Forgotten(about, by));
@@ -178,7 +177,7 @@ impl Membership {
     fn end_period(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
         let Some(probe) = self.probe.take() else { return };
         if probe.answered {
-            return self.doubt(-1, kernel);
+            return self.doubt(if setup.has(Bug::DoubtStays) { 0 } else { -1 }, kernel);
         }
         // A helper that says nothing at all may mean that nothing reaches this node.
         let silent = i8::try_from(probe.helpers.saturating_sub(probe.nacks)).unwrap_or(i8::MAX);

@@ -1,10 +1,11 @@
 //! One node's record of another's heartbeats, and what four detectors make of it.
 
-use super::accrual::{allowed_us, first_guess, learns};
+use super::accrual::{Habit, allowed_us, first_guess, learns};
 use super::bug::Bug;
 use super::kernel::Kernel;
 use super::note::{Evidence, Note};
 use super::opinion::{Detector, Detectors};
+use super::setting::Features;
 use super::setup::Setup;
 use super::window::Window;
 use crate::sim::event::EventId;
@@ -82,10 +83,10 @@ impl Watch {
         failed
     }
 
-    /// How many intervals each has learned, in the order of [`Detector::BY_HEARTBEATS`].
+    /// What the intervals of each come to, in the order of [`Detector::BY_HEARTBEATS`].
     #[must_use]
-    pub fn taken(&self) -> [u64; 4] {
-        self.estimates.each_ref().map(|estimate| estimate.window.taken())
+    pub fn habits(&self) -> [Habit; 4] {
+        self.estimates.each_ref().map(|estimate| Habit::from(&estimate.window))
     }
 
     /// What each detector makes of it, in the order of [`Detector::BY_HEARTBEATS`].
@@ -114,6 +115,8 @@ impl Watch {
             if setup.has(Bug::WallClock) { kernel.now_us() } else { kernel.steady_now_us() };
         let is_first = self.last.is_none_or(|last| last.life != beat.life);
         let interval_us = clock_us.saturating_sub(self.beat_us);
+        let floor_us = if setup.has(Bug::FloorIgnored) { 0 } else { setup.features.floor_us };
+        let features = Features { floor_us, ..setup.features };
         for (by, estimate) in Detector::BY_HEARTBEATS.into_iter().zip(&mut self.estimates) {
             if is_first {
                 // Another life may have other habits.
@@ -121,7 +124,7 @@ impl Watch {
             } else if learns(by, interval_us, estimate.failed_us.is_some(), setup) {
                 estimate.window.push(interval_us, setup.features.window.into());
             }
-            estimate.allowed_us = allowed_us(by, &estimate.window, &setup.features);
+            estimate.allowed_us = allowed_us(by, &estimate.window, &features);
         }
         self.heard = if is_first { 1 } else { self.heard + 1 };
         (self.last, self.beat_us) = (Some(beat), clock_us);
@@ -163,7 +166,8 @@ impl Watch {
             return None;
         }
         let open = self.estimates.iter().filter(|estimate| estimate.failed_us.is_none());
-        open.map(|estimate| self.alive_us + estimate.allowed_us).min()
+        let dues_us = open.map(|estimate| self.alive_us + estimate.allowed_us);
+        if setup.has(Bug::LatestDeadline) { dues_us.max() } else { dues_us.min() }
     }
 
     /// Gives the node up where its silence has lasted for too long.

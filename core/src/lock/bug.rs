@@ -54,11 +54,24 @@ pub enum Bug {
     OfficeWithoutLeases,
     /// A client says that it is still there after a whole lease, not after a third of it.
     RenewTooLate,
+    /// The limit of a wait is not forgotten when that wait is over: it ends the next one.
+    LimitOutlivesWait,
+    /// Wait-die and wound-wait compare ages with those who hold a lock, not with those who wait for
+    /// it first.
+    AgesOfHoldersOnly,
+    /// A call of a session that has ended opens it again.
+    EndedSessionReopens,
+    /// A client that hears from a renewal that its session is over goes on.
+    LostSessionIgnored,
+    /// A client writes by what it has read under an earlier grant.
+    StaleReadKept,
+    /// The vault refuses a reader when another reader has come with a later token.
+    ReadersShutOut,
 }
 
 impl Bug {
     /// Every bug, in the order of its number.
-    pub const ALL: [Self; 21] = [
+    pub const ALL: [Self; 27] = [
         Self::GrantBesideHolders,
         Self::TokenPerTerm,
         Self::LeaseByOwnClock,
@@ -80,6 +93,12 @@ impl Bug {
         Self::GrantToldOnce,
         Self::OfficeWithoutLeases,
         Self::RenewTooLate,
+        Self::LimitOutlivesWait,
+        Self::AgesOfHoldersOnly,
+        Self::EndedSessionReopens,
+        Self::LostSessionIgnored,
+        Self::StaleReadKept,
+        Self::ReadersShutOut,
     ];
 
     /// Its number: its place in [`Bug::ALL`]. Numbers are never used again.
@@ -113,6 +132,12 @@ impl Bug {
             Self::GrantToldOnce => "grant_told_once",
             Self::OfficeWithoutLeases => "office_without_leases",
             Self::RenewTooLate => "renew_too_late",
+            Self::LimitOutlivesWait => "limit_outlives_wait",
+            Self::AgesOfHoldersOnly => "ages_of_holders_only",
+            Self::EndedSessionReopens => "ended_session_reopens",
+            Self::LostSessionIgnored => "lost_session_ignored",
+            Self::StaleReadKept => "stale_read_kept",
+            Self::ReadersShutOut => "readers_shut_out",
         }
     }
 }

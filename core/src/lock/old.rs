@@ -11,12 +11,15 @@ pub enum OldRule {
     /// The collector chose another victim each time. Clients that met in the same deadlock again
     /// could all be aborted in turn, for minutes, before any of them had finished.
     VictimsInTurn,
+    /// Each renewal with one table put off the next with all of them. A client that reminded one
+    /// table again and again lost its session with the other.
+    RenewalsPutOff,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
         match self {
-            Self::ServersPassedOver | Self::VictimsInTurn => 1,
+            Self::ServersPassedOver | Self::VictimsInTurn | Self::RenewalsPutOff => 1,
         }
     }
 }

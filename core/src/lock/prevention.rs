@@ -48,7 +48,8 @@ impl Step<'_> {
         let lock = self.table.lock(place).expect("places are those of the list");
         // From the nearest on: among those who wait, whoever decides is likely to be there.
         let ahead = lock.ahead_of_newcomer(asked.upgrade);
-        let ahead = ahead.filter(move |other| !other.mode.is_compatible(asked.mode));
+        let counts = !self.has(Bug::AgesOfHoldersOnly);
+        let ahead = ahead.filter(move |other| counts && !other.mode.is_compatible(asked.mode));
         let holders =
             lock.holders().filter(move |(_, grant)| !grant.mode.is_compatible(asked.mode));
         let all = ahead.map(|other| other.owner).chain(holders.map(|(owner, _)| owner));

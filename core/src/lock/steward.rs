@@ -233,7 +233,9 @@ impl Steward {
 
     fn end_wait(&mut self, owner: Owner) {
         self.waiting.remove(owner);
-        self.patience.remove(owner);
+        if !self.bugs.has(Bug::LimitOutlivesWait) {
+            self.patience.remove(owner);
+        }
         self.suspects.remove(&owner);
     }
 

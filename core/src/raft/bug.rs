@@ -83,11 +83,22 @@ pub enum Bug {
     /// A leader remembers one read that waits: the one before it is never answered (dissertation
     /// §6.4).
     OneReadWaits,
+    /// A server takes over the term of a pre-vote, which nobody has yet (dissertation §9.6).
+    PreVoteRaisesTerm,
+    /// With check quorum, a leader stays as long as it hears from anybody, not from a majority
+    /// (dissertation §6.2).
+    OneFollowerEnough,
+    /// A leader never gives up handing over, and takes no request meanwhile (dissertation §3.10).
+    TransferNeverEnds,
+    /// A newcomer is made a voter though it has not caught up (dissertation §4.2.1).
+    NewcomerVotesAtOnce,
+    /// A leader commits only what every voter stores, not a majority (§5.3).
+    WaitsForAll,
 }
 
 impl Bug {
     /// Every bug, in the order of its number.
-    pub const ALL: [Self; 28] = [
+    pub const ALL: [Self; 33] = [
         Self::VoteTwice,
         Self::VoteNotPersisted,
         Self::VoteForStaleLog,
@@ -116,6 +127,11 @@ impl Bug {
         Self::JointNotLeft,
         Self::CommitNeedsEntries,
         Self::OneReadWaits,
+        Self::PreVoteRaisesTerm,
+        Self::OneFollowerEnough,
+        Self::TransferNeverEnds,
+        Self::NewcomerVotesAtOnce,
+        Self::WaitsForAll,
     ];
 
     /// Its number: its place in [`Bug::ALL`]. Numbers are never used again.
@@ -156,6 +172,11 @@ impl Bug {
             Self::JointNotLeft => "joint_not_left",
             Self::CommitNeedsEntries => "commit_needs_entries",
             Self::OneReadWaits => "one_read_waits",
+            Self::PreVoteRaisesTerm => "pre_vote_raises_term",
+            Self::OneFollowerEnough => "one_follower_enough",
+            Self::TransferNeverEnds => "transfer_never_ends",
+            Self::NewcomerVotesAtOnce => "newcomer_votes_at_once",
+            Self::WaitsForAll => "waits_for_all",
         }
     }
 }
@@ -175,6 +196,6 @@ mod tests {
 
     #[test]
     fn bugs_are_numbered_by_their_place() {
-        assert!((0..).zip(Bug::ALL).all(|(place, bug)| bug.number() == place));
+        assert!((0..).zip(Bug::ALL).all(|(place, bug)| bug.number() == of_place(place)));
     }
 }

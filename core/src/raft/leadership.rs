@@ -154,6 +154,7 @@ impl<S: StateMachine> Server<S> {
         }
         if let Some(Transfer { to, until_us, .. }) = self.leading.transfer
             && now_us >= until_us
+            && !self.bugs.has(Bug::TransferNeverEnds)
         {
             self.leading.transfer = None;
             context.note(|| Note::TransferGivenUp { to });
@@ -172,7 +173,8 @@ impl<S: StateMachine> Server<S> {
         let members = self.configuration().all_voters().iter();
         let heard = members
             .filter(|member| *member == self.id || lately(progress[member.index()].heard_us));
-        self.deciding().reached(heard.collect())
+        let heard: NodeSet = heard.collect();
+        self.deciding().reached(heard) || heard.len() > 1 && self.bugs.has(Bug::OneFollowerEnough)
     }
 
     /// A leader is about to lose its office, to this server if that is known: it says what it had

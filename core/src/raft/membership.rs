@@ -169,7 +169,8 @@ impl<S: StateMachine> Server<S> {
         };
         let newcomers = target.voters.minus(now.voters);
         let settled = self.log().configuration_index() <= self.commit_index && !now.is_joint();
-        if settled && newcomers.iter().all(|server| is_near(&server)) {
+        let are_near = newcomers.iter().all(|server| is_near(&server));
+        if settled && (are_near || self.bugs.has(Bug::NewcomerVotesAtOnce)) {
             self.leading.target = None;
             newcomers.iter().for_each(|server| context.note(|| Note::CaughtUp { server }));
             self.change_members(target.voters, target.learners, context);

@@ -12,12 +12,16 @@ pub enum OldRule {
     /// A leader whose timer for its machine's duties ran out early took it for running still: the
     /// duty was never done.
     EarlyDutiesForgotten,
+    /// A leader took the refusal of a message of its earlier term for an answer to the round that
+    /// this named. Rounds are numbered anew in each term, so it could serve reads without having
+    /// asked anybody.
+    OldRoundsCount,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
         match self {
-            Self::LostLogsNotServed | Self::EarlyDutiesForgotten => 1,
+            Self::LostLogsNotServed | Self::EarlyDutiesForgotten | Self::OldRoundsCount => 1,
         }
     }
 }

@@ -210,7 +210,10 @@ impl<S: StateMachine> Server<S> {
         let Role::Leader { progress } = &mut self.role else { return };
         let peer = &mut progress[follower.index()];
         peer.heard_us = now_us;
-        peer.round = peer.round.max(round);
+        // The refusal of a message of an earlier term names a round of that term.
+        if result != AppendResult::Stale || context.rules().has(OldRule::OldRoundsCount) {
+            peer.round = peer.round.max(round);
+        }
         match result {
             AppendResult::Matched(index) => self.hear_match(follower, index, context),
             AppendResult::Conflict { previous_index, term, index } => {

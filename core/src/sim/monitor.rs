@@ -6,13 +6,27 @@
 
 use std::fmt::Debug;
 
+use super::choice::Choice;
 use super::process::Process;
-use super::world::{Node, Stepped, World};
+use super::world::{Flight, Node, Stepped, World};
+
+/// What comes to a node from outside in the next step.
+#[derive(Debug)]
+pub enum Coming<'a, P: Process> {
+    /// A message that its receiver is about to handle.
+    Message(&'a Flight<P::Message>),
+    /// A choice. It may be refused.
+    Choice(&'a Choice<P::Operation>),
+}
 
 /// Watches a run of `P`.
 pub trait Monitor<P: Process>: Clone + Debug {
     /// Called once for the world as it begins.
     fn begin(&mut self, world: &World<P>);
+
+    /// Called before a step in which a message is handled or a choice is made. So a check can know
+    /// what a node was told without asking the node. It is the time of that step already.
+    fn foresee(&mut self, _coming: &Coming<'_, P>, _world: &World<P>) {}
 
     /// Called after every step.
     fn observe(&mut self, stepped: Stepped, world: &World<P>);

@@ -5,7 +5,7 @@
 //! from the beginning and a replay from a keyframe cannot disagree.
 
 use super::choice::Choice;
-use super::monitor::Monitor;
+use super::monitor::{Coming, Monitor};
 use super::process::Process;
 use super::time::{LONGEST_RUN_US, Moment};
 use super::world::{Next, Stepped, World};
@@ -84,12 +84,17 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
             return None;
         }
         let stepped = if let Some(next) = next {
+            self.world.approach(next);
+            if let Some(flight) = self.world.arriving(next) {
+                self.monitor.foresee(&Coming::Message(flight), &self.world);
+            }
             self.world.take(next)
         } else {
             self.world.idle_until(moment.time_us);
             self.world.skip_to(moment.taken);
             let (_, choice) = &choices[self.applied];
             self.applied += 1;
+            self.monitor.foresee(&Coming::Choice(choice), &self.world);
             self.world.apply(choice)
         };
         self.monitor.observe(stepped, &self.world);

@@ -87,6 +87,10 @@ fn with_leases_every_check_holds_though_nodes_fail() {
             let watched = stormy(settings(links, write_back_within_us), seed, None);
             for check in CacheCheck::watched() {
                 let verdict = watched.monitor.verdict(check);
+                // Whether a cache is down for long enough is left to chance.
+                if (check, &verdict) == (CacheCheck::DeadGivenUp, &Verdict::NotReached) {
+                    continue;
+                }
                 // Where there is no bound, none is kept.
                 let unbounded = check == CacheCheck::LossBounded && write_back_within_us == 0;
                 let expected = if unbounded { Verdict::NotReached } else { Verdict::Holds };

@@ -15,7 +15,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::bench::SMALL;
-use crate::checks::Watched;
+use crate::checks::{Watched, always_judged};
 use crate::leases::LAYERS;
 
 /// The first word of the first line.
@@ -133,7 +133,7 @@ fn two_caches_that_cannot_hear_each_other_do_not_stop_a_write() {
         assert_eq!(last_outcome(&watched, 1), Some(Outcome::Done), "{links:?}");
         watched.choose(&Choice::HealAll);
         watched.run_for(4_000 * MILLISECOND_US);
-        for check in CacheCheck::watched().filter(|check| *check != CacheCheck::LossBounded) {
+        for check in always_judged() {
             assert_eq!(watched.monitor.verdict(check), Verdict::Holds, "{check:?}");
         }
     }

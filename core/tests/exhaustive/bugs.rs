@@ -35,9 +35,16 @@ fn every_bug_of_the_plain_protocol_is_found_by_the_same_shortest_ways_as_ever() 
         (Bug::StalledForgotten, (Deadlock, 10), (Deadlock, 10)),
         (Bug::SwapOnShared, (StaleRead, 11), (StaleRead, 16)),
     ];
-    let leases =
-        [Bug::LeaseIgnored, Bug::ReclaimTooEarly, Bug::LossNotReported, Bug::WriteBackPostponed];
-    let plain = Bug::ALL.into_iter().filter(|bug| !leases.contains(bug));
+    let leases = [
+        Bug::LeaseIgnored,
+        Bug::ReclaimTooEarly,
+        Bug::LossNotReported,
+        Bug::WriteBackPostponed,
+        Bug::LeaseNeverOver,
+    ];
+    // By these the copies stay coherent: the laboratory's checks ask for more.
+    let coherent = [Bug::FlushNotAwaited, Bug::CapacityIgnored];
+    let plain = Bug::ALL.into_iter().filter(|bug| !leases.contains(bug) && !coherent.contains(bug));
     assert!(plain.eq(expected.iter().map(|(bug, ..)| *bug)), "every bug has a line");
     for (bug, msi, mesi) in expected {
         assert_eq!(found(bug, false), Some(msi), "{bug:?}, MSI");

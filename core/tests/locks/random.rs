@@ -53,11 +53,20 @@ fn all_rules_hold_under_every_policy() {
 #[test]
 fn each_bug_of_the_table_breaks_a_rule() {
     // These are not the table's.
-    let elsewhere =
-        [Bug::LeaseByOwnClock, Bug::VaultForgetsReads, Bug::OfficeWithoutLeases, Bug::RenewTooLate];
+    let elsewhere = [
+        Bug::LeaseByOwnClock,
+        Bug::VaultForgetsReads,
+        Bug::OfficeWithoutLeases,
+        Bug::RenewTooLate,
+        Bug::LimitOutlivesWait,
+        Bug::LostSessionIgnored,
+        Bug::StaleReadKept,
+        Bug::ReadersShutOut,
+    ];
     // By these the table stays sound, and somebody is aborted or told to wait for no reason: the
     // laboratory's checks ask for reasons.
-    let unreasonable = [Bug::DieForYounger, Bug::OldestGivesWay, Bug::GrantToldOnce];
+    let unreasonable =
+        [Bug::DieForYounger, Bug::OldestGivesWay, Bug::GrantToldOnce, Bug::EndedSessionReopens];
     let elsewhere = elsewhere.iter().chain(&unreasonable);
     for bug in Bug::ALL.into_iter().filter(|bug| !elsewhere.clone().any(|other| other == bug)) {
         let mut bugs = Bugs::default();

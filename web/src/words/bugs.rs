@@ -22,15 +22,6 @@ impl Language {
     /// The rule that a bug breaks.
     #[must_use]
     pub const fn bug_rule(self, bug: Bug) -> &'static str {
-        match Area::of(bug) {
-            Area::Elections => self.election_bug(bug),
-            Area::Replication | Area::Commitment => self.log_bug(bug),
-            Area::Reads => self.read_bug(bug),
-            Area::Membership | Area::Snapshots => self.member_bug(bug),
-        }
-    }
-
-    const fn election_bug(self, bug: Bug) -> &'static str {
         match bug {
             Bug::VoteTwice => choose!(
                 self,
@@ -47,26 +38,6 @@ impl Language {
                 "Vote for a candidate whose log is behind (§5.4.1)",
                 "Pilih candidate yang log-nya tertinggal (§5.4.1)",
             ),
-            Bug::NoStepDown => choose!(
-                self,
-                "Go on leading in a higher term (§5.1)",
-                "Tetap menjadi leader di term yang lebih tinggi (§5.1)",
-            ),
-            Bug::HeartbeatsIgnored => choose!(
-                self,
-                "Heartbeats do not keep a follower from campaigning (§5.2)",
-                "Heartbeat tidak mencegah follower berkampanye (§5.2)",
-            ),
-            _ => choose!(
-                self,
-                "Vote though a leader is heard (diss. §4.2.3)",
-                "Beri suara meski leader terdengar (dis. §4.2.3)",
-            ),
-        }
-    }
-
-    const fn log_bug(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::LeaderDropsEntries => choose!(
                 self,
                 "A leader drops entries of its own log (§5.3)",
@@ -76,21 +47,6 @@ impl Language {
                 self,
                 "Store entries without comparing what comes before (§5.3)",
                 "Simpan entri tanpa mencocokkan yang sebelumnya (§5.3)",
-            ),
-            Bug::AnswerBeforeSync => choose!(
-                self,
-                "Answer before entries are on disk (figure 2)",
-                "Jawab sebelum entri tersimpan di disk (gambar 2)",
-            ),
-            Bug::TruncateAlways => choose!(
-                self,
-                "Cut the log after every AppendEntries (figure 2)",
-                "Potong log pada setiap AppendEntries (gambar 2)",
-            ),
-            Bug::SilentToOldLeader => choose!(
-                self,
-                "Do not answer the leader of an old term (figure 2)",
-                "Tidak menjawab leader term lama (gambar 2)",
             ),
             Bug::CommitUnmatched => choose!(
                 self,
@@ -102,26 +58,21 @@ impl Language {
                 "Count copies of an old term's entry (§5.4.2)",
                 "Hitung salinan entri term lama (§5.4.2)",
             ),
-            Bug::CountWhenSent => choose!(
+            Bug::AnswerBeforeSync => choose!(
                 self,
-                "Count a copy once it is sent, not once it is stored (§5.3)",
-                "Hitung salinan saat dikirim, bukan saat tersimpan (§5.3)",
+                "Answer before entries are on disk (figure 2)",
+                "Jawab sebelum entri tersimpan di disk (gambar 2)",
             ),
-            Bug::CommitNeedsEntries => choose!(
+            Bug::NoStepDown => choose!(
                 self,
-                "Heartbeats do not tell what is committed (figure 2)",
-                "Heartbeat tidak memberi tahu yang ter-commit (gambar 2)",
+                "Go on leading in a higher term (§5.1)",
+                "Tetap menjadi leader di term yang lebih tinggi (§5.1)",
             ),
-            _ => choose!(
+            Bug::TruncateAlways => choose!(
                 self,
-                "Let the commit index go back (figure 2)",
-                "Biarkan commit index mundur (gambar 2)",
+                "Cut the log after every AppendEntries (figure 2)",
+                "Potong log pada setiap AppendEntries (gambar 2)",
             ),
-        }
-    }
-
-    const fn read_bug(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::ReadWithoutQuorum => choose!(
                 self,
                 "Read without asking a majority (diss. §6.4)",
@@ -132,21 +83,16 @@ impl Language {
                 "Read before a commit in the own term (diss. §6.4)",
                 "Baca sebelum ada commit di term sendiri (dis. §6.4)",
             ),
-            Bug::OneReadWaits => choose!(
-                self,
-                "Remember only the last read that waits (diss. §6.4)",
-                "Hanya ingat bacaan terakhir yang menunggu (dis. §6.4)",
-            ),
-            _ => choose!(
+            Bug::LeaseAfterTransfer => choose!(
                 self,
                 "Trust a lease after a transfer (diss. §6.4.1)",
                 "Percaya lease setelah alih peran leader (dis. §6.4.1)",
             ),
-        }
-    }
-
-    const fn member_bug(self, bug: Bug) -> &'static str {
-        match bug {
+            Bug::VoteDespiteLeader => choose!(
+                self,
+                "Vote though a leader is heard (diss. §4.2.3)",
+                "Beri suara meski leader terdengar (dis. §4.2.3)",
+            ),
             Bug::ChangeBeforeCommit => choose!(
                 self,
                 "Change members before a commit in the term (2015)",
@@ -161,11 +107,6 @@ impl Language {
                 self,
                 "While joint, ask the new majority only (diss. §4.3)",
                 "Selama joint, cukup mayoritas baru (dis. §4.3)",
-            ),
-            Bug::JointNotLeft => choose!(
-                self,
-                "A new leader never leaves a joint configuration (diss. §4.3)",
-                "Leader baru tak pernah meninggalkan konfigurasi joint (dis. §4.3)",
             ),
             Bug::CountLearners => choose!(
                 self,
@@ -182,10 +123,70 @@ impl Language {
                 "A snapshot without the members (diss. §5.1)",
                 "Snapshot tanpa daftar anggota (dis. §5.1)",
             ),
-            _ => choose!(
+            Bug::SnapshotDropsLog => choose!(
                 self,
                 "A late snapshot replaces the whole log (figure 13)",
                 "Snapshot terlambat mengganti seluruh log (gambar 13)",
+            ),
+            Bug::CommitGoesBack => choose!(
+                self,
+                "Let the commit index go back (figure 2)",
+                "Biarkan commit index mundur (gambar 2)",
+            ),
+            Bug::SilentToOldLeader => choose!(
+                self,
+                "Do not answer the leader of an old term (figure 2)",
+                "Tidak menjawab leader term lama (gambar 2)",
+            ),
+            Bug::CountWhenSent => choose!(
+                self,
+                "Count a copy once it is sent, not once it is stored (§5.3)",
+                "Hitung salinan saat dikirim, bukan saat tersimpan (§5.3)",
+            ),
+            Bug::HeartbeatsIgnored => choose!(
+                self,
+                "Heartbeats do not keep a follower from campaigning (§5.2)",
+                "Heartbeat tidak mencegah follower berkampanye (§5.2)",
+            ),
+            Bug::JointNotLeft => choose!(
+                self,
+                "A new leader never leaves a joint configuration (diss. §4.3)",
+                "Leader baru tak pernah meninggalkan konfigurasi joint (dis. §4.3)",
+            ),
+            Bug::CommitNeedsEntries => choose!(
+                self,
+                "Heartbeats do not tell what is committed (figure 2)",
+                "Heartbeat tidak memberi tahu yang ter-commit (gambar 2)",
+            ),
+            Bug::OneReadWaits => choose!(
+                self,
+                "Remember only the last read that waits (diss. §6.4)",
+                "Hanya ingat bacaan terakhir yang menunggu (dis. §6.4)",
+            ),
+            Bug::PreVoteRaisesTerm => choose!(
+                self,
+                "Take over the term of a pre-vote (diss. §9.6)",
+                "Ambil alih term dari sebuah pre-vote (dis. §9.6)",
+            ),
+            Bug::OneFollowerEnough => choose!(
+                self,
+                "Go on leading while one follower answers (diss. §6.2)",
+                "Tetap menjadi leader selama satu follower menjawab (dis. §6.2)",
+            ),
+            Bug::TransferNeverEnds => choose!(
+                self,
+                "Never give up handing over (diss. §3.10)",
+                "Jangan pernah batalkan alih peran (dis. §3.10)",
+            ),
+            Bug::NewcomerVotesAtOnce => choose!(
+                self,
+                "Let a newcomer vote before it has the log (diss. §4.2.1)",
+                "Beri pendatang hak suara sebelum ia punya log (dis. §4.2.1)",
+            ),
+            Bug::WaitsForAll => choose!(
+                self,
+                "Commit only what every server stores (§5.3)",
+                "Commit hanya yang disimpan semua server (§5.3)",
             ),
         }
     }

@@ -18,179 +18,255 @@ impl Language {
         words(check.lab()).check(self, check)[1]
     }
 
-    pub(crate) const fn raft_check(self, check: RaftCheck) -> &'static str {
+    /// The name of a check of Raft, and what it says about the run.
+    pub(crate) const fn raft_check(self, check: RaftCheck) -> [&'static str; 2] {
         match check {
-            RaftCheck::ElectionSafety => choose!(self, "Election safety", "Keamanan pemilihan"),
-            RaftCheck::LeaderAppendOnly => {
-                choose!(self, "Leader append-only", "Leader hanya menambah")
+            RaftCheck::ElectionSafety => [
+                choose!(self, "Election safety", "Keamanan pemilihan"),
+                choose!(
+                    self,
+                    "At most one leader in a term. §5.2",
+                    "Paling banyak satu leader dalam satu term. §5.2",
+                ),
+            ],
+            RaftCheck::LeaderAppendOnly => [
+                choose!(self, "Leader append-only", "Leader hanya menambah"),
+                choose!(
+                    self,
+                    "A leader never overwrites or deletes entries of its log. §5.3",
+                    "Leader tidak pernah menimpa atau menghapus entri log-nya. §5.3",
+                ),
+            ],
+            RaftCheck::LogMatching => [
+                choose!(self, "Log matching", "Kecocokan log"),
+                choose!(
+                    self,
+                    "Logs with the same entry agree in all entries before it. §5.3",
+                    "Log dengan entri yang sama cocok di semua entri sebelumnya. §5.3",
+                ),
+            ],
+            RaftCheck::LeaderCompleteness => [
+                choose!(self, "Leader completeness", "Kelengkapan leader"),
+                choose!(
+                    self,
+                    "A committed entry is in the log of every later leader. §5.4",
+                    "Entri ter-commit ada di log setiap leader sesudahnya. §5.4",
+                ),
+            ],
+            RaftCheck::StateMachineSafety => [
+                choose!(self, "State machine safety", "Keamanan mesin keadaan"),
+                choose!(
+                    self,
+                    "No two servers apply different entries at one index. §5.4.3",
+                    "Tak ada dua server yang menerapkan entri berbeda di satu indeks. §5.4.3",
+                ),
+            ],
+            RaftCheck::LeaderElected => [
+                choose!(self, "A leader was elected", "Leader terpilih"),
+                choose!(
+                    self,
+                    "Without this, the others say little.",
+                    "Tanpa ini, uji lainnya tidak banyak berarti.",
+                ),
+            ],
+            RaftCheck::EntryCommitted => [
+                choose!(self, "An entry was committed", "Ada entri ter-commit"),
+                choose!(self, "Something was agreed on.", "Ada sesuatu yang disepakati."),
+            ],
+            RaftCheck::LeaderStickiness => [
+                choose!(self, "Leader stickiness", "Kesetiaan pada leader"),
+                choose!(
+                    self,
+                    "While a leader is in touch with a majority, nobody else is elected, unless \
+                     it hands over. Dissertation §4.2.3",
+                    "Selama leader terhubung dengan mayoritas, tak ada yang lain terpilih, \
+                     kecuali ia menyerahkan peran leader. Disertasi §4.2.3",
+                ),
+            ],
+            RaftCheck::CommitMonotonic => [
+                choose!(self, "Commit index never goes back", "Indeks commit tak pernah mundur"),
+                choose!(
+                    self,
+                    "A server that runs never knows less to be committed than before. Figure 2",
+                    "Server yang berjalan tak pernah mengetahui lebih sedikit yang ter-commit \
+                     daripada sebelumnya. Gambar 2",
+                ),
+            ],
+            RaftCheck::SessionExactness => [
+                choose!(self, "Session exactness", "Ketepatan sesi"),
+                choose!(
+                    self,
+                    "No command of a client is carried out twice, and none is passed over. \
+                     Dissertation §6.3",
+                    "Tak ada perintah klien yang dijalankan dua kali, dan tak ada yang terlewat. \
+                     Disertasi §6.3",
+                ),
+            ],
+            RaftCheck::ReadFreshness => [
+                choose!(self, "Read freshness", "Kesegaran bacaan"),
+                choose!(
+                    self,
+                    "A read answered outside the log saw everything committed before it was \
+                     begun. Dissertation §6.4",
+                    "Bacaan yang dijawab di luar log melihat semua yang ter-commit sebelum bacaan \
+                     itu dimulai. Disertasi §6.4",
+                ),
+            ],
+            RaftCheck::ConfigurationSafety => [
+                choose!(self, "Configuration safety", "Keamanan konfigurasi"),
+                choose!(
+                    self,
+                    "Who is elected or commits has a quorum that meets every quorum of the latest \
+                     committed configuration. Dissertation §4",
+                    "Yang terpilih atau meng-commit memiliki kuorum yang bertemu setiap kuorum \
+                     dari konfigurasi ter-commit terbaru. Disertasi §4",
+                ),
+            ],
+            RaftCheck::Liveness => [
+                choose!(self, "Liveness", "Kelangsungan"),
+                choose!(
+                    self,
+                    "Once faults stop and every member runs, all follow one leader that commits, \
+                     within 30 election timeouts. While a member is down, nothing is said. §5.6",
+                    "Setelah gangguan berhenti dan semua anggota berjalan, semua mengikuti satu \
+                     leader yang meng-commit, dalam 30 timeout pemilihan. Selama ada anggota yang \
+                     mati, tak ada yang dinilai. §5.6",
+                ),
+            ],
+            RaftCheck::LinearizableHistory => {
+                [self.linearizability(), self.linearizability_meaning()]
             }
-            RaftCheck::LogMatching => choose!(self, "Log matching", "Kecocokan log"),
-            RaftCheck::LeaderCompleteness => {
-                choose!(self, "Leader completeness", "Kelengkapan leader")
-            }
-            RaftCheck::StateMachineSafety => {
-                choose!(self, "State machine safety", "Keamanan mesin keadaan")
-            }
-            RaftCheck::LeaderElected => choose!(self, "A leader was elected", "Leader terpilih"),
-            RaftCheck::EntryCommitted => {
-                choose!(self, "An entry was committed", "Ada entri ter-commit")
-            }
-            RaftCheck::LeaderStickiness => {
-                choose!(self, "Leader stickiness", "Kesetiaan pada leader")
-            }
-            RaftCheck::CommitMonotonic => {
-                choose!(self, "Commit index never goes back", "Indeks commit tak pernah mundur")
-            }
-            RaftCheck::SessionExactness => {
-                choose!(self, "Session exactness", "Ketepatan sesi")
-            }
-            RaftCheck::ReadFreshness => choose!(self, "Read freshness", "Kesegaran bacaan"),
-            RaftCheck::ConfigurationSafety => {
-                choose!(self, "Configuration safety", "Keamanan konfigurasi")
-            }
-            RaftCheck::Liveness => choose!(self, "Liveness", "Kelangsungan"),
-            RaftCheck::LinearizableHistory => self.linearizability(),
-            RaftCheck::MajorityDecides => {
-                choose!(self, "A majority decides", "Mayoritas memutuskan")
-            }
-            RaftCheck::LeaderStays => choose!(self, "The leader stays", "Leader bertahan"),
-            RaftCheck::ChangeFinished => {
-                choose!(self, "Changes are finished", "Perubahan diselesaikan")
-            }
-            RaftCheck::AllApply => {
-                choose!(self, "All apply what is committed", "Semua menerapkan yang ter-commit")
-            }
-            RaftCheck::RequestsAnswered => {
-                choose!(self, "Requests are answered", "Permintaan dijawab")
-            }
-        }
-    }
-
-    /// What a check says about the run (Raft, figure 3).
-    pub(crate) const fn raft_check_meaning(self, check: RaftCheck) -> &'static str {
-        match check {
-            RaftCheck::ElectionSafety => choose!(
-                self,
-                "At most one leader in a term. §5.2",
-                "Paling banyak satu leader dalam satu term. §5.2",
-            ),
-            RaftCheck::LeaderAppendOnly => choose!(
-                self,
-                "A leader never overwrites or deletes entries of its log. §5.3",
-                "Leader tidak pernah menimpa atau menghapus entri log-nya. §5.3",
-            ),
-            RaftCheck::LogMatching => choose!(
-                self,
-                "Logs with the same entry agree in all entries before it. §5.3",
-                "Log dengan entri yang sama cocok di semua entri sebelumnya. §5.3",
-            ),
-            RaftCheck::LeaderCompleteness => choose!(
-                self,
-                "A committed entry is in the log of every later leader. §5.4",
-                "Entri ter-commit ada di log setiap leader sesudahnya. §5.4",
-            ),
-            RaftCheck::StateMachineSafety => choose!(
-                self,
-                "No two servers apply different entries at one index. §5.4.3",
-                "Tak ada dua server yang menerapkan entri berbeda di satu indeks. §5.4.3",
-            ),
-            RaftCheck::LeaderElected => choose!(
-                self,
-                "Without this, the others say little.",
-                "Tanpa ini, uji lainnya tidak banyak berarti.",
-            ),
-            RaftCheck::EntryCommitted => {
-                choose!(self, "Something was agreed on.", "Ada sesuatu yang disepakati.",)
-            }
-            other => self.further_check_meaning(other),
-        }
-    }
-
-    /// What a check says that goes beyond the paper (dissertation).
-    const fn further_check_meaning(self, check: RaftCheck) -> &'static str {
-        match check {
-            RaftCheck::LeaderStickiness => choose!(
-                self,
-                "While a leader is in touch with a majority, nobody else is elected, unless it \
-                 hands over. Dissertation §4.2.3",
-                "Selama leader terhubung dengan mayoritas, tak ada yang lain terpilih, kecuali \
-                 ia menyerahkan peran leader. Disertasi §4.2.3",
-            ),
-            RaftCheck::CommitMonotonic => choose!(
-                self,
-                "A server that runs never knows less to be committed than before. Figure 2",
-                "Server yang berjalan tak pernah mengetahui lebih sedikit yang ter-commit \
-                 daripada sebelumnya. Gambar 2",
-            ),
-            RaftCheck::SessionExactness => choose!(
-                self,
-                "No command of a client is carried out twice, and none is passed over. \
-                 Dissertation §6.3",
-                "Tak ada perintah klien yang dijalankan dua kali, dan tak ada yang terlewat. \
-                 Disertasi §6.3",
-            ),
-            RaftCheck::ReadFreshness => choose!(
-                self,
-                "A read answered outside the log saw everything committed before it was begun. \
-                 Dissertation §6.4",
-                "Bacaan yang dijawab di luar log melihat semua yang ter-commit sebelum bacaan \
-                 itu dimulai. Disertasi §6.4",
-            ),
-            RaftCheck::ConfigurationSafety => choose!(
-                self,
-                "Who is elected or commits has a quorum that meets every quorum of the latest \
-                 committed configuration. Dissertation §4",
-                "Yang terpilih atau meng-commit memiliki kuorum yang bertemu setiap kuorum dari \
-                 konfigurasi ter-commit terbaru. Disertasi §4",
-            ),
-            RaftCheck::Liveness => choose!(
-                self,
-                "Once faults stop and every member runs, all follow one leader that commits, \
-                 within 30 election timeouts. While a member is down, nothing is said. §5.6",
-                "Setelah gangguan berhenti dan semua anggota berjalan, semua mengikuti satu \
-                 leader yang meng-commit, dalam 30 timeout pemilihan. Selama ada anggota yang \
-                 mati, tak ada yang dinilai. §5.6",
-            ),
-            RaftCheck::LinearizableHistory => self.linearizability_meaning(),
-            _ => self.settled_check_meaning(check),
-        }
-    }
-
-    /// What a check says that counts for itself, or that looks at a cluster which has settled.
-    const fn settled_check_meaning(self, check: RaftCheck) -> &'static str {
-        match check {
-            RaftCheck::MajorityDecides => choose!(
-                self,
-                "Who is elected has the votes of a majority, and what is committed is on the disks \
-                 of a majority. §5.2, §5.3",
-                "Yang terpilih memiliki suara mayoritas, dan yang ter-commit tersimpan di disk \
-                 mayoritas. §5.2, §5.3",
-            ),
-            RaftCheck::LeaderStays => choose!(
-                self,
-                "Once all follow a leader and nothing is lost, nobody else is elected. §5.2",
-                "Setelah semua mengikuti satu leader dan tak ada pesan yang hilang, tak ada yang \
-                 lain terpilih. §5.2",
-            ),
-            RaftCheck::ChangeFinished => choose!(
-                self,
-                "Once the cluster has settled, a change of members is finished, and a joint \
-                 configuration is left. Dissertation §4.3",
-                "Setelah kluster tenang, perubahan anggota diselesaikan, dan konfigurasi gabungan \
-                 ditinggalkan. Disertasi §4.3",
-            ),
-            RaftCheck::AllApply => choose!(
-                self,
-                "Once the cluster has settled, whoever stores what is committed applies it. \
-                 Figure 2",
-                "Setelah kluster tenang, yang menyimpan entri ter-commit menerapkannya. Gambar 2",
-            ),
-            _ => choose!(
-                self,
-                "Once the cluster has settled and nothing is lost, every client is answered. §8",
-                "Setelah kluster tenang dan tak ada pesan yang hilang, setiap klien mendapat \
-                 jawabannya. §8",
-            ),
+            RaftCheck::MajorityDecides => [
+                choose!(self, "A majority decides", "Mayoritas memutuskan"),
+                choose!(
+                    self,
+                    "Who is elected has the votes of a majority, and what is committed is on the \
+                     disks of a majority. §5.2, §5.3",
+                    "Yang terpilih memiliki suara mayoritas, dan yang ter-commit tersimpan di \
+                     disk mayoritas. §5.2, §5.3",
+                ),
+            ],
+            RaftCheck::LeaderStays => [
+                choose!(self, "The leader stays", "Leader bertahan"),
+                choose!(
+                    self,
+                    "Once all follow a leader and nothing is lost, nobody else is elected. §5.2",
+                    "Setelah semua mengikuti satu leader dan tak ada pesan yang hilang, tak ada \
+                     yang lain terpilih. §5.2",
+                ),
+            ],
+            RaftCheck::ChangeFinished => [
+                choose!(self, "Changes are finished", "Perubahan diselesaikan"),
+                choose!(
+                    self,
+                    "Once the cluster has settled, a change of members is finished, and a joint \
+                     configuration is left. Dissertation §4.3",
+                    "Setelah kluster tenang, perubahan anggota diselesaikan, dan konfigurasi \
+                     gabungan ditinggalkan. Disertasi §4.3",
+                ),
+            ],
+            RaftCheck::AllApply => [
+                choose!(self, "All apply what is committed", "Semua menerapkan yang ter-commit"),
+                choose!(
+                    self,
+                    "Once the cluster has settled, whoever stores what is committed applies it. \
+                     Figure 2",
+                    "Setelah kluster tenang, yang menyimpan entri ter-commit menerapkannya. \
+                     Gambar 2",
+                ),
+            ],
+            RaftCheck::RequestsAnswered => [
+                choose!(self, "Requests are answered", "Permintaan dijawab"),
+                choose!(
+                    self,
+                    "Once the cluster has settled and nothing is lost, every client is answered. \
+                     §8",
+                    "Setelah kluster tenang dan tak ada pesan yang hilang, setiap klien mendapat \
+                     jawabannya. §8",
+                ),
+            ],
+            RaftCheck::PromisesStored => [
+                choose!(self, "Promises are on disk", "Janji tersimpan di disk"),
+                choose!(
+                    self,
+                    "A vote that a server gives, and entries that it confirms, are on its disk by \
+                     then. Figure 2",
+                    "Suara yang diberikan server, dan entri yang dikonfirmasinya, saat itu sudah \
+                     ada di disknya. Gambar 2",
+                ),
+            ],
+            RaftCheck::ReadConfirmed => [
+                choose!(self, "Reads are confirmed", "Bacaan dikonfirmasi"),
+                choose!(
+                    self,
+                    "A read outside the log is answered only if a majority has followed the \
+                     leader since it was begun, or within a lease. Dissertation §6.4",
+                    "Bacaan di luar log dijawab hanya jika mayoritas mengikuti leader sejak \
+                     bacaan itu dimulai, atau selama lease berlaku. Disertasi §6.4",
+                ),
+            ],
+            RaftCheck::TimeoutsKept => [
+                choose!(self, "Timeouts are kept", "Timeout dipatuhi"),
+                choose!(
+                    self,
+                    "A leader sends heartbeats to every member. An election timer begins anew \
+                     when its server hears the leader or gives a vote, and only then. §5.2",
+                    "Leader mengirim heartbeat ke setiap anggota. Timer pemilihan diulang saat \
+                     servernya mendengar leader atau memberi suara, dan hanya saat itu. §5.2",
+                ),
+            ],
+            RaftCheck::PreVoteFirst => [
+                choose!(self, "No term without a campaign", "Tak ada term tanpa kampanye"),
+                choose!(
+                    self,
+                    "A term begins only with a campaign; with pre-vote, only if a majority would \
+                     vote. Dissertation §9.6",
+                    "Term dimulai hanya dengan kampanye; dengan pre-vote, hanya jika mayoritas \
+                     mau memilih. Disertasi §9.6",
+                ),
+            ],
+            RaftCheck::LeaderResigns => [
+                choose!(self, "The leader steps down", "Leader mundur"),
+                choose!(
+                    self,
+                    "A leader steps down when it is no voter any more, and with check quorum when \
+                     it has lost touch with a majority. Dissertation §4.2.2, §6.2",
+                    "Leader mundur bila bukan pemilih lagi, dan dengan check quorum bila tak lagi \
+                     terhubung dengan mayoritas. Disertasi §4.2.2, §6.2",
+                ),
+            ],
+            RaftCheck::TransferEnds => [
+                choose!(self, "Transfers end", "Alih peran berakhir"),
+                choose!(
+                    self,
+                    "Who is to take over has the log and campaigns at once; else the leader gives \
+                     the transfer up. Dissertation §3.10",
+                    "Yang akan mengambil alih punya log-nya dan langsung berkampanye; bila tidak, \
+                     leader membatalkan alih peran. Disertasi §3.10",
+                ),
+            ],
+            RaftCheck::ChangeAsAsked => [
+                choose!(self, "Members change as asked", "Anggota berubah sesuai permintaan"),
+                choose!(
+                    self,
+                    "The members become those that were asked for. With catch-up, a newcomer \
+                     votes only once it has the log. Dissertation §4.2.1",
+                    "Anggotanya menjadi yang diminta. Dengan catch-up, pendatang baru memilih \
+                     setelah punya log. Disertasi §4.2.1",
+                ),
+            ],
+            RaftCheck::MajoritySuffices => [
+                choose!(self, "A majority is enough", "Mayoritas sudah cukup"),
+                choose!(
+                    self,
+                    "While a minority stays down and nothing else goes wrong, the others elect a \
+                     leader, commit and answer. No server withholds a vote that it is free to \
+                     give. §2",
+                    "Selama hanya minoritas yang mati dan tak ada gangguan lain, sisanya memilih \
+                     leader, meng-commit, dan menjawab. Tak ada server yang menahan suara yang \
+                     boleh diberikannya. §2",
+                ),
+            ],
         }
     }
 

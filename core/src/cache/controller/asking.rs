@@ -117,6 +117,9 @@ impl CacheController {
             }
             Operation::Own(_) if state.may_write() => Step::Done(Outcome::Done),
             Operation::Own(_) => self.wait_after(CacheEvent::Store, line, outlet),
+            Operation::Flush(_) if asked.given_up && self.setup.bugs.has(Bug::FlushNotAwaited) => {
+                Step::Done(Outcome::Done)
+            }
             Operation::Flush(_) if state != CacheState::M && !state.is_given_up() => {
                 Step::Done(Outcome::Done)
             }
@@ -185,7 +188,7 @@ impl CacheController {
         let state = self.line(line).state;
         let Cell::Do { actions, next } = self.cell(state, event) else { return Presented::Waits };
         let is_use = matches!(event, CacheEvent::Load | CacheEvent::Store);
-        if is_use && state == CacheState::I {
+        if is_use && state == CacheState::I && !self.setup.bugs.has(Bug::CapacityIgnored) {
             self.make_room(self.setup.features.capacity, outlet);
         }
         let number = self.line(line).transaction;

@@ -143,7 +143,7 @@ impl Home {
     /// Gives up the nodes that it has not heard from for too long. Returns after how long to look
     /// again.
     pub fn look_at_leases(&mut self, outlet: &mut dyn Outlet) -> Option<u64> {
-        if !self.setup.variant().leases {
+        if !self.setup.variant().leases || self.setup.bugs.has(Bug::LeaseNeverOver) {
             return None;
         }
         let patience_us = if self.setup.bugs.has(Bug::ReclaimTooEarly) {

@@ -29,6 +29,9 @@ pub(super) struct Disk {
     pub settled: u32,
     /// Deliveries that wait until so many entries are on the disk.
     pub leaving: Vec<(usize, Id)>,
+    /// Where writes reach the disk later: the first change that is not there yet. Its place in the
+    /// file, its message, and since when it is due, on the broker's steady clock, in microseconds.
+    pub unsynced: Option<(usize, Id, u64)>,
 }
 
 impl Disk {
@@ -40,6 +43,11 @@ impl Disk {
             self.leaving = Vec::new();
         }
         is_new
+    }
+
+    /// Whether the entry at this place of the file is on the disk.
+    pub(super) const fn has(&self, place: usize) -> bool {
+        place < self.read
     }
 
     /// The next delivery that has left. `is_late`: none waits for the disk.

@@ -6,6 +6,17 @@ use crate::broker::record::{Content, Record, State, Turn};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
+/// A delivery of a message. Times are true ones, in microseconds.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Lent {
+    pub consumer: NodeId,
+    pub delivery: u32,
+    pub broker: NodeId,
+    /// The epoch of that broker's ring then.
+    pub epoch: u32,
+    pub delivered_us: u64,
+}
+
 /// What is known of a message, from disks and from those who handled it.
 #[derive(Clone, Debug)]
 pub struct Message {
@@ -44,6 +55,8 @@ pub struct Message {
     pub deliveries: u32,
     /// How often the work was done.
     pub works: u32,
+    /// Its last delivery.
+    pub(super) lent: Option<Lent>,
 }
 
 impl Message {
@@ -66,6 +79,7 @@ impl Message {
             state: State::Waiting,
             deliveries: 0,
             works: 0,
+            lent: None,
         }
     }
 

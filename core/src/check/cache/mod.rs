@@ -62,11 +62,19 @@ pub enum CacheCheck {
     /// There is one order of all reads and writes of each address that agrees with what each
     /// processor did in its order. It is judged over a whole history.
     CacheHistory,
+    /// When a processor hears that a copy is given up or written back, it is: the home has
+    /// acknowledged it.
+    DoneAsAsked,
+    /// No cache has more copies than it may hold.
+    CapacityKept,
+    /// With leases, whatever a processor asks for is answered in bounded time though other caches
+    /// stay down.
+    DeadGivenUp,
 }
 
 impl CacheCheck {
     /// Every check, in the order in which they are shown.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 12] = [
         Self::SingleWriter,
         Self::DataValue,
         Self::DirectoryAgrees,
@@ -76,6 +84,9 @@ impl CacheCheck {
         Self::LossReported,
         Self::LossBounded,
         Self::CacheHistory,
+        Self::DoneAsAsked,
+        Self::CapacityKept,
+        Self::DeadGivenUp,
     ];
 
     /// Every check that is made after each step, in the same order.
@@ -87,7 +98,7 @@ impl CacheCheck {
     #[must_use]
     pub const fn kind(self) -> Kind {
         match self {
-            Self::Answered => Kind::Within,
+            Self::Answered | Self::DeadGivenUp => Kind::Within,
             Self::SingleWriter
             | Self::DataValue
             | Self::DirectoryAgrees
@@ -95,7 +106,9 @@ impl CacheCheck {
             | Self::LeaseRespected
             | Self::LossReported
             | Self::LossBounded
-            | Self::CacheHistory => Kind::Always,
+            | Self::CacheHistory
+            | Self::DoneAsAsked
+            | Self::CapacityKept => Kind::Always,
         }
     }
 
@@ -112,6 +125,9 @@ impl CacheCheck {
             Self::LossReported => "loss_reported",
             Self::LossBounded => "loss_bounded",
             Self::CacheHistory => "cache_history",
+            Self::DoneAsAsked => "done_as_asked",
+            Self::CapacityKept => "capacity_kept",
+            Self::DeadGivenUp => "dead_given_up",
         }
     }
 }

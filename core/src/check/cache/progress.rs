@@ -18,7 +18,8 @@
 //! is said at once.
 //!
 //! While a node or a link fails, whoever waits for that long convicts nobody; but neither is it
-//! said that requests are answered, whatever was answered before.
+//! said that requests are answered, whatever was answered before. With leases, though, caches that
+//! stay down hold nobody up for long: that is watched in the same way, as a check of its own.
 
 use super::circumstances::Circumstances;
 
@@ -44,9 +45,14 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// Somebody meddled with the world.
-    pub(super) fn survey(&mut self, now: &Circumstances, now_us: u64, caches: usize) {
-        let is_calm = now.is_whole() && !now.hurries();
+    /// Somebody meddled with the world. `is_well`: whether it is as the promise needs it.
+    pub(super) fn survey(
+        &mut self,
+        (now, is_well): (&Circumstances, bool),
+        now_us: u64,
+        caches: usize,
+    ) {
+        let is_calm = is_well && !now.hurries();
         self.calm_us = is_calm.then_some(now_us.max(now.arrived_us));
         self.bound_us = BOUND * caches as u64 * now.slowest_us
             + REPEATED * now.repeats_us

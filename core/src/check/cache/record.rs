@@ -110,6 +110,8 @@ pub(super) struct CacheRecord {
     pub done: usize,
     /// How many messages had come to it that its table has no entry for.
     pub unexpected: u32,
+    /// The lines of which it has a copy, a bit each.
+    pub copies: u64,
     /// The bound on write-backs that it keeps, in microseconds; 0: none.
     pub bound_us: u64,
     /// The line of which an invalidated copy may serve one load still, and what that may give.

@@ -5,19 +5,27 @@
 //! broken for long enough, whoever is down has failed, and everybody else is alive; φ promises not
 //! even that, since chance may always hold a heartbeat up for longer than ever before.
 //!
-//! The record of these checks is their own: when a heartbeat came is read from the clock of the
-//! node to which it came, and which incarnations a node has used, from the node itself.
+//! The record of these checks is their own. They see each message as it arrives, read the time from
+//! the clock of the node to which it comes, and work out by themselves what the node should think.
 //!
 //! - `calm`: what must have come about by the end of a calm;
 //! - `beats`: what is made of heartbeats;
+//! - `intervals`: how long a silence may last, worked out a second time;
+//! - `conduct`: that a node sends its heartbeats, and keeps its incarnation;
+//! - `probes`: what follows from a probe;
+//! - `news`: that what is new is passed on;
 //! - `record`: how soon each detector was right, and how often wrong;
 //! - `words`: what the members of a group think of each other;
-//! - `complaint`: how these parts report a failed check.
+//! - `look`: what these parts are shown, and how they report a failed check.
 
 mod beats;
 mod calm;
-mod complaint;
+mod conduct;
+mod intervals;
+mod look;
 mod monitor;
+mod news;
+mod probes;
 mod record;
 mod words;
 
@@ -52,17 +60,37 @@ pub enum DetectorCheck {
     WindowRight,
     /// Nobody is given up while a message from them waits to be read.
     ReadBeforeBlamed,
-    /// Only a heartbeat that was sent later counts as a new sign of life.
+    /// A heartbeat is a new sign of life if it was sent later than all before, and only then.
     NewerRevives,
-    /// A node that was forgotten comes back only by its own word.
+    /// A failed node is forgotten when its time is over, and comes back by its own word alone.
     StaysForgotten,
     /// Every member is probed again before long.
     AllProbed,
+    /// Nobody is given up before they were silent for as long as the rule allows, nor stays so
+    /// after a sign of life.
+    SilenceReal,
+    /// Whoever is silent for longer than the rule allows is given up at that moment.
+    SilenceNoticed,
+    /// A node sends a heartbeat in every interval, on the connection that is set; none while its
+    /// work stands still, if the worker sends them.
+    BeatsRegular,
+    /// A member accuses another only after a probe of a whole period to which no answer has come,
+    /// through as many helpers as is set.
+    AccusedForCause,
+    /// A probe is over after its period, and whoever has not answered by then is accused.
+    ProbeCounts,
+    /// In Lifeguard a node doubts itself more when it is accused or hears nothing, and less with
+    /// each answer.
+    DoubtFollows,
+    /// What a member has newly come to believe, it passes on with its next message.
+    NewsSpread,
+    /// Where the incarnation is kept on disk, a node comes back with a higher one than it had.
+    NumberKept,
 }
 
 impl DetectorCheck {
     /// Every check, in the order in which they are shown.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 21] = [
         Self::DownFound,
         Self::LivingTrusted,
         Self::OneView,
@@ -76,6 +104,14 @@ impl DetectorCheck {
         Self::NewerRevives,
         Self::StaysForgotten,
         Self::AllProbed,
+        Self::SilenceReal,
+        Self::SilenceNoticed,
+        Self::BeatsRegular,
+        Self::AccusedForCause,
+        Self::ProbeCounts,
+        Self::DoubtFollows,
+        Self::NewsSpread,
+        Self::NumberKept,
     ];
 
     /// Those that are made at the end of a calm: the first ones.
@@ -119,6 +155,14 @@ impl DetectorCheck {
             Self::NewerRevives => "newer_revives",
             Self::StaysForgotten => "stays_forgotten",
             Self::AllProbed => "all_probed",
+            Self::SilenceReal => "silence_real",
+            Self::SilenceNoticed => "silence_noticed",
+            Self::BeatsRegular => "beats_regular",
+            Self::AccusedForCause => "accused_for_cause",
+            Self::ProbeCounts => "probe_counts",
+            Self::DoubtFollows => "doubt_follows",
+            Self::NewsSpread => "news_spread",
+            Self::NumberKept => "number_kept",
         }
     }
 }

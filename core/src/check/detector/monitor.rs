@@ -3,16 +3,21 @@
 use super::DetectorCheck;
 use super::beats::{SeenBeats, Trace};
 use super::calm::Calm;
-use super::complaint::Complaint;
+use super::conduct::{self, KeptNumbers, Pulse};
+use super::look::{Arrival, Look};
+use super::news;
 use super::record::Record;
 use super::words::SeenGroup;
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Failure, Verdict};
-use crate::detector::message::Group;
+use crate::detector::message::{Group, Packet};
 use crate::detector::node::Node;
+use crate::detector::old::OldRule::GenerationByClock;
 use crate::detector::opinion::{Detector, Opinion};
-use crate::detector::setting::Sender;
+use crate::detector::setting::{Features, Sender};
+use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule::SettingsUnheard;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::world::{Stepped, World};
 
@@ -20,30 +25,45 @@ use crate::sim::world::{Stepped, World};
 /// eight times as long, and the next.
 const AFTERMATH: u64 = 16;
 
-/// What was seen of one node.
-#[derive(Clone, Debug, Default)]
+/// What was seen of one node since it came up.
+#[derive(Clone, Debug)]
 struct Seen {
-    /// When it started: another life begins with nothing.
-    life: u64,
+    /// How it was set when it ran last.
+    features: Features,
+    /// Since when it could do what is due, on its steady clock, in microseconds.
+    able_us: u64,
+    /// Whether its timers go by the settings.
+    is_timed: bool,
+    /// Whether something was set, and it has not run since.
+    is_set_anew: bool,
     /// Whether it is paused.
     is_paused: bool,
     /// When it was paused last, in microseconds of true time.
     paused_us: Option<u64>,
-    /// By node.
+    /// By node; its own entry is never used.
     beats: Vec<SeenBeats>,
-    groups: [SeenGroup; 2],
+    pulse: Pulse,
+    /// Of the groups that run.
+    groups: [Option<SeenGroup>; 2],
 }
 
 /// Watches the nodes.
 #[derive(Clone, Debug, Default)]
 pub struct DetectorMonitor {
-    seen: Vec<Seen>,
+    /// By node; nothing while it is down.
+    seen: Vec<Option<Seen>>,
+    /// By node.
+    kept: Vec<KeptNumbers>,
+    /// The message that is handled in this step.
+    arrival: Option<Arrival>,
     /// By group and node: the highest incarnation that the node has used.
     used: [Vec<u32>; 2],
     calm: Calm,
     was_judged: bool,
     /// Which of [`DetectorCheck::IN_CALM`] somebody had promised at the end of a calm.
     promised: [bool; 3],
+    /// Whether a setting was changed in the run.
+    was_set: bool,
     /// Whose work stands still.
     stuck: NodeSet,
     /// Whether there were heartbeats to be looked at, and groups.
@@ -63,7 +83,11 @@ impl DetectorMonitor {
             }
             DetectorCheck::WindowRight
             | DetectorCheck::ReadBeforeBlamed
-            | DetectorCheck::NewerRevives => self.has_beats,
+            | DetectorCheck::NewerRevives
+            | DetectorCheck::SilenceReal
+            | DetectorCheck::SilenceNoticed
+            | DetectorCheck::BeatsRegular => self.has_beats,
+            DetectorCheck::NumberKept => self.kept.iter().any(|kept| kept.was_judged),
             _ => self.has_groups,
         };
         self.findings.verdict(check, is_reached)
@@ -84,7 +108,8 @@ impl DetectorMonitor {
 
     /// The last heartbeats that came to a node from another one, the oldest first.
     pub fn trace(&self, node: NodeId, about: NodeId) -> impl Iterator<Item = &Trace> {
-        let seen = self.seen.get(node.index()).and_then(|seen| seen.beats.get(about.index()));
+        let seen =
+            self.seen.get(node.index()).and_then(|seen| seen.as_ref()?.beats.get(about.index()));
         seen.into_iter().flat_map(SeenBeats::trace)
     }
 
@@ -94,12 +119,25 @@ impl DetectorMonitor {
         self.calm.is_calm && !self.was_judged
     }
 
-    /// Looks at the world after a step. `of`: the node that a process is.
+    /// A setting is changed in the next step.
+    pub fn foresee_setting(&mut self) {
+        self.was_set = true;
+        self.seen.iter_mut().flatten().for_each(|seen| seen.is_set_anew = true);
+    }
+
+    /// A message is handled in the next step.
+    pub fn foresee_message(&mut self, id: MessageId, packet: &Packet) {
+        self.arrival = Some(Arrival { id, packet: packet.clone() });
+    }
+
+    /// Looks at the world after a step. `of`: the node that a process is; `packet`: what a message
+    /// says, if it is of the detectors.
     pub fn observe<P: Process>(
         &mut self,
         stepped: Stepped,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
+        packet: impl Fn(&P::Message) -> Option<&Packet>,
     ) {
         // Whose work stands still may send no heartbeats: a calm ends there, and a new one begins.
         let is_stuck = |node: NodeId| {
@@ -115,10 +153,10 @@ impl DetectorMonitor {
             self.calm = Calm::after(self.calm, world, &of);
         }
         match stepped.node {
-            Some(node) => self.look(node, stepped.meddled, world, &of),
+            Some(node) => self.look(node, stepped.meddled, world, &of, &packet),
             None => {
                 let nodes = (0..).map(NodeId).take(world.nodes().len());
-                nodes.for_each(|node| self.look(node, true, world, &of));
+                nodes.for_each(|node| self.look(node, true, world, &of, &packet));
             }
         }
         if self.calm.is_calm && world.now_us() >= self.calm.due_us {
@@ -134,53 +172,70 @@ impl DetectorMonitor {
         meddled: bool,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
+        packet: impl Fn(&P::Message) -> Option<&Packet>,
     ) {
-        let seat = world.node(at);
+        let (seat, arrival) = (world.node(at), self.arrival.take());
         let Some(node) = of(&seat.process) else { return };
         self.record.look(at, node, world);
         let nodes = usize::from(node.setup().nodes);
         if self.seen.is_empty() {
-            self.seen.resize(nodes, Seen::default());
+            self.seen.resize(nodes, None);
+            self.kept.resize(nodes, KeptNumbers::default());
             self.used.iter_mut().for_each(|used| used.resize(nodes, 0));
         }
-        let seen = &mut self.seen[at.index()];
-        if !seat.up || node.life() != seen.life {
-            let beats = vec![SeenBeats::default(); nodes];
-            *seen = Seen { life: node.life(), beats, ..Seen::default() };
-        }
+        let (seen, kept) = (&mut self.seen[at.index()], &mut self.kept[at.index()]);
         if !seat.up {
+            *seen = None;
             return;
         }
-        if seat.paused && !seen.is_paused {
-            seen.paused_us = Some(world.now_us());
+        let mut look = Look { arrival: arrival.as_ref(), ..Look::at(node, world) };
+        let seen = seen.get_or_insert_with(|| {
+            kept.start(&mut look, seat.disk.destroyed());
+            Seen::new(&look)
+        });
+        if !seen.follow(&mut look, meddled, world) {
+            return;
         }
-        seen.is_paused = seat.paused;
-        // Whoever makes a timer run out early does not let the node read first. Nor does whoever
-        // pauses it and wakes it in the same microsecond: what it had not read comes after its
-        // timers then, and by its clock it has not slept.
-        let can_read = !meddled && seen.paused_us != Some(world.now_us());
-        let mut complaints = Vec::new();
-        let mut complain = |complaint| complaints.push(complaint);
-        let now_us = seat.clock.steady_us(world.now_us());
-        self.has_beats |= node.setup().features.heartbeats;
-        for about in node.setup().others() {
-            let has_waiting =
-                || can_read && world.unhandled(at).any(|flight| flight.id.from == about);
-            let beats = &mut seen.beats[about.index()];
-            beats.look((node, about), now_us, has_waiting, &mut complain);
+        self.has_beats |= look.features.heartbeats;
+        kept.look(&look, !seat.disk.is_behind());
+        // Once something was set, a heartbeat may have been sent by other settings.
+        if !self.was_set {
+            conduct::look_at_connection(&mut look);
         }
+        seen.look_at_silences(&mut look, meddled, world);
         let reachable = || reachable(&self.calm, world, node);
-        for group in Group::ALL {
-            let own = node.group(group);
-            let used = &mut self.used[group as usize];
-            used[at.index()] = used[at.index()].max(own.incarnation());
-            if node.runs(group.detector()) && own.runs() {
-                self.has_groups = true;
-                let seen = &mut seen.groups[group as usize];
-                seen.look(node, own, used, &reachable, &mut complain);
+        for (group, seen) in Group::ALL.into_iter().zip(&mut seen.groups) {
+            let (member, used) = (node.group(group), &mut self.used[group as usize]);
+            used[at.index()] = used[at.index()].max(member.incarnation());
+            // By the rule of old, a group that is switched off runs on until its next timer.
+            if !member.runs() && !node.runs(group.detector()) {
+                *seen = None;
             }
+            if !node.runs(group.detector()) {
+                continue;
+            }
+            self.has_groups = true;
+            let seen = seen.get_or_insert_with(|| SeenGroup::new(group, &look));
+            let changed = seen.look(&mut look, used, &reachable);
+            // What waits for the disk cannot be seen to leave.
+            if seat.disk.is_behind() {
+                seen.news = NodeSet::EMPTY;
+                continue;
+            }
+            let mut news = seen.news.minus(changed);
+            if !news.is_empty() {
+                let sent = world.flights().filter(|flight| {
+                    flight.id.copy == 0 && flight.sent_by().step() == world.steps()
+                });
+                let sent = sent.filter(|flight| flight.id.from == at);
+                let sent = sent.filter_map(|flight| Some((flight.id.to, packet(&flight.message)?)));
+                news = news::look(&mut look, (group, member), news, sent);
+            }
+            let is_listed =
+                |about: &NodeId| member.member(*about).claim.opinion != Opinion::Forgotten;
+            seen.news = news.union(changed.iter().filter(is_listed).collect());
         }
-        for Complaint { check, about } in complaints {
+        for (check, about) in look.complaints {
             self.findings.fail(check, vec![at, about], (None, None), world);
         }
     }
@@ -253,6 +308,75 @@ impl DetectorMonitor {
     }
 }
 
+impl Seen {
+    /// A node has come up.
+    fn new(look: &Look<'_>) -> Self {
+        let all = (0..look.node.setup().nodes).map(NodeId);
+        Self {
+            features: *look.features,
+            able_us: look.now_us,
+            is_timed: true,
+            is_set_anew: false,
+            is_paused: false,
+            paused_us: None,
+            beats: all.map(|about| SeenBeats::new(about, look)).collect(),
+            pulse: Pulse::default(),
+            groups: [None, None],
+        }
+    }
+
+    /// Follows pauses and settings, and tells the look of them. Whether the node runs.
+    fn follow<P: Process>(&mut self, look: &mut Look<'_>, meddled: bool, world: &World<P>) -> bool {
+        let is_paused = world.node(look.node.setup().node).paused;
+        let was_paused = std::mem::replace(&mut self.is_paused, is_paused);
+        if is_paused {
+            self.paused_us = if was_paused { self.paused_us } else { Some(world.now_us()) };
+            return false;
+        }
+        // A node works all out anew when something is set, even to what it was.
+        if meddled && (std::mem::take(&mut self.is_set_anew) || self.features != *look.features) {
+            look.before = Some(std::mem::replace(&mut self.features, *look.features));
+            self.is_timed &= !world.surroundings().rules.has(SettingsUnheard);
+        }
+        if was_paused || look.before.is_some() {
+            self.able_us = look.now_us;
+        }
+        (look.able_us, look.is_timed) = (self.able_us, self.is_timed);
+        true
+    }
+
+    /// Looks at heartbeats and connections.
+    fn look_at_silences<P: Process>(
+        &mut self,
+        look: &mut Look<'_>,
+        meddled: bool,
+        world: &World<P>,
+    ) {
+        let (node, at) = (look.node, look.node.setup().node);
+        self.pulse.look(look);
+        // Whoever makes a timer run out early does not let the node read first. Nor does whoever
+        // pauses it and wakes it in the same microsecond: what it had not read comes after its
+        // timers then, and by its clock it has not slept.
+        let can_read = !meddled && self.paused_us != Some(world.now_us());
+        let by_clock = world.surroundings().rules.has(GenerationByClock);
+        for about in node.setup().others() {
+            let has_waiting =
+                || can_read && world.unhandled(at).any(|flight| flight.id.from == about);
+            // A node without a disk goes by its clock to say that it has restarted.
+            let knows_lives = !by_clock && world.node(about).disk.destroyed() == 0;
+            self.beats[about.index()].look(look, has_waiting, knows_lives);
+            if look.arrival.is_none()
+                && let Some(connection) = world.connection(at, about)
+            {
+                let (is_open, seems_open) =
+                    (connection.is_believed_by(at), node.is_connected(about));
+                look.fail_if(seems_open && !is_open, DetectorCheck::SilenceNoticed, about);
+                look.fail_if(is_open && !seems_open, DetectorCheck::SilenceReal, about);
+            }
+        }
+    }
+}
+
 /// What a detector promises of a node by the end of a calm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Promise {
@@ -284,7 +408,7 @@ const fn promise_to_trust(by: Detector, about: &Node) -> Promise {
 }
 
 /// Whether a detector promises that a node which is down has failed by now: φ may have learned to
-/// be patient for very long.
+/// be patient for very long. Whether it has learned rightly is [`DetectorCheck::SilenceNoticed`].
 fn promise_to_find<P: Process>(
     by: Detector,
     node: &Node,

@@ -5,15 +5,17 @@
 //! call renews the session of who calls; a client that lets go of everything ends its transaction),
 //! then each line that it led to, and at its end what must be true between entries.
 
+use super::calls::Meant;
 use super::cycles;
-use super::monitor::{Entry, Move, Moved};
+use super::monitor::{Circumstances, Move, Moved};
 use super::reasons::Asked;
 use super::shadow::{Person, Shadow, Waiting};
 use super::{Findings, LockCheck};
 use crate::check::{Assumption, Now};
-use crate::lock::command::{Action, Ask, Call, Cause};
+use crate::lock::command::Cause;
 use crate::lock::journal::{Ending, Happening, What};
 use crate::lock::mode::Mode;
+use crate::lock::policy::{Policy, Victim};
 use crate::lock::queue::Grant;
 use crate::lock::{Owner, Place, Token};
 use crate::sim::process::NodeId;
@@ -24,10 +26,6 @@ use crate::sim::shared::SharedList;
 /// cycle, through it.
 pub const MOST_OVERTAKEN: u32 = 16;
 
-/// By how much of itself a lease may seem too short on true clocks, when the leader's runs fast as
-/// far as that is allowed for: one part in so many.
-const LEASE_TOLERANCE: u64 = 16;
-
 /// The circumstances of an audit.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Setting {
@@ -36,8 +34,11 @@ pub(super) struct Setting {
     pub now: Now,
     /// What is missing if clocks must be right.
     pub stray: Option<Assumption>,
-    /// The lease that is in force, in microseconds.
-    pub lease_us: u64,
+    pub circumstances: Circumstances,
+    /// Who gives way in a deadlock, unless that was ever changed.
+    pub victim: Option<Victim>,
+    /// Whether readers were ever allowed to overtake.
+    pub may_overtake: bool,
     /// Whether somebody else than the youngest may have had to give way in a deadlock.
     pub ignores_age: bool,
 }
@@ -77,6 +78,10 @@ pub(super) struct Audit<'a> {
     growth: Growth,
     /// What it asks for, if it asks for a lock.
     pub(super) asked: Option<Asked>,
+    /// Who calls in it, and what for.
+    pub(super) call: Option<(Owner, Meant)>,
+    /// By which policy it is carried out.
+    pub(super) policy: Option<Policy>,
 }
 
 impl<'a> Audit<'a> {
@@ -99,6 +104,8 @@ impl<'a> Audit<'a> {
             emptied: Vec::new(),
             growth: Growth::default(),
             asked: None,
+            call: None,
+            policy: None,
         }
     }
 
@@ -119,34 +126,10 @@ impl<'a> Audit<'a> {
         self.findings.fail_unless(missing, check, nodes, place, self.setting.now);
     }
 
-    /// What an entry says by itself. `place`: what it is about.
-    pub(super) fn enter(&mut self, entry: &Entry<'_>, place: Option<Place>) {
-        self.term = Some(entry.term);
-        let Some(owner) = entry.owner else { return };
-        let Some(Action::Call(call)) = entry.command.map(|it| &it.action) else {
-            return;
-        };
-        let Call { session, ask, .. } = call;
-        let Setting { now, lease_us, .. } = self.setting;
-        let person = self.shadow.person(owner);
-        if *ask == Ask::Graph || *session <= person.ended {
-            return;
-        }
-        match person.session {
-            Some(open) if *session < open => return,
-            Some(open) if *session == open => {}
-            // What it had before is over.
-            Some(open) => *person = Person { ended: open, ..Person::default() },
-            None => *person = Person { ended: person.ended, ..Person::default() },
-        }
-        person.session = Some(*session);
-        (person.renewed_us, person.lease_us) = (now.moment.time_us, lease_us);
-        self.note_asked((owner, entry.request), call, place);
-    }
-
     /// A line that the entry led to.
     pub(super) fn line(&mut self, line: &Happening) {
         let owner = line.owner;
+        self.judge_line(line);
         match line.what {
             What::Began { transaction, attempt, age } => {
                 self.begin(owner, (transaction, attempt), age);
@@ -156,6 +139,8 @@ impl<'a> Audit<'a> {
                 self.grant(owner, place, Grant { mode, token }, waited);
             }
             What::Queued { place, mode, request, upgrade } => {
+                self.judge_queued(owner);
+                self.begin_wait(owner);
                 let waiting = Waiting { owner, request, mode, upgrade, overtaken: 0 };
                 self.shadow.lock(place).enqueue(waiting);
                 enter(&mut self.places, place);
@@ -170,11 +155,12 @@ impl<'a> Audit<'a> {
                 self.release(owner, place, token, ending);
             }
             What::Downgraded { place, token } => self.downgrade(owner, place, token),
-            What::TimedOut { .. } => {}
+            What::TimedOut { .. } => self.judge_wait(owner, false),
             What::Aborted { cause, claimed, .. } => {
                 if cause == Cause::Deadlock {
                     self.judge_victim(owner, claimed);
                 }
+                self.shadow.person(owner).is_over = true;
                 if !claimed {
                     self.judge_reason(owner, cause);
                 }
@@ -197,9 +183,10 @@ impl<'a> Audit<'a> {
         let person = self.shadow.person(owner);
         let same = person.attempt.0 == attempt.0;
         let kept = !same || person.age.is_none_or(|before| before == age);
-        (person.attempt, person.age, person.was_youngest) = (attempt, Some(age), false);
+        (person.attempt, person.age) = (attempt, Some(age));
+        (person.was_youngest, person.was_cheapest) = (false, false);
         if !same {
-            person.wronged = 0;
+            (person.wronged, person.misjudged) = (0, 0);
         }
         if !kept {
             self.fail(LockCheck::AgeKept, &[owner]);
@@ -280,22 +267,17 @@ impl<'a> Audit<'a> {
         }
     }
 
-    /// A lease is over. That is a matter of time, which is measured here on a true clock, from when
-    /// the last renewal was applied first: no leader can have begun to count before.
+    /// A lease is over.
     fn expire(&mut self, owner: Owner, session: u64) {
-        let Setting { now, stray, .. } = self.setting;
-        let person = self.shadow.person(owner);
-        let lasted_us = now.moment.time_us - person.renewed_us;
-        let short = person.session == Some(session)
-            && lasted_us < person.lease_us - person.lease_us / LEASE_TOLERANCE;
-        *person = Person { ended: session, ..Person::default() };
-        if short {
-            self.fail_unless(stray, LockCheck::LeaseRespected, &[owner]);
-        }
+        self.judge_lease(owner, session);
+        *self.shadow.person(owner) = Person { ended: session, ..Person::default() };
         enter(&mut self.emptied, owner);
     }
 
     fn overtake(&mut self, owner: Owner, place: Place, before: Owner) {
+        if !self.setting.may_overtake {
+            self.fail(LockCheck::PolicyKept, &[owner, before]);
+        }
         enter(&mut self.places, place);
         let lock = self.shadow.lock(place);
         let (Some(from), Some(to)) = (lock.position(owner), lock.position(before)) else { return };
@@ -322,6 +304,7 @@ impl<'a> Audit<'a> {
     /// What must be true once an entry was carried out.
     pub(super) fn close(mut self) -> Growth {
         self.judge_asked();
+        self.judge_call();
         for place in std::mem::take(&mut self.places) {
             if let Some(owner) = self.shadow.lock(place).overlooked() {
                 self.fail(LockCheck::NoLostWakeUp, &[owner]);

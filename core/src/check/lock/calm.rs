@@ -35,6 +35,8 @@ pub struct Peace {
     pub since_us: u64,
     /// How long whatever must happen may take, in microseconds.
     pub bound_us: u64,
+    /// How long it may take until a server has written something and been heard, in microseconds.
+    pub round_us: u64,
     /// Whether leases are long enough for renewals to come in time.
     pub leases_last: bool,
     /// Whether cycles of waiting are looked for.
@@ -194,7 +196,7 @@ impl Found {
             let owner = Owner::from(*node);
             let mut note = |what| found.pending.push((*node, what));
             for (place, (table, _)) in tables.iter().enumerate() {
-                for token in table.tokens_of(owner) {
+                for (_, token) in table.held_by(owner) {
                     if !is_awake {
                         note(Pending::Left(place, token));
                     } else if client.asks().is_none()
@@ -229,11 +231,6 @@ impl Found {
 }
 
 impl Shadow {
-    /// The tokens of what somebody holds.
-    fn tokens_of(&self, owner: Owner) -> impl Iterator<Item = Token> {
-        self.locks().filter_map(move |lock| Some(lock.holders.get(&owner)?.token))
-    }
-
     /// Somebody's number for what it waits for.
     fn awaited_by(&self, owner: Owner) -> Option<u64> {
         self.locks().find_map(|lock| Some(lock.queue[lock.position(owner)?].request))

@@ -19,7 +19,7 @@ use super::shadow::Shadow;
 use super::{Findings, LockCheck};
 use crate::check::Assumption;
 use crate::lock::Owner;
-use crate::lock::policy::Policy;
+use crate::lock::policy::{Policy, Victim};
 use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 
@@ -112,19 +112,19 @@ impl Deadlocks {
     }
 
     /// An entry was applied for the first time, and did this to the graph. `missing`: what the
-    /// promise to break deadlocks lacks now.
+    /// promise to break deadlocks lacks now; `victim`: who is to give way.
     pub(super) fn survey(
         &mut self,
         shadow: &mut Shadow,
         (index, now_us): (u64, u64),
         growth: &Growth,
-        missing: Option<Assumption>,
+        (missing, victim): (Option<Assumption>, Victim),
     ) {
         if self.stuck.is_empty() && (!growth.edges || shadow.waiting().nth(1).is_none()) {
             return;
         }
         let locked = on_cycles(std::iter::once(&*shadow));
-        shadow.note_youngest(locked.iter().copied());
+        shadow.note_victims(locked.iter().copied(), victim);
         let freed: Vec<Owner> =
             self.stuck.keys().copied().filter(|owner| !locked.contains(owner)).collect();
         for owner in freed {

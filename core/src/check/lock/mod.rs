@@ -8,19 +8,25 @@
 //! - `shadow`: a table as it must be, by what its journal says.
 //! - `audit`: whether each line of a journal may follow on those before.
 //! - `reasons`: whether whoever did not get a lock had somebody in its way.
+//! - `calls`: whether a call does what it asks for, and nothing if it is late.
+//! - `times`: whether leases and waits last as long as they should.
+//! - `clients`: whether a client goes by what it is told.
 //! - `cycles`: whether each deadlock is broken.
 //! - `calm`: what is due between clients and tables, once all is left in peace.
-//! - `vault`: mutual exclusion, as what the locks protect sees it.
+//! - `vault`: mutual exclusion and lost updates, as what the locks protect sees them.
 //! - [`history`]: whether what the clients were told could have come from fenced locks.
 //! - `monitor`: what shows every line to them, and compares the servers.
 
 mod audit;
+mod calls;
 mod calm;
+mod clients;
 mod cycles;
 pub mod history;
 mod monitor;
 mod reasons;
 mod shadow;
+mod times;
 mod vault;
 
 pub use audit::MOST_OVERTAKEN;
@@ -85,11 +91,28 @@ pub enum LockCheck {
     DeadFreed,
     /// In a calm, a client that lives keeps its session.
     SessionKept,
+    /// A wait lasts for as long as its client is ready to wait, or as anybody may: it is not ended
+    /// sooner, and does not go on longer.
+    WaitsAsAsked,
+    /// Nobody waits whom the policy forbids to, and in a deadlock the one gives way whom the
+    /// setting names.
+    PolicyKept,
+    /// A call does nothing if its session or its attempt is over, or a later one was carried out.
+    LateCallsVoid,
+    /// A client believes to hold only what it was granted, and no longer once it is told that this
+    /// is gone or that it is to stop.
+    ClientHeeds,
+    /// No update is lost: each write that the vault takes adds one to what the last one has left.
+    /// It rests on fencing.
+    UpdatesKept,
+    /// The vault refuses only who is late, and hears of each token once its holder has renewed its
+    /// lease.
+    HolderServed,
 }
 
 impl LockCheck {
     /// Every check, in the order in which they are shown.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 24] = [
         Self::MutualExclusion,
         Self::Compatibility,
         Self::TokensGrow,
@@ -108,6 +131,12 @@ impl LockCheck {
         Self::ClientsAgree,
         Self::DeadFreed,
         Self::SessionKept,
+        Self::WaitsAsAsked,
+        Self::PolicyKept,
+        Self::LateCallsVoid,
+        Self::ClientHeeds,
+        Self::UpdatesKept,
+        Self::HolderServed,
     ];
 
     /// Every check that is made after each step, in the same order.
@@ -135,7 +164,13 @@ impl LockCheck {
             | Self::LeaseRespected
             | Self::LockHistory
             | Self::RefusalJustified
-            | Self::OldestGetsThrough => Kind::Always,
+            | Self::OldestGetsThrough
+            | Self::WaitsAsAsked
+            | Self::PolicyKept
+            | Self::LateCallsVoid
+            | Self::ClientHeeds
+            | Self::UpdatesKept
+            | Self::HolderServed => Kind::Always,
         }
     }
 
@@ -161,6 +196,12 @@ impl LockCheck {
             Self::ClientsAgree => "clients_agree",
             Self::DeadFreed => "dead_freed",
             Self::SessionKept => "session_kept",
+            Self::WaitsAsAsked => "waits_as_asked",
+            Self::PolicyKept => "policy_kept",
+            Self::LateCallsVoid => "late_calls_void",
+            Self::ClientHeeds => "client_heeds",
+            Self::UpdatesKept => "updates_kept",
+            Self::HolderServed => "holder_served",
         }
     }
 }

@@ -11,21 +11,27 @@
 //! before ([`LockMonitor::unattended`]).
 
 use super::audit::{Audit, Setting};
+use super::calls::Meant;
 use super::calm::{Asker, Calm, Leader, Peace};
+use super::clients::Clients;
 use super::cycles::{Broken, Deadlocks, do_span};
 use super::shadow::Shadow;
 use super::vault::Guard;
 use super::{Findings, LockCheck};
 use crate::check::{Assumption, Failure, Now, Verdict, Void};
-use crate::lock::command::{Action, Command};
+use crate::lock::client::Client;
+use crate::lock::command::{Action, Answer, Command};
 use crate::lock::journal::Happening;
 use crate::lock::mode::Mode;
-use crate::lock::policy::Policy;
+use crate::lock::parcel::{self, Parcel};
+use crate::lock::policy::{Policy, Victim};
+use crate::lock::setting::Features;
 use crate::lock::steward::Steward;
 use crate::lock::table::LockTable;
 use crate::lock::vault::Vault;
 use crate::lock::{Owner, Place, Token};
 use crate::raft::server::{MOST_SERVERS, PerServer};
+use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
@@ -70,10 +76,12 @@ pub struct Look<'a> {
 pub struct Circumstances {
     /// Whether the vault looks at tokens.
     pub fencing: bool,
-    /// What is done about deadlock.
-    pub policy: Policy,
-    /// How long a session lives without being renewed, in microseconds.
-    pub lease_us: u64,
+    /// How the servers are set.
+    pub features: Features,
+    /// Whether they work out anew what a changed setting leads to. By the rule of old they did not.
+    pub follows_settings: bool,
+    /// Whether there is a vault.
+    pub has_vault: bool,
     /// Whether a clock is wrong now.
     pub strays: bool,
     /// The servers that run and reach a majority: one of them can lead.
@@ -91,7 +99,7 @@ pub struct Circumstances {
 impl Circumstances {
     /// Why no leader of these servers can break a deadlock, if that is so.
     fn no_leader(&self, servers: NodeSet) -> Option<Assumption> {
-        if self.policy == Policy::TimeOut {
+        if self.features.policy == Policy::TimeOut {
             return Some(Assumption::NoDetection);
         }
         self.able.intersection(servers).is_empty().then_some(Assumption::NoMajority)
@@ -150,6 +158,9 @@ struct Group {
     seen: PerServer<Seen>,
     /// When its tables were found to disagree, in microseconds.
     torn_us: Option<u64>,
+    /// The term of the leader that knows the table as it is, and since when it has, under the
+    /// present settings, in microseconds.
+    office: Option<(u64, u64)>,
 }
 
 impl Group {
@@ -164,6 +175,7 @@ impl Group {
             moves: SharedList::default(),
             seen: PerServer::default(),
             torn_us: None,
+            office: None,
         }
     }
 
@@ -187,6 +199,13 @@ impl Group {
 pub struct LockMonitor {
     groups: Vec<Group>,
     guard: Guard,
+    clients: Clients,
+    /// Who gives way in a deadlock, unless that was ever changed.
+    victim: Option<Victim>,
+    /// Whether readers were ever allowed to overtake.
+    may_overtake: bool,
+    /// Whether it has looked at the world at all.
+    has_begun: bool,
     circumstances: Circumstances,
     /// Whether somebody is in a deadlock that goes through several tables.
     spans: bool,
@@ -209,6 +228,10 @@ impl LockMonitor {
         Self {
             groups: clusters.into_iter().map(Group::new).collect(),
             guard: Guard::default(),
+            clients: Clients::default(),
+            victim: None,
+            may_overtake: false,
+            has_begun: false,
             circumstances: Circumstances::default(),
             spans: false,
             kept: false,
@@ -284,8 +307,13 @@ impl LockMonitor {
     }
 
     /// Looks at the world as it begins, or after somebody meddled with it.
-    pub fn survey(&mut self, circumstances: Circumstances) {
-        self.circumstances = circumstances;
+    pub fn survey(&mut self, circumstances: Circumstances, now_us: u64) {
+        let before = std::mem::replace(&mut self.circumstances, circumstances).features;
+        let Features { victim, overtaking, .. } = circumstances.features;
+        let is_first = !std::mem::replace(&mut self.has_begun, true);
+        self.victim = Some(victim).filter(|victim| is_first || self.victim == Some(*victim));
+        self.may_overtake |= overtaking;
+        self.guard.excuse();
         self.strayed |= circumstances.strays;
         self.ignored_age |= circumstances.ignores_age;
         self.calm.survey(circumstances.peace.filter(|_| !self.strayed));
@@ -295,8 +323,9 @@ impl LockMonitor {
         self.changed = true;
         for group in &mut self.groups {
             group.deadlocks.excuse();
-            for (_, person) in group.shadow.people.iter_mut() {
-                person.lease_us = person.lease_us.min(circumstances.lease_us);
+            if before != circumstances.features {
+                group.shadow.follow_settings(&circumstances, now_us);
+                group.office = None;
             }
         }
     }
@@ -309,8 +338,9 @@ impl LockMonitor {
         let findings = &mut self.findings;
         if !self.circumstances.fencing {
             findings.void(LockCheck::MutualExclusion, Assumption::FencingOff);
+            findings.void(LockCheck::UpdatesKept, Assumption::FencingOff);
         }
-        if self.circumstances.policy == Policy::TimeOut {
+        if self.circumstances.features.policy == Policy::TimeOut {
             findings.void(LockCheck::DeadlockBroken, Assumption::NoDetection);
         }
         if self.groups.len() > 1 {
@@ -347,6 +377,50 @@ impl LockMonitor {
 
     fn stray(&self) -> Option<Assumption> {
         self.strayed.then_some(Assumption::ClocksStray)
+    }
+
+    /// A client is about to hear what a server answers to one of its requests.
+    pub fn foresee_answer(
+        &mut self,
+        client: (NodeId, &Client),
+        from: NodeId,
+        answer: (u64, &Answer),
+    ) {
+        self.clients.foresee_answer(client, from, answer);
+    }
+
+    /// A client is about to be told to stop.
+    pub fn foresee_stop(&mut self, node: NodeId, client: &Client) {
+        self.clients.foresee_stop(node, client);
+    }
+
+    /// Something is about to come to the vault, or from it. It was sent in this step.
+    pub fn foresee_parcel(&mut self, (id, sent_step): (MessageId, u64), parcel: &Parcel, now: Now) {
+        match parcel {
+            Parcel::Issued { resource, token } => self.guard.foresee_token(resource, *token),
+            Parcel::Access { access, .. } => {
+                self.guard.foresee_access(id.from, access, now.step + 1)
+            }
+            Parcel::Judged { verdict: parcel::Verdict::Unheard { .. }, .. } => {
+                self.guard.foresee_unheard(id.to, sent_step, now, &mut self.findings);
+            }
+            Parcel::Judged { .. } => {}
+        }
+    }
+
+    /// Looks at a client after a step of it. `renews`: whether it has a timer set to renew its
+    /// lease.
+    pub fn observe_client(
+        &mut self,
+        client: (NodeId, &Client),
+        renews: impl FnOnce() -> bool,
+        now: Now,
+    ) {
+        if client.1.links().iter().any(|link| link.is_open()) && !renews() {
+            self.findings.fail(LockCheck::SessionKept, vec![client.0], (None, None), now);
+        }
+        self.clients.observe(client, now, &mut self.findings);
+        self.guard.observe_time(now, &mut self.findings);
     }
 
     /// Looks at the vault after a step of it.
@@ -387,6 +461,25 @@ impl LockMonitor {
         }
         let stray = self.stray();
         let group = &mut self.groups[at];
+        if let Some(term) = look.leads
+            && now != seen
+            && look.applied == group.applied
+        {
+            let known = group.office.filter(|(of, _)| *of == term);
+            let (_, office_us) =
+                *group.office.insert(known.unwrap_or((term, look.now.moment.time_us)));
+            if look.applied == look.last_index
+                && look.applied > seen.applied
+                && group.torn_us.is_none()
+            {
+                group.shadow.judge_overdue(
+                    look,
+                    office_us,
+                    (&self.circumstances, stray),
+                    &mut self.findings,
+                );
+            }
+        }
         if !group.deadlocks.is_empty() {
             let applies = now.applied > seen.applied;
             group.deadlocks.observe(look, applies, stray, &mut self.findings);
@@ -419,7 +512,9 @@ impl LockMonitor {
             server: look.server,
             now: look.now,
             stray: self.stray(),
-            lease_us: self.circumstances.lease_us,
+            circumstances: self.circumstances,
+            victim: self.victim,
+            may_overtake: self.may_overtake,
             ignores_age: self.ignored_age,
         };
         let (before, rest) = self.groups.split_at_mut(at);
@@ -449,10 +544,27 @@ impl LockMonitor {
                 group.journal.push(*line);
                 changes = true;
             }
+            let call = audit.call;
             let growth = audit.close();
+            let now_us = look.now.moment.time_us;
+            let peace = self
+                .circumstances
+                .peace
+                .filter(|peace| now_us >= peace.since_us && self.circumstances.has_vault);
+            if let (Some((holder, Meant::Renewal)), Some(peace)) = (call, peace) {
+                for (place, token) in group.shadow.held_by(holder) {
+                    let resource = &look.table.resources()[usize::from(place)];
+                    self.guard.expect_token(resource, (token, holder), now_us + peace.round_us);
+                }
+            }
             if changes {
-                let now_us = look.now.moment.time_us;
-                group.deadlocks.survey(&mut group.shadow, (index, now_us), &growth, missing);
+                let victim = self.circumstances.features.victim;
+                group.deadlocks.survey(
+                    &mut group.shadow,
+                    (index, now_us),
+                    &growth,
+                    (missing, victim),
+                );
             }
         }
         (group.applied, group.by) = (look.applied, look.server);

@@ -5,13 +5,18 @@
 //! it was then: somebody who holds the lock or waits for it first, and, where ages decide, somebody
 //! older. A deadlock costs its youngest transaction, where that is the rule, so that whoever is the
 //! oldest gets through in the end.
+//!
+//! The other way round, nobody is let wait whom the policy should have stopped.
+
+use std::cmp::Reverse;
 
 use super::LockCheck;
 use super::audit::Audit;
 use super::shadow::Shadow;
 use crate::check::Assumption;
-use crate::lock::command::{Ask, Call, Cause};
+use crate::lock::command::{Cause, Patience};
 use crate::lock::mode::Mode;
+use crate::lock::policy::{Policy, Victim};
 use crate::lock::{Owner, Place};
 
 /// A transaction that is not the youngest in its deadlocks must not give way so often.
@@ -21,56 +26,53 @@ const MOST_WRONGED: u32 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Asked {
     pub owner: Owner,
-    place: Place,
-    mode: Mode,
+    pub place: Place,
+    pub mode: Mode,
     /// Whether it is refused unless the lock is held already.
-    upgrades: bool,
+    pub upgrades: bool,
+    pub patience: Patience,
 }
 
 impl Audit<'_> {
-    /// Notes what a call asks for, if it is one that must lead to something: not one that was
-    /// answered before, nor one of an attempt that is over. `place`: of what.
-    pub(super) fn note_asked(
-        &mut self,
-        (owner, request): (Owner, u64),
-        call: &Call,
-        place: Option<Place>,
-    ) {
-        let waits = self.shadow.waiting().any(|other| other == owner);
-        let person = self.shadow.person(owner);
-        if call.ask == Ask::KeepAlive || request <= person.last_request {
-            return;
+    /// Somebody is put into a queue: it must be ready to wait, and be allowed to.
+    pub(super) fn judge_queued(&mut self, owner: Owner) {
+        let Some(asked) = self.asked else { return };
+        if asked.patience == Patience::None {
+            self.fail(LockCheck::WaitsAsAsked, &[owner]);
         }
-        let attempt = (call.transaction, call.attempt);
-        if call.ask == Ask::ReleaseAll {
-            (person.last_request, person.age) = (request, None);
-            (person.tried, person.is_over) = (attempt.max(person.tried), false);
-            return;
-        }
-        // Who waits can only give up; what a session before waited for is over.
-        if waits && person.last_request > 0 {
-            return;
-        }
-        person.last_request = request;
-        if attempt < person.tried || attempt == person.tried && person.is_over {
-            return;
-        }
-        (person.tried, person.is_over) = (attempt, false);
-        let mode = match &call.ask {
-            Ask::Acquire { mode, .. } => *mode,
-            Ask::Upgrade { .. } => Mode::Exclusive,
-            _ => return,
+        let own = self.shadow.age(owner);
+        let is_allowed = match self.policy {
+            Some(Policy::NoWait) => false,
+            Some(Policy::WaitDie) => {
+                self.in_the_way(asked).iter().all(|other| self.shadow.age(*other) >= own)
+            }
+            Some(Policy::WoundWait) => {
+                self.in_the_way(asked).iter().all(|other| self.shadow.age(*other) <= own)
+            }
+            Some(Policy::Detect | Policy::TimeOut) | None => true,
         };
-        let upgrades = matches!(call.ask, Ask::Upgrade { .. });
-        self.asked = place.map(|place| Asked { owner, place, mode, upgrades });
+        if !is_allowed {
+            self.fail(LockCheck::PolicyKept, &[owner]);
+        }
     }
 
     /// Somebody is aborted: what was the reason?
     pub(super) fn judge_reason(&mut self, owner: Owner, cause: Cause) {
-        self.shadow.person(owner).is_over = true;
+        let policy = match cause {
+            Cause::Died => Some(Policy::WaitDie),
+            Cause::Wounded => Some(Policy::WoundWait),
+            Cause::NoWait => Some(Policy::NoWait),
+            Cause::Deadlock | Cause::WaitedTooLong => None,
+        };
+        if policy.zip(self.policy).is_some_and(|(needed, set)| needed != set) {
+            self.fail(LockCheck::PolicyKept, &[owner]);
+        }
         let is_justified = match (cause, self.asked) {
             (Cause::Deadlock, _) => return self.judge_choice(owner),
-            (Cause::WaitedTooLong, _) => self.shadow.waiting().any(|other| other == owner),
+            (Cause::WaitedTooLong, _) => {
+                self.judge_wait(owner, true);
+                self.shadow.waiting().any(|other| other == owner)
+            }
             (Cause::Died, Some(asked)) => {
                 let own = self.shadow.age(owner);
                 self.in_the_way(asked).iter().any(|other| self.shadow.age(*other) < own)
@@ -95,7 +97,17 @@ impl Audit<'_> {
     /// if not now, then when it was chosen. It may have been chosen for a cycle that then came out
     /// otherwise, but not again and again.
     fn judge_choice(&mut self, owner: Owner) {
-        let is_right = self.shadow.person(owner).was_youngest || self.shadow.is_youngest(owner);
+        if let Some(victim) = self.setting.victim.filter(|victim| *victim != Victim::Youngest) {
+            let is_right =
+                self.shadow.person(owner).was_cheapest || self.shadow.is_cheapest(owner, victim);
+            let person = self.shadow.person(owner);
+            person.misjudged += u32::from(!is_right && self.others.is_empty());
+            if person.misjudged >= MOST_WRONGED {
+                self.fail(LockCheck::PolicyKept, &[owner]);
+            }
+        }
+        let is_right = self.shadow.person(owner).was_youngest
+            || self.shadow.is_cheapest(owner, Victim::Youngest);
         if is_right || !self.others.is_empty() {
             return;
         }
@@ -115,7 +127,7 @@ impl Audit<'_> {
     /// The entry was carried out. Whoever asked for a lock that is free must have it.
     pub(super) fn judge_asked(&mut self) {
         let Some(asked) = self.asked.take() else { return };
-        let Asked { owner, place, mode, upgrades } = asked;
+        let Asked { owner, place, mode, upgrades, .. } = asked;
         let lock = self.shadow.lock(place);
         let has = lock.holders.get(&owner).is_some_and(|grant| grant.mode.covers(mode));
         let lacks = upgrades && !lock.holders.contains_key(&owner);
@@ -150,16 +162,28 @@ impl Shadow {
             && self.people.values().all(|other| other.age.is_none_or(|age| Some(age) >= own))
     }
 
-    /// Whether somebody waits for itself in the end, over nobody but older ones.
-    fn is_youngest(&self, owner: Owner) -> bool {
-        let own = self.age(owner);
+    /// What it costs to abort somebody, by a rule: between equals, the younger costs less.
+    fn cost(&self, owner: Owner, victim: Victim) -> (u64, Reverse<Option<u64>>) {
+        let age = self.age(owner);
+        let first = match victim {
+            Victim::Youngest => 0,
+            Victim::Oldest => age.unwrap_or(0),
+            Victim::FewestLocks => self.held_by(owner).count() as u64,
+            Victim::LeastWork => self.people.get(&owner).map_or(0, |person| person.spent_us),
+        };
+        (first, Reverse(age))
+    }
+
+    /// Whether somebody waits for itself in the end, over nobody but those who cost more.
+    fn is_cheapest(&self, owner: Owner, victim: Victim) -> bool {
+        let own = self.cost(owner, victim);
         let (mut seen, mut left) = (vec![owner], vec![owner]);
         while let Some(next) = left.pop() {
             for other in self.waits_for(next) {
                 if other == owner {
                     return true;
                 }
-                if self.age(other) < own && !seen.contains(&other) {
+                if self.cost(other, victim) > own && !seen.contains(&other) {
                     seen.push(other);
                     left.push(other);
                 }
@@ -168,10 +192,15 @@ impl Shadow {
         false
     }
 
-    /// Notes who is the youngest of a cycle now: it may be chosen to give way, and be aborted when
-    /// the cycle is another one. These are on cycles.
-    pub(super) fn note_youngest(&mut self, locked: impl Iterator<Item = Owner>) {
-        let youngest: Vec<Owner> = locked.filter(|owner| self.is_youngest(*owner)).collect();
-        youngest.into_iter().for_each(|owner| self.person(owner).was_youngest = true);
+    /// Notes who is the youngest of a cycle now, and who should give way by the setting: it may be
+    /// chosen, and be aborted when the cycle is another one. These are on cycles.
+    pub(super) fn note_victims(&mut self, locked: impl Iterator<Item = Owner>, victim: Victim) {
+        for owner in locked {
+            let is_youngest = self.is_cheapest(owner, Victim::Youngest);
+            let is_cheapest = victim != Victim::Youngest && self.is_cheapest(owner, victim);
+            let person = self.person(owner);
+            person.was_youngest |= is_youngest;
+            person.was_cheapest |= is_cheapest;
+        }
     }
 }

@@ -6,6 +6,7 @@
 
 use litemap::LiteMap;
 
+use super::times::Wait;
 use crate::lock::mode::Mode;
 use crate::lock::queue::Grant;
 use crate::lock::table::LockTable;
@@ -95,8 +96,12 @@ pub(super) struct Person {
     pub age: Option<u64>,
     /// When its session was last renewed, in microseconds of true time.
     pub renewed_us: u64,
-    /// The shortest lease that was in force since, in microseconds.
-    pub lease_us: u64,
+    /// Until when its lease lasts at least, in microseconds of true time.
+    pub leased_until_us: u64,
+    /// Its last wait, if it is known how long that may be.
+    pub wait: Option<Wait>,
+    /// For how long it had worked in this attempt when it called last, in microseconds.
+    pub spent_us: u64,
     /// Its number for what it asked last in this session, and was carried out.
     pub last_request: u64,
     /// The last transaction and attempt in which it has asked.
@@ -105,8 +110,12 @@ pub(super) struct Person {
     pub is_over: bool,
     /// Whether it has been the youngest in a deadlock since its attempt began.
     pub was_youngest: bool,
+    /// The same of who should give way by the setting, where that is not the youngest.
+    pub was_cheapest: bool,
     /// How often its transaction had to give way in a deadlock though it was not.
     pub wronged: u32,
+    /// The same though the setting named somebody else.
+    pub misjudged: u32,
 }
 
 /// A table.
@@ -141,6 +150,13 @@ impl Shadow {
     pub(super) fn has(&self, owner: Owner) -> bool {
         let mut locks = self.locks.iter();
         locks.any(|lock| lock.holders.contains_key(&owner) || lock.position(owner).is_some())
+    }
+
+    /// What somebody holds, and with which token.
+    pub(super) fn held_by(&self, owner: Owner) -> impl Iterator<Item = (Place, Token)> {
+        (0..)
+            .zip(&self.locks)
+            .filter_map(move |(place, lock)| Some((place, lock.holders.get(&owner)?.token)))
     }
 
     /// Everybody who waits.

@@ -38,6 +38,8 @@ struct First {
 pub(super) struct Applied {
     first: SharedList<First>,
     ledger: Ledger,
+    /// Whether a request may have come twice: the network has doubled one, or clients ask again.
+    pub may_repeat: bool,
 }
 
 impl Applied {
@@ -52,6 +54,7 @@ impl Applied {
         if (now.last_applied, now.effects) == (before.last_applied, before.effects) {
             return;
         }
+        check_snapshot(look, findings);
         // Most entries were applied by somebody else before.
         if self.agrees(now.last_applied, server.log()) {
             return self.check_effects(look, findings);
@@ -63,7 +66,7 @@ impl Applied {
                 self.check_same(last, look, entries, findings);
             }
             if now.last_applied > known {
-                let Self { first, ledger } = self;
+                let Self { first, ledger, may_repeat } = self;
                 entries.of_log(server.log(), (known + 1, now.last_applied), |index, stored| {
                     if place_of(index) == Some(first.len()) {
                         let twice = ledger.enter(stored.asks);
@@ -72,7 +75,7 @@ impl Applied {
                         first.push(First { prefix_hash, effects, by });
                         if twice {
                             let place = (Some(term), Some(index));
-                            note_twice(look, place, findings);
+                            note_twice(look, place, *may_repeat, findings);
                         }
                     }
                 });
@@ -139,13 +142,26 @@ impl Applied {
     }
 }
 
-/// A command was carried out twice because there was no session to remember it.
+/// A server that has applied as much as its snapshot holds is in the state that this holds.
+fn check_snapshot<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) {
+    let Look { server, now, world, .. } = *look;
+    let snapshot = server.snapshot().filter(|snapshot| snapshot.last_index() == now.last_applied);
+    if now.up && snapshot.is_some_and(|snapshot| snapshot.machine != *server.machine()) {
+        let place = (None, Some(now.last_applied));
+        findings.fail(RaftCheck::StateMachineSafety, vec![server.id()], place, world);
+    }
+}
+
+/// A command was carried out twice. If it may have come twice, only a session could have prevented
+/// that.
 fn note_twice<S: StateMachine>(
     look: &Look<'_, S>,
     place: (Option<u64>, Option<Index>),
+    may_repeat: bool,
     findings: &mut Findings,
 ) {
-    let (check, missing) = (RaftCheck::SessionExactness, Some(Assumption::SessionsOff));
+    let (check, missing) =
+        (RaftCheck::SessionExactness, may_repeat.then_some(Assumption::SessionsOff));
     findings.fail_unless(missing, check, vec![look.server.id()], place, look.world);
 }
 

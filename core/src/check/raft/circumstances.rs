@@ -71,11 +71,6 @@ impl Circumstances {
         self.changed
     }
 
-    /// Whether reads are answered outside the log.
-    pub(super) fn reads_apart(&self) -> bool {
-        self.features.reads != Reads::Log
-    }
-
     /// Notes which checks lack what they rest on, once time goes on after a change.
     pub(super) fn settle(&mut self, findings: &mut Findings) {
         self.changed = false;

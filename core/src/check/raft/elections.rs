@@ -18,12 +18,13 @@ use litemap::LiteMap;
 use super::Findings;
 use super::RaftCheck;
 use super::circumstances::Circumstances;
+use super::hearing::Hearing;
 use super::seen::Look;
-use crate::check::{Assumption, MOST_DRIFT_PPM};
+use crate::check::Assumption;
 use crate::raft::log::Term;
 use crate::raft::server::Role;
 use crate::raft::state_machine::StateMachine;
-use crate::sim::clock::TRUE_RATE_PPM;
+
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -51,15 +52,16 @@ impl Elections {
     pub(super) fn observe<S: StateMachine>(
         &mut self,
         look: &Look<'_, S>,
-        circumstances: &Circumstances,
+        (hearing, circumstances): (&Hearing, &Circumstances),
         findings: &mut Findings,
     ) {
-        let Look { before, now, .. } = *look;
+        let Look { server, before, now, world } = *look;
         if (now.term, now.voted_for) != (before.term, before.voted_for)
             && now.up
             && let Some(candidate) = now.voted_for
         {
-            self.observe_vote(candidate, look, circumstances);
+            let hears = before.led.is_some() || hearing.hears_leader(server, world.now_us());
+            self.observe_vote((candidate, hears), look, circumstances);
         }
         if let Some(term) = look.elected() {
             self.check_elected(term, look, findings);
@@ -72,14 +74,15 @@ impl Elections {
         self.votes.get(&(term, candidate)).map(|votes| votes.voters)
     }
 
+    /// A server has voted for a candidate. `hears`: though it led, or had just heard a leader.
     fn observe_vote<S: StateMachine>(
         &mut self,
-        candidate: NodeId,
+        (candidate, hears): (NodeId, bool),
         look: &Look<'_, S>,
         circumstances: &Circumstances,
     ) {
         let voter = look.server.id();
-        let hears = hears_leader(look);
+
         let votes = self.votes.entry((look.now.term, candidate)).or_default();
         if voter == candidate {
             // After a crash that has lost its vote, it may campaign in this term again.
@@ -115,17 +118,4 @@ impl Elections {
             self.votes.retain(|(term, _), _| *term >= oldest);
         }
     }
-}
-
-/// Whether a server that votes led before, or had heard from a leader within the shortest election
-/// timeout. It knows when by its own clock; what that comes to in true time follows from the rate.
-fn hears_leader<S: StateMachine>(look: &Look<'_, S>) -> bool {
-    let Look { server, before, world, .. } = *look;
-    let clock = world.node(server.id()).clock;
-    let since_us = |heard_us| clock.shows_us(world.now_us()).saturating_sub(heard_us);
-    let true_us = |since_us: u64| since_us * TRUE_RATE_PPM / clock.rate_ppm();
-    let stick_us = server.settings().election_min_us.saturating_sub(1);
-    let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MOST_DRIFT_PPM);
-    before.led.is_some()
-        || server.heard_us().is_some_and(|heard_us| true_us(since_us(heard_us)) < stick_us)
 }

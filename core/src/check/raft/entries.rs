@@ -75,6 +75,11 @@ impl Entries {
         self.configurations.get(&(index, term))
     }
 
+    /// Whether any configuration was ever stored.
+    pub(super) fn has_configurations(&self) -> bool {
+        !self.configurations.is_empty()
+    }
+
     /// Every configuration that was ever stored, with the index and the term of its entry, in this
     /// order.
     pub(super) fn configurations(

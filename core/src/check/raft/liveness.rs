@@ -16,6 +16,10 @@
 //! [`settled`](super::settled); a lossy network may well cost a leader its place, and another
 //! election may take as long.
 //!
+//! Where members are down and the others are a majority, the same is due among these (§2: "fully
+//! functional as long as any majority of the servers are operational"), unless members are being
+//! changed. That is a check of its own, [`RaftCheck::MajoritySuffices`].
+//!
 //! The promise rests on clocks and on a network that gives elections a chance. The line is drawn
 //! by the slowest link between members, with three election timeouts to reason with:
 //!
@@ -28,7 +32,7 @@
 use super::Findings;
 use super::RaftCheck;
 use super::circumstances::Circumstances;
-use super::settled::{Course, Kept, Network, Settled};
+use super::settled::{Course, Kept, Network, Settled, Silences};
 use crate::check::Assumption;
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
@@ -58,10 +62,19 @@ struct Calm {
     /// When the last message from before it has arrived, in microseconds.
     quiet_us: u64,
     network: Network,
+    /// The members that are down.
+    absent: NodeSet,
+}
+
+impl Calm {
+    /// The check that it is for.
+    const fn check(&self) -> RaftCheck {
+        if self.absent.is_empty() { RaftCheck::Liveness } else { RaftCheck::MajoritySuffices }
+    }
 }
 
 /// The record.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Liveness {
     /// The servers of the cluster: several may share a world.
     watched: NodeSet,
@@ -70,17 +83,33 @@ pub(super) struct Liveness {
     /// A calm that has led to what it should, and what is due in it.
     settled: Option<(Calm, Settled)>,
     kept: Kept,
+    /// Whether it has settled while members were down.
+    suffices: bool,
+    silences: Silences,
 }
 
 impl Liveness {
     /// Of the cluster of these servers.
     pub(super) fn of(watched: NodeSet) -> Self {
-        Self { watched, calm: None, reached: false, settled: None, kept: Kept::default() }
+        Self {
+            watched,
+            calm: None,
+            reached: false,
+            settled: None,
+            kept: Kept::default(),
+            suffices: false,
+            silences: Silences::default(),
+        }
     }
 
     /// Whether a cluster that was left in peace, with all assumptions, has settled at least once.
     pub(super) const fn is_reached(&self) -> bool {
         self.reached
+    }
+
+    /// Whether it has done so while members were down.
+    pub(super) const fn suffices(&self) -> bool {
+        self.suffices
     }
 
     /// What was kept of what is due after that.
@@ -108,10 +137,13 @@ impl Liveness {
         (configuration, committed): (&Configuration, Index),
         circumstances: &Circumstances,
     ) {
-        let members = configuration.members();
+        let absent =
+            configuration.members().iter().filter(|member| !world.node(*member).up).collect();
+        let members = configuration.members().minus(absent);
         self.settled = None;
         let is_calm = !world.is_stream_held()
-            && is_in_peace(world, self.watched, (members, committed), circumstances);
+            && (absent.is_empty() || configuration.reached(members))
+            && is_in_peace(world, (self.watched, absent), (members, committed), circumstances);
         self.calm = is_calm.then(|| {
             let settings = settings(world);
             let bound_us = settings.map_or(0, |settings| BOUND * settings.election_max_us);
@@ -122,9 +154,9 @@ impl Liveness {
             let lossy = (!sound).then_some(Assumption::NetworkLossy);
             let missing = circumstances.stray().or(lossy);
             let quiet_us = since_us.max(world.now_us()).max(world.connections_settle_us());
-            let network = settings.map(|settings| Network::of(world, members, settings));
+            let network = settings.map(|settings| Network::of(world, (members, absent), settings));
             let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
-            Calm { until_us, missing, target: None, quiet_us, network }
+            Calm { until_us, missing, target: None, quiet_us, network, absent }
         });
     }
 
@@ -136,21 +168,24 @@ impl Liveness {
         circumstances: &Circumstances,
         findings: &mut Findings,
     ) {
-        let members = configuration.members();
+        let calm = self.calm.as_ref().or(self.settled.as_ref().map(|(calm, _)| calm));
+        let absent = calm.map_or(NodeSet::EMPTY, |calm| calm.absent);
+        let members = configuration.members().minus(absent);
         self.observe_settled(world, (members, committed), circumstances, findings);
         let Some(calm) = &mut self.calm else { return };
         if has_settled(calm, world, (self.watched, members)) {
             let calm = *calm;
-            self.reached |= calm.missing.is_none();
+            self.reached |= calm.missing.is_none() && absent.is_empty();
+            self.suffices |= calm.missing.is_none() && !absent.is_empty();
             self.calm = None;
             let goes_on = calm.missing.is_none() && calm.network.is_regular;
             self.settled = leader_of(world, self.watched).filter(|_| goes_on).map(|leader| {
                 let times = (world.now_us(), calm.quiet_us);
-                (calm, Settled::under(leader, configuration, calm.network, times))
+                (calm, Settled::under(leader, configuration, (calm.network, absent), times))
             });
         } else if world.now_us() <= calm.until_us {
             // It has time left.
-        } else if !is_in_peace(world, self.watched, (members, committed), circumstances)
+        } else if !is_in_peace(world, (self.watched, absent), (members, committed), circumstances)
             || leaves_somebody_out(world, self.watched, members)
         {
             // A leader began a change meanwhile, and whom it removes disturbs the others, or hears
@@ -162,7 +197,7 @@ impl Liveness {
             let stray = |member: &NodeId| leader.is_none_or(|of| !follows(world, *member, of));
             let nodes: Vec<NodeId> = members.iter().filter(stray).collect();
             let nodes = if nodes.is_empty() { members.iter().collect() } else { nodes };
-            findings.fail_unless(place, RaftCheck::Liveness, nodes, (term, None), world);
+            findings.fail_unless(place, calm.check(), nodes, (term, None), world);
             self.calm = None;
         }
     }
@@ -176,8 +211,15 @@ impl Liveness {
     ) {
         let Some((calm, settled)) = &mut self.settled else { return };
         let whom = (self.watched, in_force.0);
-        let is_in_peace = || is_in_peace(world, self.watched, in_force, circumstances);
-        match settled.observe(world, whom, is_in_peace, &mut self.kept, findings) {
+        let is_in_peace =
+            || is_in_peace(world, (self.watched, calm.absent), in_force, circumstances);
+        // The other checks speak of a cluster in which every member runs.
+        let kept = if calm.absent.is_empty() {
+            &mut self.kept
+        } else {
+            &mut Kept { leader_stays: true, ..Kept::default() }
+        };
+        match settled.observe(world, whom, is_in_peace, kept, findings) {
             Course::GoesOn => return,
             Course::Unsettled => {
                 // It may take as long again, once what was sent before the calm has arrived.
@@ -199,14 +241,22 @@ impl Liveness {
         findings: &mut Findings,
     ) {
         if let Some((_, settled)) = &self.settled {
-            settled.observe_party(node, ended, world, &mut self.kept, findings);
+            settled.observe_party(
+                node,
+                ended,
+                world,
+                (&mut self.kept, &mut self.silences),
+                findings,
+            );
         }
     }
 
     /// Notes that a calm has nothing to promise.
     pub(super) fn settle(&self, findings: &mut Findings) {
-        if let Some(missing) = self.calm.and_then(|calm| calm.missing) {
-            findings.void(RaftCheck::Liveness, missing);
+        if let Some(calm) = &self.calm
+            && let Some(missing) = calm.missing
+        {
+            findings.void(calm.check(), missing);
         }
     }
 }
@@ -214,10 +264,13 @@ impl Liveness {
 /// Whether nothing keeps the cluster from settling: what is in force is given.
 fn is_in_peace<S: StateMachine>(
     world: &World<Participant<S>>,
-    watched: NodeSet,
+    (watched, absent): (NodeSet, NodeSet),
     (members, committed): (NodeSet, Index),
     circumstances: &Circumstances,
 ) -> bool {
+    if !absent.is_empty() && changing(world, members, committed).next().is_some() {
+        return false;
+    }
     let needed = members.union(coming(world, members, committed));
     let staying = members.minus(leaving(world, members, committed));
     is_calm(world, (watched.minus(staying), needed), circumstances)

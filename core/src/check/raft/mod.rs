@@ -8,23 +8,30 @@
 //! - `elections`, `membership`, `reads`, `liveness`: what the dissertation adds.
 //! - `majority`: that majorities decide, counted on the disks.
 //! - `settled`: what is due once a cluster has settled.
+//! - `terms`, `office`, `changes`: when a term may begin, what a leader owes while it leads, and
+//!   that members change as was asked.
+//! - `hearing`: what each server was told, taken from the messages as they arrive.
 //! - `entries`: every entry that was ever stored, which logs may forget.
 //! - `circumstances`: what is switched on, and whether clocks are right.
 //! - `seen`: a server as it was before a step, and as it is after.
 //! - `monitor`: what calls them all.
 
 mod applied;
+mod changes;
 mod circumstances;
 mod elections;
 mod entries;
 mod figure_3;
+mod hearing;
 mod liveness;
 mod majority;
 mod membership;
 mod monitor;
+mod office;
 mod reads;
 mod seen;
 mod settled;
+mod terms;
 
 pub use super::lane::LaneState;
 pub use liveness::BOUND;
@@ -87,11 +94,35 @@ pub enum RaftCheck {
     AllApply,
     /// Once a cluster has settled, whoever asks is answered, as long as nothing is lost. §8
     RequestsAnswered,
+    /// A vote that is given, and entries that are confirmed, are on the disk of who says so. Figure
+    /// 2
+    PromisesStored,
+    /// A read outside the log is answered only if a majority has followed the leader since it was
+    /// begun, or within a lease. Dissertation §6.4
+    ReadConfirmed,
+    /// A leader sends heartbeats to every member. The election timer of the others begins anew when
+    /// they hear a leader or give a vote, and only then. §5.2
+    TimeoutsKept,
+    /// A term begins only with a campaign; with pre-vote, only if a majority would vote.
+    /// Dissertation §9.6
+    PreVoteFirst,
+    /// A leader steps down when it is no voter any more, and with check quorum when it has lost
+    /// touch with a majority. Dissertation §4.2.2, §6.2
+    LeaderResigns,
+    /// Who is to take over has the log and campaigns at once; else the transfer is given up.
+    /// Dissertation §3.10
+    TransferEnds,
+    /// The members become those that were asked for; with catch-up, a newcomer votes only once it
+    /// has the log. Dissertation §4.2.1
+    ChangeAsAsked,
+    /// While a minority is down, the others elect a leader, commit and answer. So no server
+    /// withholds a vote that it is free to give. §2
+    MajoritySuffices,
 }
 
 impl RaftCheck {
     /// Every check, in the order in which they are shown.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 27] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
         Self::LogMatching,
@@ -111,6 +142,14 @@ impl RaftCheck {
         Self::ChangeFinished,
         Self::AllApply,
         Self::RequestsAnswered,
+        Self::PromisesStored,
+        Self::ReadConfirmed,
+        Self::TimeoutsKept,
+        Self::PreVoteFirst,
+        Self::LeaderResigns,
+        Self::TransferEnds,
+        Self::ChangeAsAsked,
+        Self::MajoritySuffices,
     ];
 
     /// Every check that is made after each step, in the same order.
@@ -133,13 +172,21 @@ impl RaftCheck {
             | Self::ReadFreshness
             | Self::ConfigurationSafety
             | Self::LinearizableHistory
-            | Self::MajorityDecides => Kind::Always,
+            | Self::MajorityDecides
+            | Self::PromisesStored
+            | Self::ReadConfirmed
+            | Self::TimeoutsKept
+            | Self::PreVoteFirst
+            | Self::LeaderResigns
+            | Self::TransferEnds
+            | Self::ChangeAsAsked => Kind::Always,
             Self::LeaderElected | Self::EntryCommitted => Kind::Sometimes,
             Self::Liveness
             | Self::LeaderStays
             | Self::ChangeFinished
             | Self::AllApply
-            | Self::RequestsAnswered => Kind::Within,
+            | Self::RequestsAnswered
+            | Self::MajoritySuffices => Kind::Within,
         }
     }
 
@@ -166,6 +213,14 @@ impl RaftCheck {
             Self::ChangeFinished => "change_finished",
             Self::AllApply => "all_apply",
             Self::RequestsAnswered => "requests_answered",
+            Self::PromisesStored => "promises_stored",
+            Self::ReadConfirmed => "read_confirmed",
+            Self::TimeoutsKept => "timeouts_kept",
+            Self::PreVoteFirst => "pre_vote_first",
+            Self::LeaderResigns => "leader_resigns",
+            Self::TransferEnds => "transfer_ends",
+            Self::ChangeAsAsked => "change_as_asked",
+            Self::MajoritySuffices => "majority_suffices",
         }
     }
 }

@@ -14,6 +14,9 @@
 //! - whoever asks is answered, if the client's patience is long enough to find the leader, and to
 //!   have an entry stored.
 //!
+//! While members are down, a client may ask each of them in vain, but then comes to one that runs.
+//! Whatever is broken then counts against [`RaftCheck::MajoritySuffices`].
+//!
 //! All this begins when what happened before explains nothing any more: after two election
 //! timeouts a follower that was cut off has been heard, and a transfer of leadership is over.
 
@@ -48,10 +51,11 @@ impl Network {
     /// What the links, the disks and the timeouts come to.
     pub(super) fn of<S: StateMachine>(
         world: &World<Participant<S>>,
-        members: NodeSet,
+        (members, absent): (NodeSet, NodeSet),
         settings: &Settings,
     ) -> Self {
         let nodes = || (0..).zip(world.nodes()).map(|(place, _)| NodeId(place));
+        let nodes = || nodes().filter(|node| !absent.contains(*node));
         let is_member = |node: &NodeId| members.contains(*node);
         let link = |from: NodeId, to: NodeId| world.link(from, to);
         let loses = |from, to| {
@@ -70,9 +74,9 @@ impl Network {
         // A tenth is for clocks that run at different rates.
         let is_regular = !within().any(|(from, to)| loses(from, to))
             && (heartbeat_us + round_us) * 10 < election_min_us * 9;
-        let is_open = world.nodes().iter().all(|node| node.up && !node.paused)
-            && world.nodes().iter().all(|node| {
-                node.process.server().is_none_or(|server| members.contains(server.id()))
+        let is_open = nodes().all(|node| world.node(node).runs())
+            && nodes().all(|node| {
+                world.node(node).process.server().is_none_or(|server| members.contains(server.id()))
             })
             && pairs().all(|(from, to)| link(from, to).up && !loses(from, to));
         let there_us = longest_us(&mut pairs().map(delay_us));
@@ -104,6 +108,8 @@ pub(super) struct Settled {
     stored: NodeSet,
     applied_us: u64,
     network: Network,
+    /// The members that are down.
+    absent: NodeSet,
     /// From when on nothing from before explains anything, in microseconds.
     firm_us: u64,
     /// By when what was under way is finished, in microseconds.
@@ -128,12 +134,32 @@ pub(super) struct Kept {
     pub is_answered: bool,
 }
 
+/// For each client, by node: when it began the last operation that is over, in microseconds, and
+/// how many in a row were not answered.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Silences(Vec<(u64, u32)>);
+
+impl Silences {
+    /// An operation is over. How many in a row were not answered since then, in microseconds.
+    fn count(&mut self, client: NodeId, (begun_us, is_silent): (u64, bool), since_us: u64) -> u32 {
+        if self.0.len() <= client.index() {
+            self.0.resize(client.index() + 1, (0, 0));
+        }
+        let (last_us, count) = &mut self.0[client.index()];
+        if *last_us != begun_us {
+            let before = if *last_us < since_us { 0 } else { *count };
+            (*last_us, *count) = (begun_us, if is_silent { before + 1 } else { 0 });
+        }
+        *count
+    }
+}
+
 impl Settled {
     /// All follow this leader now. `quiet_us`: when the last message from before has arrived.
     pub(super) fn under<S: StateMachine>(
         leader: &Server<S>,
         configuration: &Configuration,
-        network: Network,
+        (network, absent): (Network, NodeSet),
         (now_us, quiet_us): (u64, u64),
     ) -> Self {
         let timeout_us = leader.settings().election_max_us;
@@ -144,6 +170,7 @@ impl Settled {
             stored: NodeSet::EMPTY,
             applied_us: now_us.max(quiet_us) + APPLIED_WITHIN * timeout_us,
             network,
+            absent,
             firm_us: now_us.max(quiet_us + 2 * timeout_us),
             until_us: now_us.max(quiet_us) + BOUND * timeout_us,
             is_finished: false,
@@ -151,6 +178,11 @@ impl Settled {
             is_voter: configuration.is_voter(leader.id()),
             quiet_until_us: 0,
         }
+    }
+
+    /// The check that fails where this one would in a whole cluster.
+    const fn check(&self, check: RaftCheck) -> RaftCheck {
+        if self.absent.is_empty() { check } else { RaftCheck::MajoritySuffices }
     }
 
     /// Whether there is still something to finish.
@@ -177,7 +209,12 @@ impl Settled {
             }
             let successor = leader_of(world, watched).map(Server::id);
             let nodes = [self.leader].into_iter().chain(successor).collect();
-            findings.fail(RaftCheck::LeaderStays, nodes, (Some(self.term), None), world);
+            findings.fail(
+                self.check(RaftCheck::LeaderStays),
+                nodes,
+                (Some(self.term), None),
+                world,
+            );
             return Course::Broken;
         };
         if is_firm {
@@ -191,8 +228,11 @@ impl Settled {
             let behind: Vec<NodeId> = self.stored.iter().filter(is_behind).collect();
             if !behind.is_empty() {
                 let place = (Some(self.term), Some(self.committed));
-                findings.fail(RaftCheck::AllApply, behind, place, world);
+                findings.fail(self.check(RaftCheck::AllApply), behind, place, world);
                 return Course::Broken;
+            }
+            if self.stored.is_empty() {
+                compare_machines(leader, members, world, findings);
             }
             kept.all_apply |= !self.stored.is_empty();
             self.committed = leader.commit_index();
@@ -205,7 +245,7 @@ impl Settled {
         }
         if self.gives_up(leader, world) {
             let place = (Some(self.term), None);
-            findings.fail(RaftCheck::ChangeFinished, vec![self.leader], place, world);
+            findings.fail(self.check(RaftCheck::ChangeFinished), vec![self.leader], place, world);
             return Course::Broken;
         }
         if self.is_finished {
@@ -226,7 +266,7 @@ impl Settled {
                 return Course::Unsettled;
             }
             let place = (Some(self.term), Some(leader.log().configuration_index()));
-            findings.fail(RaftCheck::ChangeFinished, vec![self.leader], place, world);
+            findings.fail(self.check(RaftCheck::ChangeFinished), vec![self.leader], place, world);
             return Course::Broken;
         }
         Course::GoesOn
@@ -276,18 +316,46 @@ impl Settled {
         node: NodeId,
         ended: Ended,
         world: &World<Participant<S>>,
-        kept: &mut Kept,
+        (kept, silences): (&mut Kept, &mut Silences),
         findings: &mut Findings,
     ) {
         let Some(answer_us) = self.network.answer_us else { return };
         if !self.is_finished || ended.begun_us < self.firm_us {
             return;
         }
-        if ended.is_answered {
-            kept.is_answered = true;
-        } else if ended.ended_us - ended.begun_us > answer_us {
+        let is_silent = !ended.is_answered && ended.ended_us - ended.begun_us > answer_us;
+        let is_broken = if self.absent.is_empty() {
+            kept.is_answered |= ended.is_answered;
+            is_silent
+        } else {
+            silences.count(node, (ended.begun_us, is_silent), self.firm_us) > self.absent.len() + 1
+        };
+        if is_broken {
             let nodes = vec![self.leader, node];
-            findings.fail(RaftCheck::RequestsAnswered, nodes, (Some(self.term), None), world);
+            findings.fail(
+                self.check(RaftCheck::RequestsAnswered),
+                nodes,
+                (Some(self.term), None),
+                world,
+            );
         }
+    }
+}
+
+/// Members that have applied as much as the leader have the same state, also if they came to it by
+/// a snapshot or a restart.
+fn compare_machines<S: StateMachine>(
+    leader: &Server<S>,
+    members: NodeSet,
+    world: &World<Participant<S>>,
+    findings: &mut Findings,
+) {
+    let servers = members.iter().filter_map(|member| world.node(member).process.server());
+    let mut level = servers.filter(|server| {
+        server.id() != leader.id() && server.last_applied() == leader.last_applied()
+    });
+    if let Some(other) = level.find(|server| server.machine() != leader.machine()) {
+        let place = (None, Some(leader.last_applied()));
+        findings.fail(RaftCheck::StateMachineSafety, vec![leader.id(), other.id()], place, world);
     }
 }

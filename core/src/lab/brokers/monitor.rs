@@ -6,10 +6,12 @@ use crate::broker::node::Node;
 use crate::check::broker::BrokerMonitor;
 use crate::check::{Check, Failure, Verdict};
 use crate::lab::Names;
-use crate::lab::machine::Machine;
+use crate::lab::machine::{Machine, Parcel};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::raft::view::{OwnView, RaftView};
 use crate::raft::Participant;
+use crate::raft::message::Message;
+use crate::sim::monitor::Coming;
 use crate::sim::world::{Stepped, World};
 
 impl RaftView {
@@ -27,6 +29,20 @@ impl RaftView {
 impl OwnMonitor for BrokerMonitor {
     fn copied(&self) -> Box<dyn OwnMonitor> {
         Box::new(self.clone())
+    }
+
+    fn foresee(
+        &mut self,
+        coming: &Coming<'_, Participant<Machine>>,
+        world: &World<Participant<Machine>>,
+    ) {
+        if let Coming::Message(flight) = coming
+            && let Message::Parcel(Parcel::Broker(packet)) = &flight.message
+            && let Some(node) = world.node(flight.id.to).process.own::<Node>()
+        {
+            let now_us = world.node(flight.id.to).clock.steady_us(world.now_us());
+            Self::foresee(self, (node, now_us), flight.id.from, packet);
+        }
     }
 
     fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {

@@ -36,7 +36,7 @@ pub enum BrokerStory {
 impl BrokerStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 38] = [
+    pub const ALL: [Self; 44] = [
         Self::FiftyRuns,
         Self::EveryHour,
         Self::TooLate,
@@ -75,6 +75,12 @@ impl BrokerStory {
         Self::Broken(Bug::CountInMemory),
         Self::Broken(Bug::DoneSaidOnce),
         Self::Broken(Bug::OldRingTrusted),
+        Self::Broken(Bug::SilenceFreesCredit),
+        Self::Broken(Bug::LateAckCounts),
+        Self::Broken(Bug::ExtendsOnce),
+        Self::Broken(Bug::LedgerForgets),
+        Self::Broken(Bug::GraceIgnored),
+        Self::Broken(Bug::FlushedOnce),
     ];
 
     /// Its name: that of its file.
@@ -147,6 +153,12 @@ const fn broken_name(bug: Bug) -> &'static str {
         Bug::CountInMemory => "queue-bug-count-in-memory",
         Bug::DoneSaidOnce => "queue-bug-done-said-once",
         Bug::OldRingTrusted => "queue-bug-old-ring-trusted",
+        Bug::SilenceFreesCredit => "queue-bug-silence-frees-credit",
+        Bug::LateAckCounts => "queue-bug-late-ack-counts",
+        Bug::ExtendsOnce => "queue-bug-extends-once",
+        Bug::LedgerForgets => "queue-bug-ledger-forgets",
+        Bug::GraceIgnored => "queue-bug-grace-ignored",
+        Bug::FlushedOnce => "queue-bug-flushed-once",
     }
 }
 
@@ -179,5 +191,11 @@ const fn broken_json(bug: Bug) -> &'static str {
         Bug::CountInMemory => include_str!("stories/queue-bug-count-in-memory.json"),
         Bug::DoneSaidOnce => include_str!("stories/queue-bug-done-said-once.json"),
         Bug::OldRingTrusted => include_str!("stories/queue-bug-old-ring-trusted.json"),
+        Bug::SilenceFreesCredit => include_str!("stories/queue-bug-silence-frees-credit.json"),
+        Bug::LateAckCounts => include_str!("stories/queue-bug-late-ack-counts.json"),
+        Bug::ExtendsOnce => include_str!("stories/queue-bug-extends-once.json"),
+        Bug::LedgerForgets => include_str!("stories/queue-bug-ledger-forgets.json"),
+        Bug::GraceIgnored => include_str!("stories/queue-bug-grace-ignored.json"),
+        Bug::FlushedOnce => include_str!("stories/queue-bug-flushed-once.json"),
     }
 }

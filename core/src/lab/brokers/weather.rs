@@ -4,18 +4,20 @@
 use super::BrokerConfig;
 use crate::broker::bug::Bug;
 use crate::broker::message::Order;
+use crate::broker::node::Node;
 use crate::broker::note::Note;
 use crate::broker::record::Draft;
 use crate::broker::ring::Placement;
 use crate::broker::setting::{Features, Setting, Sync};
 use crate::lab::Choice;
-use crate::lab::machine::{Own, Parcel};
+use crate::lab::machine::{Machine, Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Apart, Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather,
+    Aim, Apart, Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather,
     network_of,
 };
+use crate::raft::Participant;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -129,6 +131,16 @@ impl Weather for BrokerWeather {
         })
     }
 
+    /// A broker that takes messages over, or has several to copy; a consumer that waits for an
+    /// answer.
+    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+        match node.own::<Node>() {
+            Some(Node::Broker(broker)) => !broker.is_settled() || broker.uncopied() > 1,
+            Some(Node::Consumer(consumer)) => consumer.pending_acks().next().is_some(),
+            _ => false,
+        }
+    }
+
     fn family(&self, fault: u8) -> Option<Family> {
         match fault {
             PUT => Some(Family::Requests),
@@ -228,6 +240,7 @@ fn draw(dice: &mut Dice) -> Climate {
         rests_us: 100 * MILLISECOND_US,
         leaves_dead: dice.apart(Apart::LeaveDead).once_in(3),
         only_reads: false,
+        aim: Aim::default(),
     }
 }
 
@@ -335,6 +348,24 @@ fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
             own.consumers = 1;
             climate.lasts_us = Bounds::new(300 * MILLISECOND_US, 1_500 * MILLISECOND_US);
             climate.favour(&[Fault::Crash]);
+        }
+        Bug::SilenceFreesCredit | Bug::LateAckCounts | Bug::LedgerForgets => {
+            (own.features.visibility_us, own.features.extending) = (40 * MILLISECOND_US, false);
+            (own.features.late_acks, own.features.effects_once, own.ledger) = (false, true, true);
+            own.work_us = (10 * MILLISECOND_US, 60 * MILLISECOND_US);
+        }
+        Bug::ExtendsOnce => {
+            (own.features.visibility_us, own.features.extending) = (200 * MILLISECOND_US, true);
+            own.consumers = own.consumers.max(2);
+            climate.only(&[Fault::Own(PUT)]);
+        }
+        Bug::GraceIgnored => {
+            (own.features.grace_us, own.features.watched) = (1_000 * MILLISECOND_US, true);
+            climate.favour(&[Fault::Crash, Fault::Pause]);
+        }
+        Bug::FlushedOnce => {
+            own.features.sync = Sync::EverySecond;
+            climate.calm = true;
         }
         Bug::SlotReused | Bug::AckOnDelivery | Bug::AckAllBefore | Bug::BackOfLine => {}
     }

@@ -50,8 +50,13 @@ impl Area {
             Bug::StaleWriteBack
             | Bug::WriteBackWithoutData
             | Bug::EvictionNotAwaited
-            | Bug::WriteBackPostponed => Self::WriteBacks,
-            Bug::LeaseIgnored | Bug::ReclaimTooEarly | Bug::LossNotReported => Self::Failures,
+            | Bug::WriteBackPostponed
+            | Bug::FlushNotAwaited
+            | Bug::CapacityIgnored => Self::WriteBacks,
+            Bug::LeaseIgnored
+            | Bug::ReclaimTooEarly
+            | Bug::LossNotReported
+            | Bug::LeaseNeverOver => Self::Failures,
         }
     }
 

@@ -41,7 +41,7 @@ pub enum CacheStory {
 impl CacheStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 32] = [
+    pub const ALL: [Self; 35] = [
         Self::SilentUpgrade,
         Self::ReadModified,
         Self::UpgradeRace,
@@ -74,6 +74,9 @@ impl CacheStory {
         Self::Broken(Bug::ReclaimTooEarly),
         Self::Broken(Bug::LossNotReported),
         Self::Broken(Bug::WriteBackPostponed),
+        Self::Broken(Bug::FlushNotAwaited),
+        Self::Broken(Bug::CapacityIgnored),
+        Self::Broken(Bug::LeaseNeverOver),
     ];
 
     /// Its name: that of its file.
@@ -141,6 +144,9 @@ const fn broken_name(bug: Bug) -> &'static str {
         Bug::ReclaimTooEarly => "cache-bug-reclaim-too-early",
         Bug::LossNotReported => "cache-bug-loss-not-reported",
         Bug::WriteBackPostponed => "cache-bug-write-back-postponed",
+        Bug::FlushNotAwaited => "cache-bug-flush-not-awaited",
+        Bug::CapacityIgnored => "cache-bug-capacity-ignored",
+        Bug::LeaseNeverOver => "cache-bug-lease-never-over",
     }
 }
 
@@ -168,5 +174,8 @@ const fn broken_json(bug: Bug) -> &'static str {
         Bug::ReclaimTooEarly => include_str!("stories/cache-bug-reclaim-too-early.json"),
         Bug::LossNotReported => include_str!("stories/cache-bug-loss-not-reported.json"),
         Bug::WriteBackPostponed => include_str!("stories/cache-bug-write-back-postponed.json"),
+        Bug::FlushNotAwaited => include_str!("stories/cache-bug-flush-not-awaited.json"),
+        Bug::CapacityIgnored => include_str!("stories/cache-bug-capacity-ignored.json"),
+        Bug::LeaseNeverOver => include_str!("stories/cache-bug-lease-never-over.json"),
     }
 }

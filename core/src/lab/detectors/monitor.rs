@@ -3,12 +3,15 @@
 use super::view::{DetectorsView, detectors_view};
 use crate::check::detector::DetectorMonitor;
 use crate::check::{Check, Failure, Verdict};
+use crate::detector::message::Packet;
 use crate::detector::node::Node;
-use crate::lab::Names;
-use crate::lab::machine::Machine;
+use crate::lab::machine::{Machine, Parcel};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::raft::view::{OwnView, RaftView};
+use crate::lab::{Choice, Names};
 use crate::raft::Participant;
+use crate::raft::message::Message;
+use crate::sim::monitor::Coming;
 use crate::sim::world::{Stepped, World};
 
 impl RaftView {
@@ -23,13 +26,34 @@ impl RaftView {
     }
 }
 
+/// What a message says, if it is of the detectors.
+const fn packet(message: &Message<Machine>) -> Option<&Packet> {
+    if let Message::Parcel(Parcel::Detector(packet)) = message { Some(packet) } else { None }
+}
+
 impl OwnMonitor for DetectorMonitor {
     fn copied(&self) -> Box<dyn OwnMonitor> {
         Box::new(self.clone())
     }
 
+    fn foresee(
+        &mut self,
+        coming: &Coming<'_, Participant<Machine>>,
+        _: &World<Participant<Machine>>,
+    ) {
+        match coming {
+            Coming::Message(flight) => {
+                if let Some(packet) = packet(&flight.message) {
+                    self.foresee_message(flight.id, packet);
+                }
+            }
+            Coming::Choice(Choice::Set { .. }) => self.foresee_setting(),
+            Coming::Choice(_) => {}
+        }
+    }
+
     fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
-        Self::observe(self, stepped, world, Participant::own::<Node>);
+        Self::observe(self, stepped, world, Participant::own::<Node>, packet);
     }
 
     fn verdict(&self, check: Check) -> Verdict {

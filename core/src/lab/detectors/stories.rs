@@ -30,7 +30,7 @@ pub enum DetectorStory {
 impl DetectorStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 25] = [
+    pub const ALL: [Self; 33] = [
         Self::DeadSlowCut,
         Self::ThreeEights,
         Self::SickAccuser,
@@ -56,6 +56,14 @@ impl DetectorStory {
         Self::Broken(Bug::HearsayRevives),
         Self::Broken(Bug::RestartUnheard),
         Self::Broken(Bug::RandomTarget),
+        Self::Broken(Bug::FloorIgnored),
+        Self::Broken(Bug::LatestDeadline),
+        Self::Broken(Bug::BeatsWhileStuck),
+        Self::Broken(Bug::SuspicionRunsOn),
+        Self::Broken(Bug::NackIsAck),
+        Self::Broken(Bug::DoubtStays),
+        Self::Broken(Bug::GoodNewsKept),
+        Self::Broken(Bug::NumberKeptOnce),
     ];
 
     /// Its name: that of its file.
@@ -112,6 +120,14 @@ const fn broken_name(bug: Bug) -> &'static str {
         Bug::HearsayRevives => "detector-bug-hearsay-revives",
         Bug::RestartUnheard => "detector-bug-restart-unheard",
         Bug::RandomTarget => "detector-bug-random-target",
+        Bug::FloorIgnored => "detector-bug-floor-ignored",
+        Bug::LatestDeadline => "detector-bug-latest-deadline",
+        Bug::BeatsWhileStuck => "detector-bug-beats-while-stuck",
+        Bug::SuspicionRunsOn => "detector-bug-suspicion-runs-on",
+        Bug::NackIsAck => "detector-bug-nack-is-ack",
+        Bug::DoubtStays => "detector-bug-doubt-stays",
+        Bug::GoodNewsKept => "detector-bug-good-news-kept",
+        Bug::NumberKeptOnce => "detector-bug-number-kept-once",
     }
 }
 
@@ -134,5 +150,13 @@ const fn broken_json(bug: Bug) -> &'static str {
         Bug::HearsayRevives => include_str!("stories/detector-bug-hearsay-revives.json"),
         Bug::RestartUnheard => include_str!("stories/detector-bug-restart-unheard.json"),
         Bug::RandomTarget => include_str!("stories/detector-bug-random-target.json"),
+        Bug::FloorIgnored => include_str!("stories/detector-bug-floor-ignored.json"),
+        Bug::LatestDeadline => include_str!("stories/detector-bug-latest-deadline.json"),
+        Bug::BeatsWhileStuck => include_str!("stories/detector-bug-beats-while-stuck.json"),
+        Bug::SuspicionRunsOn => include_str!("stories/detector-bug-suspicion-runs-on.json"),
+        Bug::NackIsAck => include_str!("stories/detector-bug-nack-is-ack.json"),
+        Bug::DoubtStays => include_str!("stories/detector-bug-doubt-stays.json"),
+        Bug::GoodNewsKept => include_str!("stories/detector-bug-good-news-kept.json"),
+        Bug::NumberKeptOnce => include_str!("stories/detector-bug-number-kept-once.json"),
     }
 }

@@ -2,16 +2,19 @@
 //! still.
 
 use crate::detector::bug::Bug;
-use crate::detector::message::Order;
+use crate::detector::message::{Group, Order};
+use crate::detector::node::Node;
 use crate::detector::setting::{Features, Sender, Setting};
 use crate::lab::Choice;
 use crate::lab::detectors::DetectorConfig;
-use crate::lab::machine::{Own, Parcel};
+use crate::lab::machine::{Machine, Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather, network_of,
+    Aim, Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, Weather,
+    network_of,
 };
+use crate::raft::Participant;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -88,6 +91,16 @@ impl Weather for DetectorsWeather {
     /// Anybody: that is what the others are to find out.
     fn spares(&self, _: &RaftConfig, node: NodeId) -> bool {
         node.0 > 0
+    }
+
+    /// A node that suspects another one.
+    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+        node.own::<Node>().is_some_and(|node| {
+            let suspects = |about| {
+                Group::ALL.iter().any(|group| node.group(*group).member(about).suspicion.is_some())
+            };
+            node.setup().others().any(suspects)
+        })
     }
 
     fn family(&self, fault: u8) -> Option<Family> {
@@ -189,6 +202,7 @@ fn draw(dice: &mut Dice) -> Climate {
         rests_us: 100 * MILLISECOND_US,
         leaves_dead: dice.once_in(2),
         only_reads: false,
+        aim: Aim::default(),
     }
 }
 
@@ -282,6 +296,22 @@ fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
             climate.favour(&[Fault::Pause, Fault::Crash]);
         }
         Bug::RandomTarget => features.swim = true,
+        Bug::FloorIgnored | Bug::LatestDeadline => {
+            (features.heartbeats, features.floor_us) = (true, features.beat_us / 2);
+            climate.favour(&[Fault::Pause]);
+        }
+        Bug::BeatsWhileStuck => {
+            (features.heartbeats, features.sent_by) = (true, Sender::Worker);
+            climate.favour(&[Fault::Own(STOP)]);
+        }
+        Bug::NackIsAck | Bug::DoubtStays | Bug::SuspicionRunsOn | Bug::GoodNewsKept => {
+            (features.lifeguard, features.helpers, features.suspicion) = (true, 3, 4);
+            climate.favour(&[Fault::Pause]);
+        }
+        Bug::NumberKeptOnce => {
+            (features.swim, features.kept_number) = (true, true);
+            climate.favour(&[Fault::Pause, Fault::Crash]);
+        }
         Bug::DeafToRefutation
         | Bug::SilentToFailed
         | Bug::RaisedByOthers

@@ -9,7 +9,7 @@ use crate::lab::machine::Own;
 use crate::lab::raft::RaftConfig;
 use crate::lab::registry::OwnConfig;
 use crate::lab::weather::{
-    Climate, Demand, Dice, Directed, Director, Fault, Often, Shrinker, Weather, network_of,
+    Aim, Climate, Demand, Dice, Directed, Director, Fault, Often, Shrinker, Weather, network_of,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
@@ -76,6 +76,7 @@ impl Weather for GeneralsWeather {
             rests_us: hour_us,
             leaves_dead: false,
             only_reads: false,
+            aim: Aim::default(),
         })
     }
 

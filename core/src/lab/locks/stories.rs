@@ -43,7 +43,7 @@ pub enum LockStory {
 impl LockStory {
     /// Every story, in the order in which they are listed: broken rules come last, in the order of
     /// the bugs' numbers.
-    pub const ALL: [Self; 35] = [
+    pub const ALL: [Self; 41] = [
         Self::OppositeOrder,
         Self::Ring,
         Self::BothUpgrade,
@@ -79,6 +79,12 @@ impl LockStory {
         Self::Broken(Bug::GrantToldOnce),
         Self::Broken(Bug::OfficeWithoutLeases),
         Self::Broken(Bug::RenewTooLate),
+        Self::Broken(Bug::LimitOutlivesWait),
+        Self::Broken(Bug::AgesOfHoldersOnly),
+        Self::Broken(Bug::EndedSessionReopens),
+        Self::Broken(Bug::LostSessionIgnored),
+        Self::Broken(Bug::StaleReadKept),
+        Self::Broken(Bug::ReadersShutOut),
     ];
 
     /// Its name: that of its file.
@@ -150,6 +156,12 @@ const fn broken_name(bug: Bug) -> &'static str {
         Bug::GrantToldOnce => "lock-bug-grant-told-once",
         Bug::OfficeWithoutLeases => "lock-bug-office-without-leases",
         Bug::RenewTooLate => "lock-bug-renew-too-late",
+        Bug::LimitOutlivesWait => "lock-bug-limit-outlives-wait",
+        Bug::AgesOfHoldersOnly => "lock-bug-ages-of-holders-only",
+        Bug::EndedSessionReopens => "lock-bug-ended-session-reopens",
+        Bug::LostSessionIgnored => "lock-bug-lost-session-ignored",
+        Bug::StaleReadKept => "lock-bug-stale-read-kept",
+        Bug::ReadersShutOut => "lock-bug-readers-shut-out",
     }
 }
 
@@ -177,5 +189,11 @@ const fn broken_json(bug: Bug) -> &'static str {
         Bug::GrantToldOnce => include_str!("stories/lock-bug-grant-told-once.json"),
         Bug::OfficeWithoutLeases => include_str!("stories/lock-bug-office-without-leases.json"),
         Bug::RenewTooLate => include_str!("stories/lock-bug-renew-too-late.json"),
+        Bug::LimitOutlivesWait => include_str!("stories/lock-bug-limit-outlives-wait.json"),
+        Bug::AgesOfHoldersOnly => include_str!("stories/lock-bug-ages-of-holders-only.json"),
+        Bug::EndedSessionReopens => include_str!("stories/lock-bug-ended-session-reopens.json"),
+        Bug::LostSessionIgnored => include_str!("stories/lock-bug-lost-session-ignored.json"),
+        Bug::StaleReadKept => include_str!("stories/lock-bug-stale-read-kept.json"),
+        Bug::ReadersShutOut => include_str!("stories/lock-bug-readers-shut-out.json"),
     }
 }

@@ -7,7 +7,7 @@
 
 use super::LockConfig;
 use crate::lab::Choice;
-use crate::lab::machine::Own;
+use crate::lab::machine::{Machine, Own};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
@@ -21,6 +21,7 @@ use crate::lock::parcel::Order;
 use crate::lock::policy::{Policy, Victim};
 use crate::lock::script::{Script, Step};
 use crate::lock::setting::{Features, Setting};
+use crate::raft::Participant;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
@@ -105,6 +106,20 @@ impl Weather for LockWeather {
         climate.own_settable.retain(|(setting, _)| *setting != fencing);
     }
 
+    /// A leader that has proposed something by itself, and a client that waits while it holds a
+    /// lock.
+    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+        if let Some(server) = node.server() {
+            let last = server
+                .log()
+                .entry(server.log().last_index())
+                .filter(|_| server.last_applied() < server.log().last_index());
+            return server.is_leader() && last.is_some_and(|entry| entry.proposal.client.is_none());
+        }
+        let client = node.lock_party().and_then(|party| party.client());
+        client.is_some_and(|client| client.asks().is_some() && client.holds().next().is_some())
+    }
+
     fn family(&self, fault: u8) -> Option<Family> {
         match fault {
             SLEEP | DOZE => Some(Family::Pauses),
@@ -186,11 +201,15 @@ fn draw(climate: &mut Climate, dice: &mut Dice) {
         back_off_us: dice.scale(2, 64) * MILLISECOND_US,
     });
     let mut apart = dice.apart(Apart::LongRest);
-    if climate.calm && apart.once_in(8) {
+    if climate.calm && apart.once_in(6) {
         if let Some(locks) = climate.config.locks_mut() {
             locks.features.lease_us = apart.scale(100, 400) * MILLISECOND_US;
         }
         rest(climate);
+        // Who asks for nothing lives by its renewals alone.
+        if apart.once_in(2) {
+            climate.config.load_us = Some(climate.rests_us);
+        }
     }
     for fault in FAULTS.map(Fault::Own) {
         climate.weights[fault.place()] = if dice.once_in(2) { 0 } else { dice.scale(1, 64) };
@@ -224,7 +243,11 @@ fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
         | Bug::WrongVictim
         | Bug::RetryForgetsAge
         | Bug::DieForYounger
-        | Bug::OldestGivesWay => be_crowded(bug, climate, dice),
+        | Bug::OldestGivesWay
+        | Bug::LimitOutlivesWait
+        | Bug::AgesOfHoldersOnly
+        | Bug::StaleReadKept
+        | Bug::ReadersShutOut => be_crowded(bug, climate, dice),
         Bug::BlindToQueues => {
             // Nobody meddles for a while: a leader has its rounds to go, and those who wait must
             // call for that.
@@ -260,7 +283,7 @@ fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
         Bug::GrantTwice | Bug::UpgradeKeepsToken | Bug::ReleaseUnchecked => {
             climate.favour(&[Fault::Own(ORDER)]);
         }
-        Bug::VaultForgetsReads => {
+        Bug::VaultForgetsReads | Bug::EndedSessionReopens | Bug::LostSessionIgnored => {
             locks.features.lease_us = 100 * MILLISECOND_US;
             climate.favour(&[Fault::Own(SLEEP), Fault::Own(DOZE)]);
         }
@@ -304,7 +327,7 @@ fn be_crowded(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
             locks.scripts = (0..).zip(scripts.expect("few steps")).collect();
             locks.features.policy = Policy::Detect;
         }
-        Bug::DieForYounger => {
+        Bug::DieForYounger | Bug::AgesOfHoldersOnly => {
             locks.features.policy = Policy::WaitDie;
             climate.own_settable.clear();
         }
@@ -371,7 +394,8 @@ fn strike(director: &mut Director, run: &mut Directed, fault: u8) {
             director.crash_for_a_while(run, client);
         }
         ORDER => {
-            let operation = Order::Run(script(&mut director.dice, &locks.resources)).into();
+            let operation =
+                Order::Run(script(&mut director.dice, &locks.resources, lease_us)).into();
             director.act(run, Choice::Operate { node: client, operation });
         }
         STOP => {
@@ -394,7 +418,7 @@ fn client(director: &mut Director) -> NodeId {
 }
 
 /// What nobody in their right mind would write, now and then.
-fn script(dice: &mut Dice, resources: &[Resource]) -> Script {
+fn script(dice: &mut Dice, resources: &[Resource], lease_us: u64) -> Script {
     let mut steps = Vec::new();
     for _ in 0..dice.between(1, LONGEST_SCRIPT) {
         let resource = resources[dice.place(resources.len())].clone();
@@ -410,8 +434,22 @@ fn script(dice: &mut Dice, resources: &[Resource]) -> Script {
             10 => Step::ReleaseAll,
             11..=12 => Step::Write { resource: Some(resource), token: None },
             13 => Step::Read { resource: Some(resource), token: None },
+            // Now and then for longer than a lease.
+            14 if waits => Step::Work {
+                time_us: dice.between(lease_us / 4, 2 * lease_us) / MILLISECOND_US * MILLISECOND_US,
+            },
             _ => Step::Work { time_us: dice.scale(1, 32) * MILLISECOND_US },
         });
+    }
+    // Read, let go, and come again: what was read is out of date by then.
+    if dice.once_in(8) {
+        let (resource, mode) = (resources[dice.place(resources.len())].clone(), Mode::Exclusive);
+        let lock = Step::Lock { resource: resource.clone(), mode, within_us: None };
+        let (read, write) = (
+            Step::Read { resource: None, token: None },
+            Step::Write { resource: None, token: None },
+        );
+        steps = vec![lock.clone(), read, Step::Release { resource }, lock, write];
     }
     Script::new(steps).expect("few steps, and all with a subject")
 }

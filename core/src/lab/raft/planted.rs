@@ -46,7 +46,10 @@ impl Area {
             | Bug::VoteForStaleLog
             | Bug::NoStepDown
             | Bug::VoteDespiteLeader
-            | Bug::HeartbeatsIgnored => Self::Elections,
+            | Bug::HeartbeatsIgnored
+            | Bug::PreVoteRaisesTerm
+            | Bug::OneFollowerEnough
+            | Bug::TransferNeverEnds => Self::Elections,
             Bug::LeaderDropsEntries
             | Bug::NoConsistencyCheck
             | Bug::AnswerBeforeSync
@@ -56,7 +59,8 @@ impl Area {
             | Bug::CommitOldTerm
             | Bug::CommitGoesBack
             | Bug::CountWhenSent
-            | Bug::CommitNeedsEntries => Self::Commitment,
+            | Bug::CommitNeedsEntries
+            | Bug::WaitsForAll => Self::Commitment,
             Bug::ReadWithoutQuorum
             | Bug::ReadBeforeCommit
             | Bug::LeaseAfterTransfer
@@ -65,7 +69,8 @@ impl Area {
             | Bug::TwoChangesAtOnce
             | Bug::CountNewMajorityOnly
             | Bug::CountLearners
-            | Bug::JointNotLeft => Self::Membership,
+            | Bug::JointNotLeft
+            | Bug::NewcomerVotesAtOnce => Self::Membership,
             Bug::SnapshotForgetsSessions | Bug::SnapshotForgetsMembers | Bug::SnapshotDropsLog => {
                 Self::Snapshots
             }
@@ -84,7 +89,8 @@ impl Area {
 pub fn needs(bug: Bug) -> Features {
     let usual = Features::default();
     match bug {
-        Bug::VoteDespiteLeader => Features { check_quorum: true, ..usual },
+        Bug::PreVoteRaisesTerm => Features { pre_vote: true, ..usual },
+        Bug::VoteDespiteLeader | Bug::OneFollowerEnough => Features { check_quorum: true, ..usual },
         Bug::ReadWithoutQuorum | Bug::ReadBeforeCommit | Bug::OneReadWaits => {
             Features { reads: Reads::ReadIndex, ..usual }
         }
@@ -94,7 +100,7 @@ pub fn needs(bug: Bug) -> Features {
         Bug::CountNewMajorityOnly | Bug::JointNotLeft => {
             Features { joint_consensus: true, ..usual }
         }
-        Bug::CountLearners => Features { catch_up: true, ..usual },
+        Bug::CountLearners | Bug::NewcomerVotesAtOnce => Features { catch_up: true, ..usual },
         Bug::SnapshotForgetsSessions => {
             Features { snapshot_every: 5, sessions: true, retries: true, ..usual }
         }

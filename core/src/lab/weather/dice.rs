@@ -23,6 +23,12 @@ pub(in crate::lab) enum Apart {
     OnlyRead = 81,
     /// Whether everybody rests for long, and for how long.
     LongRest = 82,
+    /// Whether faults wait for a node that is in the middle of something.
+    Ambush = 83,
+    /// Whether one node is lost for good when all else is mended.
+    LoseOne = 84,
+    /// How often messages are doubled that are no requests.
+    Double = 85,
 }
 
 /// A source of numbers that follow from a seed.

@@ -6,8 +6,9 @@ use super::dice::Dice;
 use super::director::{Director, Run};
 use super::shrink::Shrinker;
 use super::{AnyBug, Demand, Family};
-use crate::lab::machine::{Own, Parcel};
+use crate::lab::machine::{Machine, Own, Parcel};
 use crate::lab::raft::RaftConfig;
+use crate::raft::Participant;
 use crate::sim::process::NodeId;
 
 /// What each lab adds to the weather that befalls every cluster.
@@ -30,6 +31,17 @@ pub(in crate::lab) trait Weather: Sync {
     /// others that have names.
     fn spares(&self, config: &RaftConfig, node: NodeId) -> bool {
         node.0 >= config.names().servers
+    }
+
+    /// Whether a node is in the middle of something that is soon over, so that chance would seldom
+    /// find it there.
+    fn is_exposed(&self, _: &Participant<Machine>) -> bool {
+        false
+    }
+
+    /// The node that is lost for good when all else is mended, if the others can do without it.
+    fn dispensable(&self, _: &mut Director, _: &Run) -> Option<NodeId> {
+        None
     }
 
     /// Does what a kind of fault comes to that only this lab has.

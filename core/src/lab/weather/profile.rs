@@ -42,6 +42,20 @@ pub(in crate::lab) fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
             climate.only(&[Fault::Operate, Fault::CrashLeader]);
             climate.settle();
         }
+        Bug::PreVoteRaisesTerm | Bug::OneFollowerEnough => {
+            let features = &mut climate.config.features;
+            (features.pre_vote, features.check_quorum) = (true, true);
+            climate.favour(&[Fault::Isolate, Fault::Partition]);
+        }
+        Bug::TransferNeverEnds => climate.favour(&[Fault::SlowTransfer, Fault::Crash]),
+        Bug::NewcomerVotesAtOnce => {
+            climate.config.features.catch_up = true;
+            climate.favour(&[Fault::Reconfigure, Fault::Crash]);
+        }
+        Bug::WaitsForAll => {
+            climate.aim.loses_one = true;
+            climate.settle();
+        }
         Bug::NoStepDown | Bug::SilentToOldLeader => {
             climate.favour(&[Fault::Isolate, Fault::Campaign, Fault::Partition]);
         }

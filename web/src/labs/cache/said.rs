@@ -22,7 +22,7 @@ pub(crate) static WORDS: CacheWords = CacheWords;
 impl LabWords for CacheWords {
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
         let Check::Cache(check) = check else { return [""; 2] };
-        [language.cache_check(check), language.cache_check_meaning(check)]
+        language.cache_check(check)
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {

@@ -1,7 +1,8 @@
-//! What consumers and producers do, and what they hear.
+//! What consumers, producers and the ledger do, and what they hear.
 
 use super::BrokerMonitor;
 use crate::broker::consumer::{Consumer, Outcome};
+use crate::broker::ledger::Ledger;
 use crate::broker::producer::Producer;
 use crate::broker::record::{Id, Record, State};
 use crate::check::Now;
@@ -103,6 +104,23 @@ impl BrokerMonitor {
                 }
                 self.hear_stored(node, id, now);
             }
+        }
+    }
+
+    /// The ledger is about to be asked for the effect of a message.
+    pub(super) fn foresee_booking(&mut self, ledger: &Ledger, id: Id) {
+        let booked = self.booked.get_or_insert_default();
+        let is_known = booked.contains(&id) && self.features.effects_once;
+        booked.insert(id);
+        self.booking = Some((id, ledger.effects(id) + u32::from(!is_known)));
+    }
+
+    pub(super) fn observe_ledger(&mut self, ledger: &Ledger, now: Now) {
+        self.booked.get_or_insert_default();
+        if let Some((id, effects)) = self.booking.take()
+            && ledger.effects(id) != effects
+        {
+            self.fail(None, BrokerCheck::EffectOnce, vec![ledger.setup().node], id, now);
         }
     }
 

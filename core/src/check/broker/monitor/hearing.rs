@@ -6,18 +6,26 @@ use crate::broker::member::Broker;
 use crate::broker::node::Node;
 use crate::broker::record::{Id, State};
 use crate::broker::store::Entry;
+use crate::check::broker::BrokerCheck;
 use crate::sim::process::{NodeId, Process};
+use crate::sim::time::MILLISECOND_US;
 use crate::sim::world::World;
+
+/// How many syncs a write may take by a clock that runs fast, the one before it included.
+const WRITING: u64 = 8;
 
 impl BrokerMonitor {
     /// Reads what a broker has written since the last time, whether or not it is on the disk.
-    pub(super) fn hear(&mut self, node: NodeId, broker: &Broker) {
+    pub(super) fn hear(&mut self, node: NodeId, broker: &Broker, now_us: u64) {
         let written = broker.written();
         let from = std::mem::replace(&mut self.disks[node.index()].heard, written);
         if from > written {
             self.forget_leaving(node);
         }
-        for entry in broker.entries(from) {
+        for (place, entry) in (from..).zip(broker.entries(from)) {
+            if let Entry::Stored(id, _) | Entry::StateChanged(id, _) = entry {
+                self.disks[node.index()].unsynced.get_or_insert((place, *id, now_us));
+            }
             match entry {
                 Entry::Stored(id, record) => {
                     if let Some(message) = self.messages.get_mut(id) {
@@ -33,6 +41,19 @@ impl BrokerMonitor {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Looks whether a change waits for the disk for longer than is set, at this time of the
+    /// broker's steady clock, in microseconds.
+    pub(super) fn judge_sync<P: Process>(&mut self, node: NodeId, now_us: u64, world: &World<P>) {
+        let disk = &mut self.disks[node.index()];
+        disk.unsynced =
+            disk.unsynced.filter(|(place, ..)| world.node(node).runs() && !disk.has(*place));
+        let Some((_, id, since_us)) = disk.unsynced else { return };
+        let writing_us = WRITING * world.surroundings().sync_max_us;
+        if now_us > since_us + self.features.sync.every_us() + writing_us + MILLISECOND_US {
+            self.fail(None, BrokerCheck::SyncedInTime, vec![node], id, world.into());
         }
     }
 

@@ -20,18 +20,21 @@ mod strike;
 
 use super::CacheConfig;
 use crate::cache::setting::{Features, Setting};
+use crate::cache::state::CacheState;
 use crate::cache::table::Interconnect;
 use crate::cache::workload::{Pattern, Workload};
 use crate::check::MOST_DRIFT_PPM;
-use crate::lab::machine::{Own, Parcel};
+use crate::lab::machine::{Machine, Own, Parcel};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
-    Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, USUAL_STEPS,
+    Aim, Climate, Demand, Dice, Directed, Director, Family, Fault, Often, Shrinker, USUAL_STEPS,
     Weather, network_of,
 };
+use crate::raft::Participant;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::process::NodeId;
 use crate::sim::random::Probability;
 use crate::sim::time::MILLISECOND_US;
 
@@ -86,6 +89,30 @@ pub(in crate::lab) static WEATHER: CacheWeather = CacheWeather;
 impl Weather for CacheWeather {
     fn draw(&self, dice: &mut Dice, demand: Demand) -> Option<Climate> {
         Some(draw(dice, demand))
+    }
+
+    /// A cache that is giving a copy up, or waits for others to give up theirs.
+    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+        let is_between = |state: CacheState| {
+            state.is_given_up() && state != CacheState::I
+                || state.awaits_acks() && !state.awaits_data()
+        };
+        let cache = node.cache_node().and_then(|node| node.cache());
+        cache.is_some_and(|cache| {
+            cache.controller().lines().iter().any(|line| is_between(line.state))
+        })
+    }
+
+    /// A cache that has copies, where there are leases.
+    fn dispensable(&self, director: &mut Director, run: &Directed) -> Option<NodeId> {
+        let config = director
+            .climate
+            .config
+            .cache()
+            .filter(|cache| cache.features.lease_us > 0 && !cache.is_bus())?
+            .clone();
+        director.climate.rests_us += config.features.lease_us / 2;
+        strike::holder(director, run, &config, CacheState::may_read).map(|(node, _)| node)
     }
 
     fn family(&self, fault: u8) -> Option<Family> {
@@ -162,6 +189,7 @@ fn draw(dice: &mut Dice, demand: Demand) -> Climate {
         rests_us: 8 * longest_us,
         leaves_dead: false,
         only_reads: false,
+        aim: Aim::default(),
     };
     draw_settable(&mut climate, dice);
     be_fair(&mut climate);

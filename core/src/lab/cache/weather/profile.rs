@@ -21,7 +21,9 @@ pub(super) fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
         | Bug::SharerForgotten
         | Bug::SharedWritten
         | Bug::WriteBackWithoutData
-        | Bug::EvictionNotAwaited => be_crowded(climate, dice),
+        | Bug::EvictionNotAwaited
+        | Bug::FlushNotAwaited
+        | Bug::CapacityIgnored => be_crowded(climate, dice),
         Bug::InvalidationsNotAwaited
         | Bug::AckCountShort
         | Bug::OwnerNotChanged
@@ -51,6 +53,12 @@ pub(super) fn lean(bug: Bug, climate: &mut Climate, dice: &mut Dice) {
             with_leases(climate, dice);
             be_crowded(climate, dice);
             climate.favour(&[Fault::Own(CRASH_OWNER), Fault::Own(CUT_OFF), Fault::Own(NAP)]);
+        }
+        Bug::LeaseNeverOver => {
+            with_leases(climate, dice);
+            be_crowded(climate, dice);
+            be_calm(climate, dice);
+            climate.aim.loses_one = true;
         }
         Bug::WriteBackPostponed => {
             let within_ms = dice.scale(2, 64);

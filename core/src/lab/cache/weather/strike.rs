@@ -63,7 +63,7 @@ pub(super) fn strike(director: &mut Director, run: &mut Run, fault: u8) {
 }
 
 /// A cache that has a copy in such a state, and which.
-fn holder(
+pub(super) fn holder(
     director: &mut Director,
     run: &Run,
     config: &CacheConfig,

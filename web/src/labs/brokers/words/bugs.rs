@@ -82,12 +82,6 @@ impl Language {
                      selesai.",
                 ),
             ],
-            _ => self.queue_bug_in_work(bug),
-        }
-    }
-
-    const fn queue_bug_in_work(self, bug: Bug) -> [&'static str; 2] {
-        match bug {
             Bug::AckOnDelivery => [
                 choose!(
                     self,
@@ -97,7 +91,8 @@ impl Language {
                 choose!(
                     self,
                     "If the consumer crashes, the work is not done, and nobody else is given it.",
-                    "Jika consumer crash, pekerjaan belum selesai, dan tak diberikan ke yang lain.",
+                    "Jika consumer crash, pekerjaan belum selesai, dan tak diberikan ke yang \
+                     lain.",
                 ),
             ],
             Bug::AckAllBefore => [
@@ -162,12 +157,6 @@ impl Language {
                     "Consumer lain diberi pesan yang sama, dan pekerjaan dilakukan dua kali.",
                 ),
             ],
-            _ => self.queue_bug_on_ring(bug),
-        }
-    }
-
-    const fn queue_bug_on_ring(self, bug: Bug) -> [&'static str; 2] {
-        match bug {
             Bug::AckNotCopied => [
                 choose!(
                     self,
@@ -188,7 +177,8 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Brokers must agree on who owns a message, or two of them deliver it, or none.",
+                    "Brokers must agree on who owns a message, or two of them deliver it, or \
+                     none.",
                     "Broker harus sepakat siapa pemilik pesan; jika tidak, dua yang \
                      memberikannya, atau tak ada.",
                 ),
@@ -230,26 +220,6 @@ impl Language {
                      menganggur.",
                 ),
             ],
-            Bug::NewOwnerHurries => [
-                choose!(
-                    self,
-                    "Deliver as a new owner before the others have handed over what they have",
-                    "Sebagai pemilik baru, berikan pesan sebelum yang lain menyerahkan miliknya",
-                ),
-                choose!(
-                    self,
-                    "Somebody may still have an older message of the same group, which has to go \
-                     first.",
-                    "Mungkin masih ada pesan lebih lama dari grup yang sama, yang harus \
-                     didahulukan.",
-                ),
-            ],
-            _ => self.queue_bug_on_record(bug),
-        }
-    }
-
-    const fn queue_bug_on_record(self, bug: Bug) -> [&'static str; 2] {
-        match bug {
             Bug::NextAfterTimeout => [
                 choose!(
                     self,
@@ -272,6 +242,20 @@ impl Language {
                     self,
                     "All that were put after it are now delivered before it.",
                     "Semua yang dikirim sesudahnya kini diberikan lebih dulu.",
+                ),
+            ],
+            Bug::NewOwnerHurries => [
+                choose!(
+                    self,
+                    "Deliver as a new owner before the others have handed over what they have",
+                    "Sebagai pemilik baru, berikan pesan sebelum yang lain menyerahkan miliknya",
+                ),
+                choose!(
+                    self,
+                    "Somebody may still have an older message of the same group, which has to go \
+                     first.",
+                    "Mungkin masih ada pesan lebih lama dari grup yang sama, yang harus \
+                     didahulukan.",
                 ),
             ],
             Bug::DedupInMemory => [
@@ -313,6 +297,20 @@ impl Language {
                      lagi.",
                 ),
             ],
+            Bug::CountInMemory => [
+                choose!(
+                    self,
+                    "Count only in memory how often a message was delivered",
+                    "Hitung hanya di memori berapa kali pesan diberikan",
+                ),
+                choose!(
+                    self,
+                    "Each restart begins at 0: a message that always fails may never become a \
+                     dead letter.",
+                    "Tiap restart mulai dari 0: pesan yang selalu gagal bisa tak pernah jadi dead \
+                     letter.",
+                ),
+            ],
             Bug::DoneSaidOnce => [
                 choose!(
                     self,
@@ -339,18 +337,78 @@ impl Language {
                      pesan-pesan sebelumnya: lalu pesan yang lebih baru mendahuluinya.",
                 ),
             ],
-            _ => [
+            Bug::SilenceFreesCredit => [
                 choose!(
                     self,
-                    "Count only in memory how often a message was delivered",
-                    "Hitung hanya di memori berapa kali pesan diberikan",
+                    "Give a silent consumer more when its time is over",
+                    "Beri lagi consumer yang diam begitu waktunya habis",
                 ),
                 choose!(
                     self,
-                    "Each restart begins at 0: a message that always fails may never become a \
-                     dead letter.",
-                    "Tiap restart mulai dari 0: pesan yang selalu gagal bisa tak pernah jadi dead \
-                     letter.",
+                    "A frozen consumer uses up all deliveries: a dead letter that nobody has \
+                     worked on.",
+                    "Consumer yang beku menghabiskan semua pemberian: dead letter yang tak pernah \
+                     dikerjakan.",
+                ),
+            ],
+            Bug::LateAckCounts => [
+                choose!(
+                    self,
+                    "Take a late acknowledgement though that is off",
+                    "Terima ack yang terlambat meski itu dimatikan",
+                ),
+                choose!(
+                    self,
+                    "The message is done while another consumer has it by right.",
+                    "Pesan dianggap selesai selagi consumer lain sah memegangnya.",
+                ),
+            ],
+            Bug::ExtendsOnce => [
+                choose!(self, "Ask for more time only once", "Minta tambahan waktu hanya sekali"),
+                choose!(
+                    self,
+                    "Long work is given to a second consumer, though the first is well.",
+                    "Kerja yang lama diberikan kepada consumer kedua, padahal yang pertama sehat.",
+                ),
+            ],
+            Bug::LedgerForgets => [
+                choose!(
+                    self,
+                    "Book an effect again that is known",
+                    "Catat lagi efek yang sudah dikenal",
+                ),
+                choose!(
+                    self,
+                    "The queue delivers at least once: only the ledger can make that exactly \
+                     once.",
+                    "Antrean memberikan pesan minimal sekali: hanya ledger yang bisa \
+                     menjadikannya tepat sekali.",
+                ),
+            ],
+            Bug::GraceIgnored => [
+                choose!(
+                    self,
+                    "Drop a silent broker without any grace",
+                    "Keluarkan broker yang diam tanpa masa tenggang",
+                ),
+                choose!(
+                    self,
+                    "Each short restart makes two new rings, and moves messages twice.",
+                    "Setiap restart singkat membuat dua ring baru, dan memindahkan pesan dua \
+                     kali.",
+                ),
+            ],
+            Bug::FlushedOnce => [
+                choose!(
+                    self,
+                    "Write the file to the disk only the first time",
+                    "Tulis berkas ke disk hanya pertama kali",
+                ),
+                choose!(
+                    self,
+                    "A crash was to cost one second at most, and costs all since then.",
+                    "Crash mestinya memakan paling banyak satu detik, tetapi memakan semua sejak \
+                     itu.",
                 ),
             ],
         }

@@ -18,9 +18,10 @@ impl Language {
                     "When a producer hears that a message is stored, as many disks have it as \
                      must, and until it is done at least one does. It rests on writes that reach \
                      the disk at once, and on disks that are not destroyed.",
-                    "Saat producer mendengar bahwa pesan tersimpan, cukup banyak disk memilikinya, \
-                     dan sampai pesan selesai setidaknya satu masih memilikinya. Ini bertumpu pada \
-                     tulisan yang langsung sampai ke disk, dan pada disk yang tidak hancur.",
+                    "Saat producer mendengar bahwa pesan tersimpan, cukup banyak disk \
+                     memilikinya, dan sampai pesan selesai setidaknya satu masih memilikinya. Ini \
+                     bertumpu pada tulisan yang langsung sampai ke disk, dan pada disk yang tidak \
+                     hancur.",
                 ),
             ],
             BrokerCheck::Sourced => [
@@ -35,8 +36,10 @@ impl Language {
                 choose!(self, "Done means worked on", "Selesai berarti dikerjakan"),
                 choose!(
                     self,
-                    "A message counts as done only after a consumer has done its work.",
-                    "Pesan dianggap selesai hanya setelah ada consumer yang mengerjakannya.",
+                    "A message counts as done only after a consumer has done its work, and the \
+                     ledger has its effect.",
+                    "Pesan dianggap selesai hanya setelah ada consumer yang mengerjakannya, dan \
+                     efeknya ada di ledger.",
                 ),
             ],
             BrokerCheck::DeliveredAgain => [
@@ -56,9 +59,11 @@ impl Language {
                 choose!(
                     self,
                     "Until the visibility timeout is over, a broker gives what a consumer has to \
-                     nobody else. It rests on what is on the broker's disk.",
+                     nobody else; in a calm, nor does another broker. It rests on what is on the \
+                     broker's disk.",
                     "Sebelum visibility timeout habis, broker tak memberikan pesan yang dipegang \
-                     consumer ke yang lain. Ini bertumpu pada isi disk broker itu.",
+                     consumer ke yang lain; saat tenang, broker lain pun tidak. Ini bertumpu pada \
+                     isi disk broker itu.",
                 ),
             ],
             BrokerCheck::StaysDone => [
@@ -67,17 +72,10 @@ impl Language {
                     self,
                     "When a consumer has heard that a message is done, nobody is given it again. \
                      It rests on a broker being there that knows so.",
-                    "Setelah consumer mendengar bahwa pesan selesai, tak ada yang diberi pesan itu \
-                     lagi. Ini bertumpu pada adanya broker yang mengetahuinya.",
+                    "Setelah consumer mendengar bahwa pesan selesai, tak ada yang diberi pesan \
+                     itu lagi. Ini bertumpu pada adanya broker yang mengetahuinya.",
                 ),
             ],
-            _ => self.queue_placing_check(check),
-        }
-    }
-
-    /// The same, of where messages are.
-    const fn queue_placing_check(self, check: BrokerCheck) -> [&'static str; 2] {
-        match check {
             BrokerCheck::OneRing => [
                 choose!(self, "One ring", "Satu ring"),
                 choose!(
@@ -93,9 +91,9 @@ impl Language {
                     "Each message that is not done is on the brokers to which it belongs, and on \
                      no other. It is judged when all nodes have run and reached each other for a \
                      while.",
-                    "Setiap pesan yang belum selesai ada di broker yang seharusnya, dan tak ada di \
-                     yang lain. Dinilai setelah semua node berjalan dan terhubung selama beberapa \
-                     waktu.",
+                    "Setiap pesan yang belum selesai ada di broker yang seharusnya, dan tak ada \
+                     di yang lain. Dinilai setelah semua node berjalan dan terhubung selama \
+                     beberapa waktu.",
                 ),
             ],
             BrokerCheck::FewMoves => [
@@ -123,13 +121,6 @@ impl Language {
                      dan saling mengetahui bebannya.",
                 ),
             ],
-            _ => self.queue_counting_check(check),
-        }
-    }
-
-    /// The same, of what comes in order, once, or not too often.
-    const fn queue_counting_check(self, check: BrokerCheck) -> [&'static str; 2] {
-        match check {
             BrokerCheck::GroupInOrder => [
                 choose!(self, "Groups keep their order", "Urutan grup terjaga"),
                 choose!(
@@ -146,10 +137,21 @@ impl Language {
                 choose!(self, "One put, one message", "Satu put, satu pesan"),
                 choose!(
                     self,
-                    "A put that comes again within the dedup window leads to no second message. It \
-                     rests on clocks, and on a broker being there that knows the first.",
+                    "A put that comes again within the dedup window leads to no second message. \
+                     It rests on clocks, and on a broker being there that knows the first.",
                     "Put yang datang lagi dalam jendela dedup tak menghasilkan pesan kedua. Ini \
                      bertumpu pada jam, dan pada adanya broker yang mengenal put pertama.",
+                ),
+            ],
+            BrokerCheck::DeliveriesLimited => [
+                choose!(self, "Deliveries are limited", "Pemberian dibatasi"),
+                choose!(
+                    self,
+                    "No broker delivers a message more often than is allowed, and none is a dead \
+                     letter sooner. It rests on what is on the broker's disk.",
+                    "Tak ada broker yang memberikan pesan lebih sering daripada yang diizinkan, \
+                     dan tak ada yang jadi dead letter sebelum itu. Ini bertumpu pada isi disk \
+                     broker itu.",
                 ),
             ],
             BrokerCheck::ClientsAnswered => [
@@ -172,14 +174,67 @@ impl Language {
                      yang terputus atau beku dan sementara itu menerima pesan menurut ring lama.",
                 ),
             ],
-            _ => [
-                choose!(self, "Deliveries are limited", "Pemberian dibatasi"),
+            BrokerCheck::CreditKept => [
+                choose!(self, "Credit is kept", "Kredit dipatuhi"),
                 choose!(
                     self,
-                    "No broker delivers a message more often than is allowed. It rests on what is \
-                     on the broker's disk.",
-                    "Tak ada broker yang memberikan pesan lebih sering daripada yang diizinkan. \
-                     Ini bertumpu pada isi disk broker itu.",
+                    "A broker gives a consumer no more than it takes at once, and nothing that it \
+                     still has, until it has heard what became of these.",
+                    "Broker tak memberi consumer lebih dari yang sanggup diterimanya sekaligus, \
+                     atau yang masih dipegangnya, sampai ada kabar tentang pesan itu.",
+                ),
+            ],
+            BrokerCheck::AcksHeeded => [
+                choose!(self, "Acks count as set", "Ack dihitung sesuai setelan"),
+                choose!(
+                    self,
+                    "An ack counts if it is in time, and a late one only if that is switched on. \
+                     A message that is refused has its rest.",
+                    "Ack dihitung bila tepat waktu, dan yang terlambat hanya bila itu dinyalakan. \
+                     Pesan yang ditolak mendapat jedanya.",
+                ),
+            ],
+            BrokerCheck::TimeExtended => [
+                choose!(self, "Time is extended", "Waktu diperpanjang"),
+                choose!(
+                    self,
+                    "In a calm, where consumers ask for more time, nobody else is given what one \
+                     of them still works on.",
+                    "Saat tenang, bila consumer meminta tambahan waktu, pesan yang masih \
+                     dikerjakannya tak diberikan ke yang lain.",
+                ),
+            ],
+            BrokerCheck::EffectOnce => [
+                choose!(self, "Effects are booked once", "Efek dicatat sekali"),
+                choose!(
+                    self,
+                    "The ledger books each effect that comes. Where it is to know them, it books \
+                     each once.",
+                    "Ledger mencatat setiap efek yang datang. Bila ia harus mengenalinya, tiap \
+                     efek dicatat sekali.",
+                ),
+            ],
+            BrokerCheck::RingJustified => [
+                choose!(self, "The ring has the right brokers", "Ring berisi broker yang benar"),
+                choose!(
+                    self,
+                    "The ring has the brokers that a person wants on it. Where they are watched, \
+                     one is dropped only after it was silent for the whole grace.",
+                    "Ring berisi broker yang dikehendaki. Bila diawasi, broker dikeluarkan hanya \
+                     setelah diam sepanjang masa tenggang.",
+                ),
+            ],
+            BrokerCheck::SyncedInTime => [
+                choose!(
+                    self,
+                    "Writes reach the disk in time",
+                    "Tulisan sampai ke disk tepat waktu",
+                ),
+                choose!(
+                    self,
+                    "Where writes reach the disk later, they do within the time that is set.",
+                    "Bila tulisan sampai ke disk belakangan, itu terjadi dalam waktu yang \
+                     disetel.",
                 ),
             ],
         }

@@ -60,12 +60,6 @@ impl Language {
                 "Forget an evicted line before the Put-Ack has come",
                 "Lupakan baris yang di-evict sebelum Put-Ack tiba",
             ),
-            _ => self.more_cache_bugs(bug),
-        }
-    }
-
-    const fn more_cache_bugs(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::ForwardUnanswered => choose!(
                 self,
                 "Who evicts a line does not answer a forwarded request for it",
@@ -106,15 +100,30 @@ impl Language {
                 "The home gives up a silent node before its lease is over",
                 "Home menyerah pada node yang diam sebelum lease-nya habis",
             ),
+            Bug::LossNotReported => choose!(
+                self,
+                "Say nothing when what a lost owner may have written is gone",
+                "Diam saja ketika tulisan pemilik yang hilang mungkin ikut lenyap",
+            ),
             Bug::WriteBackPostponed => choose!(
                 self,
                 "Count the time for a write-back from the last write, not from the first",
                 "Menghitung batas tulis balik dari tulisan terakhir, bukan dari yang pertama",
             ),
-            _ => choose!(
+            Bug::FlushNotAwaited => choose!(
                 self,
-                "Say nothing when what a lost owner may have written is gone",
-                "Diam saja ketika tulisan pemilik yang hilang mungkin ikut lenyap",
+                "Call a flush done as soon as it is sent",
+                "Anggap flush selesai begitu dikirim",
+            ),
+            Bug::CapacityIgnored => choose!(
+                self,
+                "Take a line without making room for it",
+                "Ambil baris tanpa menyediakan tempat",
+            ),
+            Bug::LeaseNeverOver => choose!(
+                self,
+                "Wait for a silent cache for ever",
+                "Tunggu cache yang diam selamanya",
             ),
         }
     }
@@ -168,12 +177,6 @@ impl Language {
                 "A forward may be on its way to the owner, and only it has the data.",
                 "Mungkin ada terusan menuju pemilik, dan hanya ia yang punya datanya.",
             ),
-            _ => self.more_cache_lessons(bug),
-        }
-    }
-
-    const fn more_cache_lessons(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::ForwardUnanswered => choose!(
                 self,
                 "The home believes that the request is served; the requester waits for ever.",
@@ -214,15 +217,31 @@ impl Language {
                 "Until its lease is over, a silent node may read and write what it has.",
                 "Sebelum lease-nya habis, node yang diam boleh membaca dan menulis miliknya.",
             ),
-            Bug::WriteBackPostponed => choose!(
-                self,
-                "Who never stops writing never writes back: a crash loses any amount.",
-                "Yang terus menulis tak pernah menulis balik: sekali mati, berapa pun bisa hilang.",
-            ),
-            _ => choose!(
+            Bug::LossNotReported => choose!(
                 self,
                 "Losing data is bad; losing it without a word is worse.",
                 "Kehilangan data itu buruk; kehilangan tanpa pemberitahuan lebih buruk.",
+            ),
+            Bug::WriteBackPostponed => choose!(
+                self,
+                "Who never stops writing never writes back: a crash loses any amount.",
+                "Yang terus menulis tak pernah menulis balik: sekali mati, berapa pun bisa \
+                 hilang.",
+            ),
+            Bug::FlushNotAwaited => choose!(
+                self,
+                "The processor goes on as if memory had what is still on its way.",
+                "Prosesor lanjut seolah memori sudah punya apa yang masih di jalan.",
+            ),
+            Bug::CapacityIgnored => choose!(
+                self,
+                "Nothing is ever replaced: hit rates are those of a cache without bounds.",
+                "Tak ada yang pernah diganti: hit rate-nya seperti cache tanpa batas.",
+            ),
+            Bug::LeaseNeverOver => choose!(
+                self,
+                "One dead cache keeps all others from its lines.",
+                "Satu cache yang mati menghalangi semua yang lain dari baris miliknya.",
             ),
         }
     }

@@ -20,63 +20,6 @@ impl Language {
                     "Node yang crash sebelum itu tak pernah dianggap gagal.",
                 ),
             ],
-            Bug::PauseLearned => [
-                choose!(
-                    self,
-                    "Learn the silence too in which a node counted as failed",
-                    "Pelajari juga diam yang membuat node dianggap gagal",
-                ),
-                choose!(
-                    self,
-                    "Akka's φ then takes long silences for usual, and notices the next crash late.",
-                    "φ Akka lalu menganggap diam yang lama itu biasa, dan terlambat mengetahui \
-                     crash berikutnya.",
-                ),
-            ],
-            Bug::WallClock => [
-                choose!(
-                    self,
-                    "Measure intervals with the clock that may jump",
-                    "Ukur interval dengan jam yang bisa melompat",
-                ),
-                choose!(
-                    self,
-                    "After a jump, an interval comes out far too long or too short, and φ learns \
-                     it.",
-                    "Setelah jam melompat, hasil ukurnya terlalu panjang atau terlalu pendek, dan \
-                     φ mempelajarinya.",
-                ),
-            ],
-            Bug::BlamesOthers => [
-                choose!(
-                    self,
-                    "After a pause of one's own, judge others before reading what they have sent",
-                    "Setelah sendiri membeku, nilai node lain sebelum membaca kirimannya",
-                ),
-                choose!(
-                    self,
-                    "Their heartbeats have come, and only wait to be read.",
-                    "Heartbeat mereka sudah datang, dan hanya menunggu dibaca.",
-                ),
-            ],
-            Bug::LateBeatRevives => [
-                choose!(
-                    self,
-                    "Take a heartbeat that was overtaken for a new one",
-                    "Anggap baru heartbeat yang sudah disalip",
-                ),
-                choose!(
-                    self,
-                    "It was sent before the last one: its sender may have crashed since.",
-                    "Heartbeat itu dikirim sebelum yang terakhir: pengirimnya mungkin sudah crash.",
-                ),
-            ],
-            _ => self.detector_bug_in_accusing(bug),
-        }
-    }
-
-    const fn detector_bug_in_accusing(self, bug: Bug) -> [&'static str; 2] {
-        match bug {
             Bug::MaxWithoutAccusers => [
                 choose!(
                     self,
@@ -127,6 +70,19 @@ impl Language {
                     "Penuduh yang belum mendengar bantahan terakhir node itu lalu mengalahkannya.",
                 ),
             ],
+            Bug::AliveWinsTies => [
+                choose!(
+                    self,
+                    "With equal incarnation numbers, believe the better word",
+                    "Bila nomor inkarnasi sama, percayai kabar yang lebih baik",
+                ),
+                choose!(
+                    self,
+                    "Old news that a node is alive then clears it, though it has crashed since.",
+                    "Kabar lama bahwa sebuah node hidup lalu menghapus tuduhan, padahal node itu \
+                     sudah crash.",
+                ),
+            ],
             Bug::RefutesEqual => [
                 choose!(
                     self,
@@ -162,26 +118,61 @@ impl Language {
                 choose!(
                     self,
                     "One cut link is then enough for a node that runs to be suspected.",
-                    "Satu tautan yang putus lalu cukup untuk membuat node yang berjalan dicurigai.",
+                    "Satu tautan yang putus lalu cukup untuk membuat node yang berjalan \
+                     dicurigai.",
                 ),
             ],
-            _ => self.detector_bug_in_returning(bug),
-        }
-    }
-
-    const fn detector_bug_in_returning(self, bug: Bug) -> [&'static str; 2] {
-        match bug {
-            Bug::AliveWinsTies => [
+            Bug::PauseLearned => [
                 choose!(
                     self,
-                    "With equal incarnation numbers, believe the better word",
-                    "Bila nomor inkarnasi sama, percayai kabar yang lebih baik",
+                    "Learn the silence too in which a node counted as failed",
+                    "Pelajari juga diam yang membuat node dianggap gagal",
                 ),
                 choose!(
                     self,
-                    "Old news that a node is alive then clears it, though it has crashed since.",
-                    "Kabar lama bahwa sebuah node hidup lalu menghapus tuduhan, padahal node itu \
-                     sudah crash.",
+                    "Akka's φ then takes long silences for usual, and notices the next crash \
+                     late.",
+                    "φ Akka lalu menganggap diam yang lama itu biasa, dan terlambat mengetahui \
+                     crash berikutnya.",
+                ),
+            ],
+            Bug::WallClock => [
+                choose!(
+                    self,
+                    "Measure intervals with the clock that may jump",
+                    "Ukur interval dengan jam yang bisa melompat",
+                ),
+                choose!(
+                    self,
+                    "After a jump, an interval comes out far too long or too short, and φ learns \
+                     it.",
+                    "Setelah jam melompat, hasil ukurnya terlalu panjang atau terlalu pendek, dan \
+                     φ mempelajarinya.",
+                ),
+            ],
+            Bug::BlamesOthers => [
+                choose!(
+                    self,
+                    "After a pause of one's own, judge others before reading what they have sent",
+                    "Setelah sendiri membeku, nilai node lain sebelum membaca kirimannya",
+                ),
+                choose!(
+                    self,
+                    "Their heartbeats have come, and only wait to be read.",
+                    "Heartbeat mereka sudah datang, dan hanya menunggu dibaca.",
+                ),
+            ],
+            Bug::LateBeatRevives => [
+                choose!(
+                    self,
+                    "Take a heartbeat that was overtaken for a new one",
+                    "Anggap baru heartbeat yang sudah disalip",
+                ),
+                choose!(
+                    self,
+                    "It was sent before the last one: its sender may have crashed since.",
+                    "Heartbeat itu dikirim sebelum yang terakhir: pengirimnya mungkin sudah \
+                     crash.",
                 ),
             ],
             Bug::HearsayRevives => [
@@ -206,10 +197,11 @@ impl Language {
                 choose!(
                     self,
                     "It begins at 0 again, and old news of it counts for more than what it says.",
-                    "Ia mulai lagi dari 0, dan kabar lama tentangnya mengalahkan kabarnya sendiri.",
+                    "Ia mulai lagi dari 0, dan kabar lama tentangnya mengalahkan kabarnya \
+                     sendiri.",
                 ),
             ],
-            _ => [
+            Bug::RandomTarget => [
                 choose!(
                     self,
                     "Draw anew each time which node to ping",
@@ -219,6 +211,101 @@ impl Language {
                     self,
                     "Chance may pass a node over for long, and its crash is noticed late.",
                     "Sebuah node bisa lama tak terpilih, dan crash-nya terlambat diketahui.",
+                ),
+            ],
+            Bug::FloorIgnored => [
+                choose!(
+                    self,
+                    "Go by the measured deviation, however small",
+                    "Pakai simpangan terukur, sekecil apa pun",
+                ),
+                choose!(
+                    self,
+                    "After regular heartbeats, one that is a little late counts as a crash.",
+                    "Setelah heartbeat yang teratur, satu yang sedikit terlambat dianggap crash.",
+                ),
+            ],
+            Bug::LatestDeadline => [
+                choose!(
+                    self,
+                    "Wait for the most patient detector",
+                    "Tunggu detektor yang paling sabar",
+                ),
+                choose!(
+                    self,
+                    "A timeout of half a second finds the crash after two.",
+                    "Timeout setengah detik baru menemukan crash setelah dua detik.",
+                ),
+            ],
+            Bug::BeatsWhileStuck => [
+                choose!(
+                    self,
+                    "Send heartbeats though the worker is stuck",
+                    "Kirim heartbeat meski pekerjanya macet",
+                ),
+                choose!(
+                    self,
+                    "Heartbeats of the worker are to show that work gets done. These show \
+                     nothing.",
+                    "Heartbeat dari pekerja mestinya menunjukkan bahwa kerja berjalan. Yang ini \
+                     tidak.",
+                ),
+            ],
+            Bug::SuspicionRunsOn => [
+                choose!(
+                    self,
+                    "Let a suspicion run on after the objection",
+                    "Biarkan kecurigaan berjalan terus setelah dibantah",
+                ),
+                choose!(
+                    self,
+                    "A healthy node whom nobody accuses any more is declared failed.",
+                    "Node sehat yang tak lagi dituduh siapa pun dinyatakan gagal.",
+                ),
+            ],
+            Bug::NackIsAck => [
+                choose!(
+                    self,
+                    "Take the nack of a helper for an answer",
+                    "Anggap nack dari helper sebagai jawaban",
+                ),
+                choose!(
+                    self,
+                    "It shows only that the helper lives: a dead node passes every probe.",
+                    "Itu hanya menunjukkan helpernya hidup: node yang mati lolos dari setiap \
+                     probe.",
+                ),
+            ],
+            Bug::DoubtStays => [
+                choose!(self, "Never trust oneself again", "Jangan pernah percaya diri lagi"),
+                choose!(
+                    self,
+                    "Long after its trouble the node still probes slowly, and finds crashes late.",
+                    "Lama setelah gangguannya, node itu masih lambat mem-probe, dan terlambat \
+                     menemukan crash.",
+                ),
+            ],
+            Bug::GoodNewsKept => [
+                choose!(self, "Pass on only bad news", "Teruskan hanya kabar buruk"),
+                choose!(
+                    self,
+                    "Who cannot hear the suspect itself never learns of its objection.",
+                    "Yang tak bisa mendengar tersangka secara langsung tak pernah tahu \
+                     bantahannya.",
+                ),
+            ],
+            Bug::NumberKeptOnce => [
+                choose!(
+                    self,
+                    "Keep only the first incarnation on disk",
+                    "Simpan di disk hanya inkarnasi pertama",
+                ),
+                choose!(
+                    self,
+                    "After a restart the node uses a number again, and old words about it still \
+                     count.",
+                    "Setelah restart node itu memakai nomor yang sama lagi, dan kabar lama \
+                     tentangnya masih berlaku.",
                 ),
             ],
         }

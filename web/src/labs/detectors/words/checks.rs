@@ -46,13 +46,6 @@ impl Language {
                      berlaku, di SWIM dan di Lifeguard. Ini bertumpu pada sinkronisasi penuh.",
                 ),
             ],
-            _ => self.detector_group_check(check),
-        }
-    }
-
-    /// The same, of what members of SWIM and Lifeguard say of each other.
-    const fn detector_group_check(self, check: DetectorCheck) -> [&'static str; 2] {
-        match check {
             DetectorCheck::OwnNumber => [
                 choose!(
                     self,
@@ -113,33 +106,6 @@ impl Language {
                      gangguannya hanya tautan yang putus, paling banyak satu di tiap node.",
                 ),
             ],
-            DetectorCheck::StaysForgotten => [
-                choose!(self, "The forgotten stay forgotten", "Yang dilupakan tetap dilupakan"),
-                choose!(
-                    self,
-                    "A node that was forgotten comes back only by its own word, not by what others \
-                     say of it.",
-                    "Node yang sudah dilupakan kembali hanya atas kabarnya sendiri, bukan atas \
-                     kata node lain.",
-                ),
-            ],
-            DetectorCheck::AllProbed => [
-                choose!(self, "Everybody has a turn", "Semua mendapat giliran"),
-                choose!(
-                    self,
-                    "In SWIM and in Lifeguard, a node pings each of the others again within two \
-                     rounds, unless it counts as failed.",
-                    "Di SWIM dan di Lifeguard, sebuah node mem-ping setiap node lain lagi dalam \
-                     dua putaran, kecuali yang dianggap gagal.",
-                ),
-            ],
-            _ => self.detector_heartbeat_check(check),
-        }
-    }
-
-    /// The same, of what is made of heartbeats.
-    const fn detector_heartbeat_check(self, check: DetectorCheck) -> [&'static str; 2] {
-        match check {
             DetectorCheck::WindowRight => [
                 choose!(self, "φ learns the right intervals", "φ mempelajari interval yang benar"),
                 choose!(
@@ -154,13 +120,13 @@ impl Language {
                 choose!(self, "Read first, then judge", "Baca dulu, baru menilai"),
                 choose!(
                     self,
-                    "No node gives another one up for its silence while a message from it waits to \
-                     be read.",
-                    "Tak ada node yang menganggap node lain gagal karena diam selagi pesan darinya \
-                     menunggu dibaca.",
+                    "No node gives another one up for its silence while a message from it waits \
+                     to be read.",
+                    "Tak ada node yang menganggap node lain gagal karena diam selagi pesan \
+                     darinya menunggu dibaca.",
                 ),
             ],
-            _ => [
+            DetectorCheck::NewerRevives => [
                 choose!(
                     self,
                     "Only newer heartbeats count",
@@ -168,10 +134,109 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "A heartbeat counts as a new sign of life only if it was sent after all those \
-                     that have come already.",
-                    "Heartbeat dianggap tanda hidup baru hanya jika dikirim setelah semua \
-                     heartbeat yang sudah datang.",
+                    "A heartbeat counts as a new sign of life if it was sent after all those that \
+                     have come already, and only then.",
+                    "Heartbeat dianggap tanda hidup baru jika dikirim setelah semua heartbeat \
+                     yang sudah datang, dan hanya jika begitu.",
+                ),
+            ],
+            DetectorCheck::StaysForgotten => [
+                choose!(self, "The forgotten stay forgotten", "Yang dilupakan tetap dilupakan"),
+                choose!(
+                    self,
+                    "A failed node is forgotten when its time is over. It comes back only by its \
+                     own word, not by what others say of it.",
+                    "Node yang gagal dilupakan setelah waktunya habis. Ia kembali hanya atas \
+                     kabarnya sendiri, bukan atas kata node lain.",
+                ),
+            ],
+            DetectorCheck::AllProbed => [
+                choose!(self, "Everybody has a turn", "Semua mendapat giliran"),
+                choose!(
+                    self,
+                    "In SWIM and in Lifeguard, a node pings each of the others again within two \
+                     rounds, unless it counts as failed.",
+                    "Di SWIM dan di Lifeguard, sebuah node mem-ping setiap node lain lagi dalam \
+                     dua putaran, kecuali yang dianggap gagal.",
+                ),
+            ],
+            DetectorCheck::SilenceReal => [
+                choose!(self, "Nobody is given up early", "Tak ada yang divonis terlalu dini"),
+                choose!(
+                    self,
+                    "Nobody is given up before they were silent for as long as the rule allows, \
+                     nor stays so after a sign of life.",
+                    "Tak ada yang dianggap gagal sebelum diam selama yang diizinkan aturan, atau \
+                     tetap begitu setelah ada tanda hidup.",
+                ),
+            ],
+            DetectorCheck::SilenceNoticed => [
+                choose!(self, "Silence is noticed in time", "Diam diketahui tepat waktu"),
+                choose!(
+                    self,
+                    "Whoever is silent for longer than the rule allows is given up at that \
+                     moment.",
+                    "Yang diam lebih lama daripada yang diizinkan aturan dianggap gagal saat itu \
+                     juga.",
+                ),
+            ],
+            DetectorCheck::BeatsRegular => [
+                choose!(self, "Heartbeats are regular", "Heartbeat teratur"),
+                choose!(
+                    self,
+                    "A node sends a heartbeat in every interval. If the worker sends them, there \
+                     are none while its work stands still.",
+                    "Node mengirim heartbeat di setiap interval. Bila pekerja yang mengirimnya, \
+                     tak ada heartbeat selama kerjanya macet.",
+                ),
+            ],
+            DetectorCheck::AccusedForCause => [
+                choose!(self, "Accusations have a cause", "Tuduhan beralasan"),
+                choose!(
+                    self,
+                    "A node accuses another only after a probe of a whole period to which no \
+                     answer has come.",
+                    "Node menuduh yang lain hanya setelah probe satu periode penuh yang tak \
+                     terjawab.",
+                ),
+            ],
+            DetectorCheck::ProbeCounts => [
+                choose!(self, "Each probe counts", "Setiap probe dihitung"),
+                choose!(
+                    self,
+                    "A probe is over after its period, and whoever has not answered by then is \
+                     accused.",
+                    "Probe berakhir setelah periodenya, dan yang belum menjawab saat itu dituduh.",
+                ),
+            ],
+            DetectorCheck::DoubtFollows => [
+                choose!(self, "Doubt comes and goes", "Keraguan naik dan turun"),
+                choose!(
+                    self,
+                    "In Lifeguard a node doubts itself more when it is accused or hears nothing, \
+                     and less with each answer.",
+                    "Di Lifeguard node makin meragukan dirinya bila dituduh atau tak mendengar \
+                     apa pun, dan makin yakin dengan setiap jawaban.",
+                ),
+            ],
+            DetectorCheck::NewsSpread => [
+                choose!(self, "News is passed on", "Kabar diteruskan"),
+                choose!(
+                    self,
+                    "What a node has newly come to believe of another, it passes on with its next \
+                     message.",
+                    "Yang baru dipercayai sebuah node tentang node lain diteruskannya bersama \
+                     pesan berikutnya.",
+                ),
+            ],
+            DetectorCheck::NumberKept => [
+                choose!(self, "The number is kept", "Nomor tersimpan"),
+                choose!(
+                    self,
+                    "Where the incarnation number is kept on disk, a node comes back with a \
+                     higher one than it had.",
+                    "Bila nomor inkarnasi disimpan di disk, node kembali dengan nomor yang lebih \
+                     tinggi daripada sebelumnya.",
                 ),
             ],
         }

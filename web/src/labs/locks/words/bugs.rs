@@ -36,7 +36,7 @@ impl Language {
                 "Lock milik korban tidak dilepas",
             ),
             Bug::LostWakeUp => {
-                choose!(self, "A release wakes nobody", "Pelepasan tidak membangunkan siapa pun")
+                choose!(self, "A release wakes nobody", "Pelepasan tidak membangunkan siapa pun",)
             }
             Bug::WakeOnlyOne => choose!(
                 self,
@@ -48,12 +48,6 @@ impl Language {
                 "Readers overtake a waiting writer",
                 "Pembaca mendahului penulis yang menunggu",
             ),
-            _ => self.more_lock_bugs(bug),
-        }
-    }
-
-    const fn more_lock_bugs(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::ExpireUnchecked => choose!(
                 self,
                 "End a session though it was renewed meanwhile",
@@ -99,13 +93,6 @@ impl Language {
                 "Who tries again is new, and never becomes the oldest",
                 "Yang mencoba lagi dianggap baru dan tak pernah menjadi tertua",
             ),
-            _ => self.due_lock_bugs(bug),
-        }
-    }
-
-    /// Those by which something that is due is not done, or done to the wrong one.
-    const fn due_lock_bugs(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::DieForYounger => choose!(
                 self,
                 "By wait-die, abort whoever would wait for a younger one",
@@ -126,10 +113,40 @@ impl Language {
                 "A new leader does not count the leases that it finds",
                 "Leader baru tidak menghitung lease yang sudah ada",
             ),
-            _ => choose!(
+            Bug::RenewTooLate => choose!(
                 self,
                 "A client renews after a whole lease, not after a third",
                 "Klien memperbarui setelah satu lease penuh, bukan sepertiganya",
+            ),
+            Bug::LimitOutlivesWait => choose!(
+                self,
+                "Keep the limit of a wait that is over",
+                "Simpan batas waktu dari penantian yang sudah selesai",
+            ),
+            Bug::AgesOfHoldersOnly => choose!(
+                self,
+                "Compare ages only with those who hold the lock",
+                "Bandingkan umur hanya dengan pemegang lock",
+            ),
+            Bug::EndedSessionReopens => choose!(
+                self,
+                "Open a session again that has ended",
+                "Buka lagi sesi yang sudah berakhir",
+            ),
+            Bug::LostSessionIgnored => choose!(
+                self,
+                "Work on though the session is over",
+                "Terus bekerja meski sesi sudah berakhir",
+            ),
+            Bug::StaleReadKept => choose!(
+                self,
+                "Write by what was read under an earlier lock",
+                "Tulis berdasarkan bacaan di bawah lock sebelumnya",
+            ),
+            Bug::ReadersShutOut => choose!(
+                self,
+                "Refuse a reader because of a later reader",
+                "Tolak pembaca karena ada pembaca yang lebih baru",
             ),
         }
     }
@@ -173,12 +190,6 @@ impl Language {
                 "While readers keep coming, a writer never gets its turn.",
                 "Selama pembaca terus datang, penulis tak pernah mendapat giliran.",
             ),
-            _ => self.more_lock_lessons(bug),
-        }
-    }
-
-    const fn more_lock_lessons(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::ExpireUnchecked => choose!(
                 self,
                 "Between proposing and applying things change: look again when applying.",
@@ -224,12 +235,6 @@ impl Language {
                 "Prevention is fair only because everybody is the oldest some day.",
                 "Pencegahan adil hanya karena setiap orang suatu saat menjadi yang tertua.",
             ),
-            _ => self.due_lock_lessons(bug),
-        }
-    }
-
-    const fn due_lock_lessons(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::DieForYounger => choose!(
                 self,
                 "Waiting must go one way in age: else those who wait can form a cycle.",
@@ -250,10 +255,43 @@ impl Language {
                 "Who crashed before the leader did will never renew: somebody must still count.",
                 "Yang mati sebelum leader tak akan memperbarui: tetap harus ada yang menghitung.",
             ),
-            _ => choose!(
+            Bug::RenewTooLate => choose!(
                 self,
                 "By then the lease is over. A third leaves time for two calls that are lost.",
                 "Saat itu lease sudah habis. Sepertiga memberi waktu bila dua panggilan hilang.",
+            ),
+            Bug::LimitOutlivesWait => choose!(
+                self,
+                "A client that would wait for ever is told that its time is up.",
+                "Klien yang mau menunggu selamanya diberi tahu bahwa waktunya habis.",
+            ),
+            Bug::AgesOfHoldersOnly => choose!(
+                self,
+                "Who waits ahead holds the lock next: the deadlock comes that ages were to \
+                 prevent.",
+                "Yang antre di depan memegang lock berikutnya: datanglah deadlock yang mestinya \
+                 dicegah umur.",
+            ),
+            Bug::EndedSessionReopens => choose!(
+                self,
+                "Its client never hears that its locks are gone.",
+                "Kliennya tak pernah tahu bahwa lock-nya sudah hilang.",
+            ),
+            Bug::LostSessionIgnored => choose!(
+                self,
+                "The client believes in a lock that somebody else has by now.",
+                "Klien percaya pada lock yang kini dipegang orang lain.",
+            ),
+            Bug::StaleReadKept => choose!(
+                self,
+                "Somebody may have written in between: that update is lost, fencing or not.",
+                "Orang lain bisa menulis di antaranya: pembaruan itu hilang, dengan atau tanpa \
+                 fencing.",
+            ),
+            Bug::ReadersShutOut => choose!(
+                self,
+                "Readers share the lock: the one that is refused holds it rightly.",
+                "Pembaca berbagi lock: yang ditolak itu memegangnya dengan sah.",
             ),
         }
     }

@@ -1,0 +1,79 @@
+//! That members change as an administrator has asked (dissertation, chapter 4).
+
+use super::hearing::Hearing;
+use super::seen::Look;
+use super::{Findings, RaftCheck};
+use crate::raft::configuration::Configuration;
+use crate::raft::server::{PerServer, Server};
+use crate::raft::state_machine::StateMachine;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The members that a leader was asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Wish {
+    voters: NodeSet,
+    learners: NodeSet,
+    /// Whether newcomers are to catch up first.
+    catches_up: bool,
+}
+
+/// The record.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Changes {
+    /// What each server was asked for last.
+    wishes: PerServer<Option<Wish>>,
+}
+
+impl Changes {
+    /// A server is about to be asked for these members. While it waits for newcomers, it refuses.
+    pub(super) fn foresee<S: StateMachine>(
+        &mut self,
+        server: &Server<S>,
+        voters: NodeSet,
+        learners: NodeSet,
+    ) {
+        if server.leading().target.is_none() {
+            let catches_up = server.settings().features.catch_up;
+            self.wishes[server.id().index()] = Some(Wish { voters, learners, catches_up });
+        }
+    }
+
+    /// Looks at a leader that has appended a configuration, which follows on `last`.
+    pub(super) fn observe<S: StateMachine>(
+        &self,
+        look: &Look<'_, S>,
+        last: &Configuration,
+        hearing: &Hearing,
+        findings: &mut Findings,
+    ) {
+        let Look { server, before, now, world } = *look;
+        let next = server.configuration();
+        let members = (next.voters, next.learners.union(next.learners_next));
+        let has_caught_up = |newcomer: NodeId| {
+            let heard = hearing.heard(server.id(), newcomer);
+            let most = u64::from(server.settings().most_entries);
+            newcomer == server.id()
+                || heard.followed == now.term && heard.matched + most >= before.last_index
+        };
+        let is_right = match self.wishes[server.id().index()] {
+            // A joint configuration says itself what comes after it.
+            _ if last.is_joint() => {
+                members == (last.voters, last.learners.union(last.learners_next))
+            }
+            // Newcomers learn first.
+            Some(wish) if server.leading().target.is_some() => {
+                members == (last.voters, last.learners.union(wish.voters.minus(last.voters)))
+            }
+            Some(wish) => {
+                let are_near = || next.voters.minus(last.voters).iter().all(has_caught_up);
+                members == (wish.voters, wish.learners) && (!wish.catches_up || are_near())
+            }
+            None => false,
+        };
+        if !is_right {
+            let place = (now.led, Some(server.log().configuration_index()));
+            findings.fail(RaftCheck::ChangeAsAsked, vec![server.id()], place, world);
+        }
+    }
+}

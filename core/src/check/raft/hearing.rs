@@ -1,0 +1,175 @@
+//! What each server was told, and when: taken from the messages as they arrive.
+//!
+//! A server keeps such accounts itself, to count votes and copies. These are kept beside them, so
+//! that a check need not believe a server that miscounts.
+//!
+//! What a message confirms must be on its sender's disk by then (figure 2: "updated on stable
+//! storage before responding to RPCs").
+
+use super::liveness::agree;
+use crate::check::MOST_DRIFT_PPM;
+use crate::raft::Participant;
+use crate::raft::log::{Index, Term};
+use crate::raft::message::{AppendResult, Message};
+use crate::raft::server::{Durable, MOST_SERVERS, PerServer, Server};
+use crate::raft::state_machine::StateMachine;
+use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::world::{Flight, World};
+
+/// What one server has heard from another. Times are true ones, in microseconds.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Heard {
+    /// The highest term for which the other was asked for a pre-vote while it heard no leader.
+    pub would_vote: Term,
+    /// The highest term for which it has granted a pre-vote.
+    pub pre_voted: Term,
+    /// The last term in which it has granted its vote.
+    pub voted: Term,
+    /// The last term in which it has answered this one as its leader.
+    pub followed: Term,
+    /// When it sent the newest of these answers, and when the last one came.
+    pub sent_us: u64,
+    pub came_us: u64,
+    /// Up to which index it has confirmed the log in that term.
+    pub matched: Index,
+}
+
+/// What a message is to the server that handles it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Told {
+    /// It comes from a leader whose term has not passed.
+    Leader,
+    /// A candidate asks for its vote in a term.
+    VoteWanted {
+        by: NodeId,
+        term: Term,
+        /// Whether the leader has handed over.
+        is_transfer: bool,
+        /// Whether the candidate's log is at least as up to date as its own (§5.4.1).
+        is_fit: bool,
+    },
+    /// The leader of a term wants it to campaign at once.
+    TakeOver(NodeId, Term),
+    /// Somebody confirms its vote, or the log up to an index, and does not have that on disk.
+    Unstored(NodeId, Option<Index>),
+    Other,
+}
+
+/// The record.
+#[derive(Clone, Debug)]
+pub(super) struct Hearing {
+    /// By server, and by whom it has heard.
+    heard: Vec<PerServer<Heard>>,
+    /// When each heard a leader last, in microseconds of true time.
+    leader_us: PerServer<Option<u64>>,
+}
+
+impl Hearing {
+    /// Of these servers.
+    pub(super) fn of(servers: NodeSet) -> Self {
+        let count = servers.iter().take(MOST_SERVERS).last().map_or(0, |last| last.index() + 1);
+        Self {
+            heard: vec![PerServer::default(); count.min(MOST_SERVERS)],
+            leader_us: PerServer::default(),
+        }
+    }
+
+    /// What a server has heard from another.
+    pub(super) fn heard(&self, server: NodeId, from: NodeId) -> &Heard {
+        &self.heard[server.index()][from.index()]
+    }
+
+    /// A server, and those of whom it has heard something.
+    pub(super) fn with<S: StateMachine>(
+        &self,
+        server: &Server<S>,
+        is_so: impl Fn(&Heard) -> bool,
+    ) -> NodeSet {
+        let all = (0..server.settings().servers).map(NodeId).zip(&self.heard[server.id().index()]);
+        all.filter(|(_, heard)| is_so(heard))
+            .fold(NodeSet::of(server.id()), |set, (other, _)| set.with(other))
+    }
+
+    /// Who has heard a leader since then, in microseconds.
+    pub(super) fn led_since(&self, since_us: u64) -> NodeSet {
+        let all = (0..).map(NodeId).zip(self.leader_us);
+        all.filter(|(_, heard_us)| *heard_us >= Some(since_us)).map(|(server, _)| server).collect()
+    }
+
+    /// Whether a server has heard a leader within the shortest election timeout, even by a clock
+    /// that runs a little fast.
+    pub(super) fn hears_leader<S: StateMachine>(&self, server: &Server<S>, now_us: u64) -> bool {
+        let stick_us = server.settings().election_min_us.saturating_sub(1);
+        let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MOST_DRIFT_PPM);
+        self.leader_us[server.id().index()].is_some_and(|heard_us| now_us - heard_us < stick_us)
+    }
+
+    /// A server is down and has no term on its disk: so it has answered no leader.
+    pub(super) const fn forget_leader(&mut self, server: NodeId) {
+        self.leader_us[server.index()] = None;
+    }
+
+    /// A server is about to handle a message.
+    pub(super) fn foresee<S: StateMachine>(
+        &mut self,
+        server: &Server<S>,
+        flight: &Flight<Message<S>>,
+        world: &World<Participant<S>>,
+    ) -> Told {
+        let (own, from, now_us) = (server.id(), flight.id.from, world.now_us());
+        let current = server.current_term();
+        let confirmed = |index, is_there: &dyn Fn(&Durable<S>) -> bool| {
+            // In a later term it may rightly have done otherwise since.
+            let is_stored = |disk: &Durable<S>| {
+                disk.current_term > current || disk.current_term == current && is_there(disk)
+            };
+            let disk = world.node(from).disk.synced().server();
+            if disk.is_some_and(is_stored) { Told::Other } else { Told::Unstored(from, index) }
+        };
+        match flight.message {
+            Message::AppendEntries { term, .. } | Message::InstallSnapshot { term, .. }
+                if term >= current =>
+            {
+                self.leader_us[own.index()] = Some(now_us);
+                return Told::Leader;
+            }
+            Message::Appended { term, result, .. } if term == current && server.is_leader() => {
+                let heard = &mut self.heard[own.index()][from.index()];
+                if heard.followed != term {
+                    (heard.followed, heard.matched) = (term, 0);
+                }
+                (heard.sent_us, heard.came_us) = (heard.sent_us.max(flight.sent_us), now_us);
+                if let AppendResult::Matched(index) = result
+                    && index > heard.matched
+                {
+                    heard.matched = index;
+                    return confirmed(Some(index), &|disk| agree(&disk.log, server.log(), index));
+                }
+            }
+            Message::RequestVote { term, transfer, last_log_term, last_log_index } => {
+                let log = server.log();
+                let is_fit = (last_log_term, last_log_index) >= (log.last_term(), log.last_index());
+                return Told::VoteWanted { by: from, term, is_transfer: transfer, is_fit };
+            }
+            Message::Vote { request_term, granted: true, .. } if request_term == current => {
+                self.heard[own.index()][from.index()].voted = current;
+                return confirmed(None, &|disk| disk.voted_for == Some(own));
+            }
+            Message::PreVote { term, .. }
+                if !server.is_leader() && !self.hears_leader(server, now_us) =>
+            {
+                let heard = &mut self.heard[from.index()][own.index()];
+                heard.would_vote = heard.would_vote.max(term);
+            }
+            Message::PreVoteAnswer { request_term, granted: true, .. } => {
+                let heard = &mut self.heard[own.index()][from.index()];
+                heard.pre_voted = heard.pre_voted.max(request_term);
+            }
+            Message::TimeoutNow { term } if term >= current => return Told::TakeOver(from, term),
+            _ => {}
+        }
+        Told::Other
+    }
+}

@@ -1,0 +1,109 @@
+//! When a term may begin, and when a server must campaign.
+//!
+//! A server campaigns when its election timer runs out. If that timer does not run, or begins anew
+//! for somebody who is no leader, the cluster stays without one; if it does not begin anew for a
+//! leader, a healthy one is unseated (§5.2). With pre-vote a server that is out of touch cannot
+//! begin a term at all (dissertation §9.6).
+
+use super::circumstances::Circumstances;
+use super::hearing::{Hearing, Told};
+use super::seen::{Look, Seen};
+use super::{Findings, RaftCheck};
+use crate::raft::Participant;
+use crate::raft::log::Term;
+use crate::raft::participant::Timer;
+use crate::raft::server::{Server, Settings};
+use crate::raft::state_machine::StateMachine;
+use crate::sim::world::World;
+
+/// What a clock that runs fast may leap over, in microseconds.
+const ROUNDED_US: u64 = 8;
+
+/// The record.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Terms {
+    /// The highest term in which anybody has campaigned, or that a server began with.
+    highest: Term,
+}
+
+impl Terms {
+    /// Looks at a server whose term, vote or role has changed, in a step in which it was told this.
+    pub(super) fn observe<S: StateMachine>(
+        &mut self,
+        look: &Look<'_, S>,
+        (told, hearing): (Option<Told>, &Hearing),
+        circumstances: &Circumstances,
+        findings: &mut Findings,
+    ) {
+        let Look { server, before, now, world } = *look;
+        let (nodes, place) = (|| vec![server.id()], (Some(now.term), None));
+        if now.up && now.led.is_none() && world.timer(server.id(), Timer::Election).is_none() {
+            findings.fail(RaftCheck::TimeoutsKept, nodes(), place, world);
+        }
+        if now.term <= before.term {
+            return;
+        }
+        let campaigns = now.voted_for == Some(server.id());
+        if before.up && !campaigns && now.term > self.highest {
+            findings.fail(RaftCheck::PreVoteFirst, nodes(), place, world);
+        }
+        self.highest = self.highest.max(now.term);
+        let takes_over = matches!(told, Some(Told::TakeOver(..)));
+        if before.up && campaigns && circumstances.features.pre_vote && !takes_over {
+            let has_said = hearing.with(server, |heard| heard.pre_voted >= now.term);
+            let may_say = hearing.with(server, |heard| heard.would_vote >= now.term);
+            let configuration = server.configuration();
+            if !configuration.reached(has_said.intersection(may_say)) {
+                let missing = circumstances.stray().filter(|_| configuration.reached(has_said));
+                findings.fail_unless(missing, RaftCheck::PreVoteFirst, nodes(), place, world);
+            }
+        }
+    }
+}
+
+/// A server that is free to vote does, for a candidate that is fit: else a majority may run and
+/// elect nobody (figure 2).
+pub(super) fn observe_vote<S: StateMachine>(
+    (server, before): (&Server<S>, &Seen),
+    told: Told,
+    world: &World<Participant<S>>,
+    findings: &mut Findings,
+) {
+    let Told::VoteWanted { by, term, is_fit: true, .. } = told else { return };
+    // With check quorum it may stick to its leader, and then stays in its term.
+    let is_free = term > before.term || !server.settings().features.check_quorum;
+    if is_free && term == server.current_term() && server.durable().voted_for.is_none() {
+        let nodes = vec![server.id(), by];
+        findings.fail(RaftCheck::MajoritySuffices, nodes, (Some(term), None), world);
+    }
+}
+
+/// Looks at the election timer of a server that has handled a message, and does not lead.
+pub(super) fn observe_timer<S: StateMachine>(
+    (server, before): (&Server<S>, &Seen),
+    told: Told,
+    world: &World<Participant<S>>,
+    findings: &mut Findings,
+) {
+    let Some(timer) = world.timer(server.id(), Timer::Election) else { return };
+    let (term, voted_for) = (server.current_term(), server.durable().voted_for);
+    let has_voted = voted_for.is_some() && (term, voted_for) != (before.term, before.voted_for);
+    let must_begin = told == Told::Leader || has_voted || before.led.is_some();
+    let is_right = if timer.cause.step() == world.steps() {
+        let Settings { election_min_us, election_max_us, .. } = *server.settings();
+        let clock = &world.node(server.id()).clock;
+        let lasts_us = clock.shows_us(timer.due_us) - clock.shows_us(world.now_us());
+        // A vote that is asked for again is given again.
+        let repeats = || match told {
+            Told::VoteWanted { by, term: of, .. } => (of, Some(by)) == (term, voted_for),
+            _ => false,
+        };
+        (must_begin || repeats())
+            && (election_min_us..=election_max_us + ROUNDED_US).contains(&lasts_us)
+    } else {
+        !must_begin
+    };
+    if !is_right {
+        findings.fail(RaftCheck::TimeoutsKept, vec![server.id()], (Some(term), None), world);
+    }
+}
