@@ -33,6 +33,8 @@ cases! {
     who_has_left_says_so_again: "leaver-is-not-heard",
     a_job_that_ran_five_times_runs_once_when_more_time_is_asked_for: "one-run-whatever-happens",
     what_a_disk_did_not_have_is_lost_whatever_is_set_later: "sync-set-while-a-broker-is-down",
+    a_new_owner_goes_by_the_last_delivery: "delivered-again-before-it-moves",
+    a_rejection_counts_for_its_own_delivery: "one-number-for-two-deliveries",
 }
 
 fn read(text: &str) -> Scenario {

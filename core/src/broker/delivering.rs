@@ -235,9 +235,14 @@ impl Broker {
         most > 0 && record.deliveries >= most
     }
 
-    /// Whether this delivery of a message is the newest, and not over.
-    fn is_in_flight(&self, id: Id, delivery: u32) -> bool {
-        self.queue.in_flight(id).is_some_and(|one| one.delivery == delivery)
+    /// Whether this delivery of a message is the newest, and not over. A broker that has lost its
+    /// count gives a number twice, so the consumer must be the right one too, where it is known.
+    fn is_in_flight(&self, (id, delivery): (Id, u32), consumer: NodeId, rules: Rules) -> bool {
+        let is_theirs = |one: InFlight| {
+            one.consumer.is_none_or(|known| known == consumer)
+                || rules.has(OldRule::DeliveriesByNumber)
+        };
+        self.queue.in_flight(id).is_some_and(|one| one.delivery == delivery && is_theirs(one))
     }
 
     /// A consumer acknowledges a message. `by`: the consumer; `from`: that, or a broker that has
@@ -268,7 +273,7 @@ impl Broker {
         if state == State::Done && self.setup.has(Bug::DoneSaidOnce) {
             return;
         }
-        let in_time = self.is_in_flight(id, delivery);
+        let in_time = self.is_in_flight((id, delivery), by, kernel.rules());
         let is_late_valid = (self.setup.features.late_acks || self.setup.has(Bug::LateAckCounts))
             && (state == State::Waiting || !kernel.rules().has(OldRule::LastAckRefused));
         let is_valid = state == State::Done || in_time || is_late_valid;
@@ -303,7 +308,7 @@ impl Broker {
         kernel: &mut Kernel<'_>,
     ) {
         self.take_back(from, id, delivery);
-        if !self.is_in_flight(id, delivery) {
+        if !self.is_in_flight((id, delivery), from, kernel.rules()) {
             return;
         }
         let Some(record) = self.store.get(id).cloned() else { return };
@@ -322,7 +327,7 @@ impl Broker {
         (id, delivery): (Id, u32),
         kernel: &mut Kernel<'_>,
     ) {
-        if !self.is_in_flight(id, delivery) {
+        if !self.is_in_flight((id, delivery), consumer, kernel.rules()) {
             return;
         }
         // If the message belongs to another broker by now, that one does not know of the new

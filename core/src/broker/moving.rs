@@ -169,7 +169,17 @@ impl Broker {
             known_us.max(now_us + hidden_for_us)
         };
         self.in_flight_until.insert(id, until_us);
+        if self.is_outdated(id, until_us) && !kernel.rules().has(OldRule::FirstNewsCounts) {
+            self.queue.drop_hidden(id);
+        }
         self.hide_until(id, until_us);
+    }
+
+    /// Whether a message is hidden for another broker's delivery, and for less long than is said
+    /// now.
+    fn is_outdated(&self, id: Id, until_us: u64) -> bool {
+        self.queue.in_flight(id).is_some_and(|one| one.consumer.is_none())
+            && self.queue.hidden_until_us(id) < Some(until_us)
     }
 
     /// Hides a message that this broker owns, and that another one has delivered.

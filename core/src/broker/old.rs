@@ -30,6 +30,12 @@ pub enum OldRule {
     LastAckRefused,
     /// Each time a broker was told that a consumer may have a message, it began to wait anew.
     NewsBeginsAnew,
+    /// A delivery was known by its number alone. A broker that has lost its count gives a number
+    /// twice, and took what one consumer said for the word of the other.
+    DeliveriesByNumber,
+    /// A new owner that had hidden a message did not listen when it was told of a later delivery,
+    /// and gave the message to somebody else too soon.
+    FirstNewsCounts,
 }
 
 impl Old for OldRule {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::broker::member::Broker;
 use crate::broker::record::Id;
 use crate::broker::ring::{Ring, Table};
 use crate::broker::store::{Entry, File};
@@ -27,6 +28,9 @@ pub(super) struct Disk {
     pub table: Option<Rc<Table>>,
     /// Whether all that belongs to it had come, in the newest epoch on its disk.
     pub settled: u32,
+    /// Where loads are bounded: how many messages the broker has finished, and its disk does not
+    /// say so yet.
+    pub finishing: u64,
     /// Deliveries that wait until so many entries are on the disk.
     pub leaving: Vec<(usize, Id)>,
     /// Where writes reach the disk later: the first change that is not there yet. Its place in the
@@ -48,6 +52,13 @@ impl Disk {
     /// Whether the entry at this place of the file is on the disk.
     pub(super) const fn has(&self, place: usize) -> bool {
         place < self.read
+    }
+
+    /// Counts what the broker has finished since the last entry that is on its disk.
+    pub(super) fn count_finishing(&mut self, broker: &Broker) {
+        let unread = broker.entries(self.read);
+        self.finishing =
+            unread.filter(|entry| matches!(entry, Entry::StateChanged(..))).count() as u64;
     }
 
     /// The next delivery that has left. `is_late`: none waits for the disk.

@@ -35,6 +35,7 @@ impl BrokerMonitor {
                 }
                 Entry::StateChanged(id, state) => self.know(*id, *state),
                 Entry::Forgotten(id) => {
+                    self.promises[node.index()].remove(id);
                     if let Some(message) = self.messages.get_mut(id) {
                         message.leaving = message.leaving.with(node);
                     }

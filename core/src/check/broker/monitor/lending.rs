@@ -199,16 +199,13 @@ impl BrokerMonitor {
         }
         let visibility_us = self.features.visibility_us;
         let nodes = vec![lent.broker, before.consumer, lent.consumer];
-        if lent.broker != before.broker {
+        if (lent.broker, lent.epoch) != (before.broker, before.epoch) {
             // More time is asked of one broker, and the others do not hear of it.
             if lent.delivered_us - before.delivered_us < visibility_us - visibility_us / TOLERANCE {
                 self.fail(self.forgetful(), BrokerCheck::OneHolder, nodes, id, now);
             }
         // A consumer asks after a third of the time, and that must come before the rest is over.
-        } else if self.features.extending
-            && lent.epoch == before.epoch
-            && peace.round_us < visibility_us / 2
-        {
+        } else if self.features.extending && peace.round_us < visibility_us / 2 {
             self.fail(None, BrokerCheck::TimeExtended, nodes, id, now);
         }
     }
