@@ -264,6 +264,10 @@ impl SeenGroup {
     /// A word counts from now on.
     fn believe(&mut self, Rumour { about, claim, from }: Rumour, look: &Look<'_>) {
         let known = &mut self.known[about.index()];
+        // Whoever has failed is passed over: its wait for a probe begins when it is back.
+        if known.claim.opinion >= Opinion::Failed {
+            known.probed = self.probes.count;
+        }
         (known.claim, known.since_us, known.accusers) = (claim, look.now_us, NodeSet::of(from));
         self.begin_wait(about, look);
     }

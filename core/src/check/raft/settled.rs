@@ -204,7 +204,8 @@ impl Settled {
         let leader = world.node(self.leader).process.server();
         let Some(leader) = leader.filter(|one| one.is_leader() && one.current_term() == self.term)
         else {
-            if !is_firm || !self.is_voter {
+            // It may have begun a change since, and whom that removes campaigns (§6).
+            if !is_firm || !self.is_voter || !is_in_peace() {
                 return Course::Unsettled;
             }
             let successor = leader_of(world, watched).map(Server::id);
