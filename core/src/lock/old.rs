@@ -6,7 +6,8 @@ use crate::sim::rules::Old;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldRule {
     /// A client turned to the next server whenever its call or its renewal had failed, also from a
-    /// server that it had not asked yet. The two could pass over the leader in every round.
+    /// server to which the other had turned meanwhile. The two could pass over the leader in every
+    /// round, or leave it for a server that is down.
     ServersPassedOver,
     /// The collector chose another victim each time. Clients that met in the same deadlock again
     /// could all be aborted in turn, for minutes, before any of them had finished.

@@ -2,9 +2,9 @@
 //!
 //! Messages get lost, clients crash and leaders change, so for a while a client and its table may
 //! think differently of who has what. They must come to agree again. In a *calm* (nobody meddles,
-//! all servers run, nothing is lost, and one server leads each table) they are looked at twice,
-//! with as much time in between as a question, a renewal or the end of a lease may take. Whatever
-//! is the same at both times stays so:
+//! nothing is lost, a majority of each table's servers runs, and one of them leads) they are looked
+//! at twice, with as much time in between as a question, a renewal or the end of a lease may take.
+//! Whatever is the same at both times stays so:
 //!
 //! - a question that is neither answered nor in a queue;
 //! - a lock whose holder does not know that it has it, or that somebody believes to hold whose
@@ -16,7 +16,7 @@
 //!
 //! A deadlock that goes through several tables is broken by then, too.
 //!
-//! And a client that runs and was not restarted still has the session that it had.
+//! And while all servers run, a client that was not restarted still has the session that it had.
 
 use std::collections::BTreeSet;
 
@@ -65,6 +65,9 @@ pub struct Leader {
     pub last_index: u64,
     /// The highest index that it has applied: after a restart it may know less than it did.
     pub applied: u64,
+    /// Whether entries of earlier terms wait to be applied. Without a blank entry they do until
+    /// there is one of its own (Raft §5.4.2), and only then the leases begin that they renew.
+    pub has_backlog: bool,
 }
 
 /// Something that must not stay as it is.
@@ -163,6 +166,11 @@ impl Calm {
                 Pending::InVain(_) => (LockCheck::ClientsAgree, None),
                 Pending::Locked(_) if !detects => continue,
                 Pending::Locked(_) => (LockCheck::DeadlockBroken, None),
+                Pending::Left(table, _) | Pending::Queued(table, _)
+                    if before.leaders[table].has_backlog =>
+                {
+                    continue;
+                }
                 Pending::Left(table, _) | Pending::Queued(table, _) => {
                     (LockCheck::DeadFreed, Some(table))
                 }

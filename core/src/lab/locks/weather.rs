@@ -6,13 +6,13 @@
 //! something else, or to stop; and the rules change while somebody waits.
 
 use super::LockConfig;
-use crate::lab::Choice;
 use crate::lab::machine::{Machine, Own};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::raft::{OwnConfig, RaftConfig};
 use crate::lab::weather::{
     Apart, Climate, Dice, Directed, Director, Family, Fault, Shrinker, Weather,
 };
+use crate::lab::{Choice, Lab};
 use crate::lock::Resource;
 use crate::lock::bug::Bug;
 use crate::lock::mode::Mode;
@@ -118,6 +118,12 @@ impl Weather for LockWeather {
         }
         let client = node.lock_party().and_then(|party| party.client());
         client.is_some_and(|client| client.asks().is_some() && client.holds().next().is_some())
+    }
+
+    /// A server, as in any cluster; and everybody has time to ask it in vain.
+    fn dispensable(&self, director: &mut Director, run: &Directed) -> Option<NodeId> {
+        director.climate.rests_us += 4 * director.climate.config.request_timeout_us;
+        Lab::Raft.weather().dispensable(director, run)
     }
 
     fn family(&self, fault: u8) -> Option<Family> {

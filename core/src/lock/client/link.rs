@@ -86,14 +86,15 @@ impl Route {
 struct Renewal {
     request: u64,
     tries: u32,
+    /// The server that was asked last.
+    to: NodeId,
 }
 
 /// What a client knows of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Link {
     route: Route,
-    /// Whether it has turned to a server, and has not asked it anything yet.
-    has_just_turned: bool,
+
     /// From 1.
     session: u64,
     /// Whether it has called in this session.
@@ -109,7 +110,7 @@ impl Link {
     pub(super) fn new(group: Group) -> Self {
         Self {
             route: Route::new(group),
-            has_just_turned: false,
+
             session: 1,
             open: false,
             first_request: 1,
@@ -184,35 +185,34 @@ impl Link {
         self.renewal = None;
     }
 
-    /// A server does not lead, or does not answer: another one is asked.
-    pub(super) fn turn_to(&mut self, leader: Option<NodeId>, rules: Rules) {
-        // Calls and renewals both look for the leader: no server is left before one has asked it.
-        if leader.is_some() || !self.has_just_turned || rules.has(OldRule::ServersPassedOver) {
+    /// The server `from` does not lead, or does not answer: another one is asked.
+    pub(super) fn turn_from(&mut self, from: NodeId, leader: Option<NodeId>, rules: Rules) {
+        // Calls and renewals both look for the leader. If the other has turned away from this
+        // server already, it may have found it: stay there.
+        if leader.is_some() || from == self.target() || rules.has(OldRule::ServersPassedOver) {
             self.route.turn_to(leader);
         }
-        self.has_just_turned = true;
     }
 
     /// Sends a call.
     pub(super) fn send<S: Locks>(
-        &mut self,
+        &self,
         request: u64,
         attempt: u32,
         command: Rc<Command>,
         context: &mut LockContext<'_, S>,
     ) {
-        self.has_just_turned = false;
         self.route.send(request, attempt, command, context);
     }
 
     /// Says that the client is still there. If nothing was heard since it did so last, it says so
     /// to the next server.
     pub(super) fn renew<S: Locks>(&mut self, call: Call, context: &mut LockContext<'_, S>) {
-        if self.renewal.is_some() {
-            self.turn_to(None, context.rules());
+        if let Some(Renewal { to, .. }) = self.renewal {
+            self.turn_from(to, None, context.rules());
         }
         let request = self.next_request();
-        self.renewal = Some(Renewal { request, tries: 1 });
+        self.renewal = Some(Renewal { request, tries: 1, to: self.target() });
         self.send(request, 1, Rc::new(Action::Call(call).into()), context);
     }
 
@@ -221,13 +221,13 @@ impl Link {
     pub(super) fn renew_elsewhere<S: Locks>(
         &mut self,
         (request, attempt): (u64, u32),
-        leader: Option<NodeId>,
+        (from, leader): (NodeId, Option<NodeId>),
         call: Call,
         context: &mut LockContext<'_, S>,
     ) -> bool {
-        self.turn_to(leader, context.rules());
+        self.turn_from(from, leader, context.rules());
         if leader.is_some() {
-            self.renewal = Some(Renewal { request, tries: attempt + 1 });
+            self.renewal = Some(Renewal { request, tries: attempt + 1, to: self.target() });
             self.send(request, attempt + 1, Rc::new(Action::Call(call).into()), context);
         }
         leader.is_some()
@@ -235,7 +235,7 @@ impl Link {
 
     /// Whether this try to keep the session alive is under way.
     pub(super) fn renews_by(&self, request: u64, attempt: u32) -> bool {
-        self.renewal == Some(Renewal { request, tries: attempt })
+        self.renewal.is_some_and(|renewal| (renewal.request, renewal.tries) == (request, attempt))
     }
 
     /// A call that keeps the session alive was answered. `false`: it was not that one.

@@ -8,6 +8,7 @@ use crate::lock::command::{Ask, Cause, Command, Refusal};
 use crate::lock::parcel::{Access, Verdict};
 use crate::lock::script::{Script, Step};
 use crate::lock::{Resource, Token};
+use crate::sim::process::NodeId;
 
 /// Why a step did not do what it was to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -70,6 +71,8 @@ pub struct Calling {
     pub(super) link: u8,
     pub(super) request: u64,
     pub(super) tries: u32,
+    /// The server that was asked last.
+    pub(super) to: NodeId,
     pub(super) command: Rc<Command>,
     /// Whether anything was heard since the last try.
     pub(super) heard: bool,
