@@ -3,7 +3,8 @@
 use super::{Findings, LockCheck};
 use crate::check::Now;
 use crate::lock::client::Client;
-use crate::lock::command::{Answer, Refusal};
+use crate::lock::client::transaction::Phase;
+use crate::lock::command::{Answer, Ask, Refusal};
 use crate::lock::mode::Mode;
 use crate::lock::{Resource, Token};
 use crate::sim::process::NodeId;
@@ -119,9 +120,24 @@ impl Clients {
                 None => told.stopped = None,
             }
         }
-        if !is_right {
+        if !is_right || clings(client) {
             findings.fail(LockCheck::ClientHeeds, vec![node], (None, None), now);
         }
+    }
+}
+
+/// Whether a client still believes to hold what it has asked a table to take back: that may have
+/// given it to somebody else already.
+fn clings(client: &Client) -> bool {
+    let Some(Phase::Calling(calling)) = client.current().map(|current| current.phase()) else {
+        return false;
+    };
+    match &calling.ask {
+        Ask::Release { resource } => held(client, resource).is_some(),
+        Ask::Downgrade { resource } => {
+            held(client, resource).is_some_and(|(_, mode)| mode != Mode::Shared)
+        }
+        _ => false,
     }
 }
 

@@ -100,7 +100,7 @@ pub enum LockCheck {
     /// A call does nothing if its session or its attempt is over, or a later one was carried out.
     LateCallsVoid,
     /// A client believes to hold only what it was granted, and no longer once it is told that this
-    /// is gone or that it is to stop.
+    /// is gone or that it is to stop, or has given it back.
     ClientHeeds,
     /// No update is lost: each write that the vault takes adds one to what the last one has left.
     /// It rests on fencing.

@@ -198,10 +198,10 @@ impl Language {
                 choose!(self, "Clients heed what they hear", "Klien menuruti yang didengarnya"),
                 choose!(
                     self,
-                    "A client believes to hold only what it was granted, and no longer once it is \
-                     told that this is gone, or that it is to stop.",
-                    "Klien hanya merasa memegang yang diberikan kepadanya, dan berhenti begitu \
-                     diberi tahu bahwa itu hilang, atau disuruh berhenti.",
+                    "A client believes to hold only what it was granted, and no longer once it has \
+                     given it back, or is told that it is gone, or to stop.",
+                    "Klien hanya merasa memegang yang diberikan kepadanya, dan berhenti begitu ia \
+                     mengembalikannya, diberi tahu bahwa itu hilang, atau disuruh berhenti.",
                 ),
             ],
             LockCheck::UpdatesKept => [
