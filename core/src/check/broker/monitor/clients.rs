@@ -13,6 +13,7 @@ use crate::sim::process::NodeId;
 impl BrokerMonitor {
     pub(super) fn observe_consumer(&mut self, node: NodeId, consumer: &Consumer, now: Now) {
         let Some(watched) = self.watched.get_mut(node.index()) else { return };
+        watched.has_left = !consumer.is_subscribed();
         // A delivery that it has finished, lost or refused, is over for good, though a copy of the
         // packet that brought it may come later.
         if let Some(refused) = consumer.refused().filter(|one| !watched.past.contains(one)) {
