@@ -432,3 +432,14 @@ test("at a hundred times real time, nine servers under load, a frame's work is b
     const times = frames.map(({ ms }) => ms).sort((one, other) => one - other);
     t.diagnostic(`half of the frames took less than ${times[45].toFixed(1)} ms`);
   }));
+
+test("a check that fails stands first among all, and names its message", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=queue-bug-extends-once&step=4" });
+    await page.locator(".dot.now[aria-label='4']").waitFor();
+    await waitFor(page, () => !globalThis.lockstep.state().travelling);
+    await page.locator(".told .bar .lab").last().click();
+    await page.getByRole("tab", { name: "Checks" }).click();
+    const first = await page.locator(".reports > li").first().innerText();
+    assert.match(first, /^Time is extended[^]*n1, c1 and c2, message 1/);
+  }));

@@ -19,10 +19,13 @@ use crate::search::view::stop_when_fails;
 use crate::ui::Page;
 use crate::words::{Word, words};
 
+/// The class of a check that fails.
+const FAILS: &str = "fails";
+
 const fn verdict_class(verdict: &Verdict) -> &'static str {
     match verdict {
         Verdict::Holds => "holds",
-        Verdict::Fails(_) => "fails",
+        Verdict::Fails(_) => FAILS,
         Verdict::NotReached => "not-reached",
         Verdict::AssumptionVoid(_) => "void",
     }
@@ -55,6 +58,19 @@ fn mark(path: &'static str) -> Html {
     }
 }
 
+/// The lines of the checks and of the clients' history. What fails comes first: there are too many
+/// to be seen at once.
+fn failed_first(
+    reports: &[CheckReport],
+    line: impl Fn(&CheckReport) -> Html,
+    history: Option<(bool, Html)>,
+) -> impl Iterator<Item = Html> {
+    let fails = |report: &CheckReport| matches!(report.verdict, Verdict::Fails(_));
+    let lines = reports.iter().map(|report| (fails(report), line(report)));
+    let (failed, others): (Vec<_>, Vec<_>) = lines.chain(history).partition(|(fails, _)| *fails);
+    failed.into_iter().chain(others).map(|(_, line)| line)
+}
+
 /// One line for each check.
 pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
     let history = linearizability_line(run, page);
@@ -65,8 +81,8 @@ pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
 struct SummaryProps {
     page: Page<Action>,
     reports: Rc<[CheckReport]>,
-    /// The line of the clients' history, if there is one.
-    history: Option<Html>,
+    /// Whether the clients' history fails, and its line, if there is one.
+    history: Option<(bool, Html)>,
 }
 
 /// What the checks say in a word each, which hardly ever changes while the run is played.
@@ -86,7 +102,7 @@ fn Summary(props: &SummaryProps) -> Html {
         <div class="check-summary">
             <h3 class="section">{ page.word(Word::Checks) }</h3>
             <ul class="checks">
-                { for props.reports.iter().map(line).chain(props.history.clone()) }
+                { for failed_first(&props.reports, line, props.history.clone()) }
             </ul>
         </div>
     }
@@ -108,28 +124,29 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
             _ => Verdict::NotReached,
         };
         if let Some(Linearizability::NotLinearizable(_)) = judged {
-            return Some(("fails", mark(CROSS), word));
+            return Some((FAILS, mark(CROSS), word));
         }
     }
     Some((verdict_class(&like), verdict_mark(&like), word))
 }
 
-fn linearizability_line(run: &Run, page: &Page<Action>) -> Option<Html> {
+fn linearizability_line(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> {
     let (class, mark, word) = linearizability(run, page)?;
-    Some(html! {
+    let line = html! {
         <li key="linearizability" {class}>
             { mark }
             <span>{ page.language.check(run.session.history_check()?) }</span>
             <span class="verdict">{ word }</span>
         </li>
-    })
+    };
+    Some((class == FAILS, line))
 }
 
-fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<Html> {
+fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> {
     let (class, mark, word) = linearizability(run, page)?;
     let check = run.session.history_check()?;
     let see = Action::Show(Tab::Clients);
-    Some(html! {
+    let line = html! {
         <li key="linearizability" {class}>
             { mark }
             <div>
@@ -148,7 +165,8 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<Html> {
                 }
             </div>
         </li>
-    })
+    };
+    Some((class == FAILS, line))
 }
 
 /// Each check with what it means, and where it failed first.
@@ -182,7 +200,7 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
         <div class="check-reports">
             <p class="nothing">{ page.word(Word::ChecksIntro) }</p>
             <ul class="reports">
-                { for reports.iter().map(report).chain(linearizability_report(run, page)) }
+                { for failed_first(reports, report, linearizability_report(run, page)) }
             </ul>
         </div>
     }

@@ -39,12 +39,14 @@ impl Language {
     pub fn concerned(self, check: Check, failure: &Failure, names: Names) -> String {
         let nodes: Vec<_> = failure.nodes.iter().map(|node| names.name(*node)).collect();
         let mut text = self.list(&nodes);
+        if let Some(place) = words(check.lab()).place(self, failure) {
+            add(&mut text, &place);
+            return text;
+        }
         if let Some(term) = failure.term {
             add(&mut text, &format!("{} {term}", self.word(crate::words::Word::Term)));
         }
-        if let Some(place) = words(check.lab()).place(self, failure) {
-            add(&mut text, &place);
-        } else if let Some(index) = failure.index {
+        if let Some(index) = failure.index {
             add(&mut text, &format!("{} {index}", choose!(self, "entry", "entri")));
         }
         text

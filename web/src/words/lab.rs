@@ -89,7 +89,7 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// What a failure is about besides nodes, where that is no entry of a log.
+    /// What a failure is about besides nodes, where that is no term and no entry of a log.
     fn place(&self, _: Language, _: &Failure) -> Option<String> {
         None
     }
