@@ -149,6 +149,13 @@ test("on a phone no answer is to be scrolled to, though there are nine servers",
     assert.ok(await areInSight(page, ".foot .button"));
   }));
 
+test("on a phone the buttons of several branches leave the picture its room", () =>
+  withPage({ ...phone, language: "id", fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=removed-server&step=6" });
+    await page.locator(".foot .button", { hasText: "PreVote" }).waitFor();
+    assert.ok((await box(page, ".foot-row")).height < 60);
+  }));
+
 test("with large text a phone's picture scrolls or is whole, and whoever is in it can be guessed", () =>
   withPage({ ...phone, fresh: true }, async (page) => {
     await setTextSize(page, 150);

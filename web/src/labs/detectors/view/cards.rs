@@ -87,6 +87,9 @@ fn card(shown: &Shown<'_>, page: &Page<Action>, by: &[Detector], node: &NodeView
         html! { <g key={name.to_string()} transform={translate(at)}>{ tile }</g> }
     };
     let aside = match (remark(page, node), by) {
+        ("", _) if are_few && node.score > 0 && by.contains(&Detector::Lifeguard) => {
+            page.language.doubts(node.score)
+        }
         ("", [only]) if are_few => page.language.thinks(Some(*only)),
         ("", _) if are_few => page.language.thinks(None),
         (remark, _) => remark.to_owned(),
