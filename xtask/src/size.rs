@@ -21,7 +21,7 @@ use std::path::{Path, PathBuf};
 const MARK_BYTES: usize = 245_000;
 /// What a first visit may cost, so that the distance to the mark does not grow. To be lowered
 /// whenever the page gets lighter, and never raised without a reason in the commit.
-const BUDGET_BYTES: usize = 259_000;
+const BUDGET_BYTES: usize = 264_000;
 /// What a lab should cost when it is opened. The lock lab does not reach it.
 const LAB_MARK_BYTES: usize = 120_000;
 /// What a lab may cost then.
