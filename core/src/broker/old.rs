@@ -36,6 +36,9 @@ pub enum OldRule {
     /// A new owner that had hidden a message did not listen when it was told of a later delivery,
     /// and gave the message to somebody else too soon.
     FirstNewsCounts,
+    /// A rejected message that got an earlier turn from another broker lost what was left of its
+    /// rest.
+    NewTurnEndsRest,
 }
 
 impl Old for OldRule {
