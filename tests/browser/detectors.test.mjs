@@ -42,7 +42,8 @@ test("a card says how much its node doubts itself", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=detector-bug-doubt-stays&step=3" });
     await node(page, "n1").getByText("doubts itself: 4 of 7").waitFor();
-    assert.match(await node(page, "n2").textContent(), /thinks/);
+    await seek(page, 0.4);
+    assert.match(await node(page, "n1").textContent(), /thinks/);
   }));
 
 test("a node shows how silent the others are, and the table who thinks what", () =>
