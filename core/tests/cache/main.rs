@@ -2,6 +2,8 @@
 //!
 //! The judge here is written apart from the laboratory's checks, and more simply.
 
+#[path = "../shared/cache_bugs.rs"]
+mod cache_bugs;
 #[path = "../shared/dice.rs"]
 mod dice;
 

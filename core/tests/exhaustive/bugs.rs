@@ -3,7 +3,7 @@
 use lockstep_core::cache::bug::Bug;
 use lockstep_core::check::cache::exhaustive::{Channels, Violation, explore};
 
-use super::{PLENTY, model, with_swap};
+use super::{PLENTY, cache_bugs, model, with_swap};
 
 /// What is found of a bug.
 fn found(bug: Bug, exclusive: bool) -> Option<(Violation, usize)> {
@@ -35,16 +35,7 @@ fn every_bug_of_the_plain_protocol_is_found_by_the_same_shortest_ways_as_ever() 
         (Bug::StalledForgotten, (Deadlock, 10), (Deadlock, 10)),
         (Bug::SwapOnShared, (StaleRead, 11), (StaleRead, 16)),
     ];
-    let leases = [
-        Bug::LeaseIgnored,
-        Bug::ReclaimTooEarly,
-        Bug::LossNotReported,
-        Bug::WriteBackPostponed,
-        Bug::LeaseNeverOver,
-    ];
-    // By these the copies stay coherent: the laboratory's checks ask for more.
-    let coherent = [Bug::FlushNotAwaited, Bug::CapacityIgnored];
-    let plain = Bug::ALL.into_iter().filter(|bug| !leases.contains(bug) && !coherent.contains(bug));
+    let plain = cache_bugs::of_plain_protocol();
     assert!(plain.eq(expected.iter().map(|(bug, ..)| *bug)), "every bug has a line");
     for (bug, msi, mesi) in expected {
         assert_eq!(found(bug, false), Some(msi), "{bug:?}, MSI");

@@ -204,7 +204,7 @@ impl BrokerMonitor {
             if lent.delivered_us - before.delivered_us < visibility_us - visibility_us / TOLERANCE {
                 self.fail(self.forgetful(), BrokerCheck::OneHolder, nodes, id, now);
             }
-        // A consumer asks after a third of the time, and that must come before the rest is over.
+        // A consumer asks after a third of the timeout: convict only if that arrives in time.
         } else if self.features.extending && peace.round_us < visibility_us / 2 {
             self.fail(None, BrokerCheck::TimeExtended, nodes, id, now);
         }
