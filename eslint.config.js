@@ -12,7 +12,7 @@ export default defineConfig([
     languageOptions: { sourceType: "script", globals: globals.serviceworker },
   },
   { files: ["web/parts.js", "web/film/*.js"], languageOptions: { globals: globals.browser } },
-  { files: ["web/clerk.js"], languageOptions: { globals: globals.worker } },
+  { files: ["web/worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
   // Functions that a test hands to the page run there.
   { files: ["tests/browser/*.mjs"], languageOptions: { globals: globals.browser } },

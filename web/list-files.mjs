@@ -1,4 +1,4 @@
-// Names the clerk by its content, and tells the service worker what belongs to the page: Trunk calls this when a build is
+// Names the worker by its content, and tells the service worker what belongs to the page: Trunk calls this when a build is
 // complete (see Trunk.toml).
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -11,14 +11,14 @@ const read = (name) => readFileSync(join(folder, name));
 const entries = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
 const names = entries.map(({ name }) => name).sort();
 
-// Trunk writes a hash into the name of each file but the clerk's and the camera's, which ask for one another by fixed names.
-// They get a folder that is named by what is in them, where the page looks for them (see web/src/browser/clerk.rs).
-const clerk = names.filter((name) => name.includes("clerk") || ["camera.js", "video.js"].includes(name));
-const clerkHash = createHash("sha256");
-for (const name of clerk) clerkHash.update(read(name));
-const clerkName = clerkHash.digest("hex").slice(0, 16);
-mkdirSync(join(folder, `clerk-${clerkName}`));
-for (const name of clerk) renameSync(join(folder, name), join(folder, `clerk-${clerkName}`, name));
+// Trunk writes a hash into the name of each file but the worker's and the camera's, which ask for one another by fixed names.
+// They get a folder that is named by what is in them, where the page looks for them (see web/src/browser/worker.rs).
+const worker = names.filter((name) => name.startsWith("lockstep-worker") || ["worker.js", "camera.js", "video.js"].includes(name));
+const workerHash = createHash("sha256");
+for (const name of worker) workerHash.update(read(name));
+const workerName = workerHash.digest("hex").slice(0, 16);
+mkdirSync(join(folder, `worker-${workerName}`));
+for (const name of worker) renameSync(join(folder, name), join(folder, `worker-${workerName}`, name));
 
 const filled = (text, place, by) => {
   if (!text.includes(place)) throw new Error(`${place} has gone`);
@@ -40,7 +40,7 @@ const withCard = (text) => {
   renameSync(join(folder, PICTURE), join(folder, name));
   return filled(text, `content="${PICTURE}"`, `content="${new URL(name, home)}"`);
 };
-const page = filled(withCard(source), 'data-clerk=""', `data-clerk="${clerkName}"`);
+const page = filled(withCard(source), 'data-worker=""', `data-worker="${workerName}"`);
 // The page says itself which build it is of: a host may add to it what it likes.
 const version = createHash("sha256").update(page).digest("hex").slice(0, 16);
 writeFileSync(join(folder, "index.html"), filled(page, 'data-build=""', `data-build="${version}"`));
@@ -50,10 +50,10 @@ for (const name of names.filter((name) => name.startsWith("start-"))) {
 
 // All names change with what is in the files, so they need no more than to be listed.
 const isForOthers = (name) => ["index.html", "service-worker.js", "licenses.txt", PICTURE].includes(name);
-const others = names.filter((name) => !clerk.includes(name) && !isForOthers(name));
-// What makes videos is as large as the clerk, and seldom wanted: without a network, there are GIFs.
-const kept = clerk.filter((name) => name !== "video.js");
-const files = [...others, ...kept.map((name) => `clerk-${clerkName}/${name}`)];
+const others = names.filter((name) => !worker.includes(name) && !isForOthers(name));
+// What makes videos is as large as the worker, and seldom wanted: without a network, there are GIFs.
+const kept = worker.filter((name) => name !== "video.js");
+const files = [...others, ...kept.map((name) => `worker-${workerName}/${name}`)];
 
 const worker = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
 writeFileSync(

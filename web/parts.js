@@ -44,7 +44,7 @@ export const packed = async (start, end) => {
   }
 };
 
-// Who comes for the tour waits for the desk, then for four labs, then for the whole system. Asked for one after the other,
+// Who comes for the tour waits for the lazy UI, then for four labs, then for the whole system. Asked for one after the other,
 // they would leave the network idle in between.
 const early = new Map();
 if (location.hash.startsWith("#tour=")) {

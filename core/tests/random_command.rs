@@ -46,16 +46,16 @@ fn a_seed_is_fresh_where_none_is_given() {
 }
 
 #[test]
-fn what_is_convicted_is_told_as_a_link_that_shows_it() {
+fn a_violation_is_reported_as_a_link_that_shows_it() {
     let options = ["--from", "1", "--bug", "vote_twice"];
     let (lines, code) = run("random", &options);
     assert_eq!(code, Some(1));
     assert_eq!(lines[0]["bug"], "vote_twice");
-    let conviction = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
-    let check = conviction["check"].as_str().expect("a name");
-    let (before, after) = (&conviction["choices"], &conviction["shrunk"]["choices"]);
+    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
+    let check = violation["check"].as_str().expect("a name");
+    let (before, after) = (&violation["choices"], &violation["shrunk"]["choices"]);
     assert!(after.as_u64() < before.as_u64(), "{before} {after}");
-    let link = conviction["link"].as_str().expect("a link");
+    let link = violation["link"].as_str().expect("a link");
     assert!(Scenario::decode(link).is_ok());
 
     let (lines, code) = run("run", &[link]);
@@ -74,13 +74,13 @@ fn what_is_convicted_is_told_as_a_link_that_shows_it() {
 fn a_bug_of_the_cache_is_found_as_any_other() {
     let (lines, code) = run("random", &["--from", "1", "--bug", "shared_written"]);
     assert_eq!((code, &lines[0]["lab"]), (Some(1), &"cache".into()));
-    let conviction = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
-    assert_eq!(conviction["lab"], "cache");
-    let link = conviction["link"].as_str().expect("a link");
+    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
+    assert_eq!(violation["lab"], "cache");
+    let link = violation["link"].as_str().expect("a link");
     let (lines, _) = run("run", &[link]);
     let result = lines.last().expect("a last line");
     let checks = result["checks"].as_array().expect("a list");
-    let failed = checks.iter().find(|one| one["name"] == conviction["check"]).expect("the check");
+    let failed = checks.iter().find(|one| one["name"] == violation["check"]).expect("the check");
     assert_eq!((&result["replay"], &failed["verdict"]), (&"verified".into(), &"fails".into()));
 }
 

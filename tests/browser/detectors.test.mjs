@@ -67,13 +67,13 @@ test("what other settings cost is found out while one watches, and can be stoppe
     await load(page);
     await page.locator("#tab-clients").click();
     const panel = page.getByRole("tabpanel");
-    // A clerk that does not come is waited for, until nobody wants to.
-    await page.route(/clerk-.*wasm/, () => {});
+    // A worker that does not come is waited for, until nobody wants to.
+    await page.route(/worker-.*wasm/, () => {});
     await panel.getByRole("button", { name: "Try them" }).click();
     await panel.locator("progress").waitFor();
     await panel.getByRole("button", { name: "Stop" }).click();
     await panel.locator("progress").waitFor({ state: "detached" });
-    await page.unroute(/clerk-.*wasm/);
+    await page.unroute(/worker-.*wasm/);
     await panel.getByRole("button", { name: "Try them" }).click();
     await waitFor(page, () => document.querySelectorAll(".tradeoff .dot").length === 32);
     await panel.locator("progress").waitFor({ state: "detached" });

@@ -24,7 +24,7 @@ const kept = (page) =>
 // Whether a new worker waits until the last page of the old one is closed.
 const waits = async () => (await navigator.serviceWorker.getRegistration()).waiting !== null;
 
-// The clerk, which reads files, is loaded when it is first needed.
+// The worker, which reads files, is loaded when it is first needed.
 async function readFile(page) {
   await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "raft", "seed": 3 }'));
   await waitFor(page, () => globalThis.lockstep.state().origin === "file");
@@ -172,7 +172,7 @@ async function withListed(index, names, use) {
   const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
   try {
     for (const name of names) await writeFile(join(folder, name), JSON.stringify(name));
-    await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-clerk="" data-build="">${index}`);
+    await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="">${index}`);
     await copyFile("web/service-worker.js", join(folder, "service-worker.js"));
     execFileSync("node", ["web/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
     const worker = await read(join(folder, "service-worker.js"), "utf8");
@@ -184,7 +184,7 @@ async function withListed(index, names, use) {
 }
 
 test("the build lists every file by its very name", () => {
-  const fixed = ["clerk.js", "lockstep-clerk.js", "lockstep-clerk_bg.wasm", "camera.js"];
+  const fixed = ["worker.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "camera.js"];
   // One name in 16 is shorter where a number goes without the zeros that it begins with.
   const hashed = ["start-9bfa95bfdc28417e.js", "style-73a03f804fac915.css", "lockstep-web-d35e8ab9ad28f9_bg.wasm"];
   return withListed("", [...fixed, ...hashed, "video.js", "licenses.txt"], (listed, there) => {

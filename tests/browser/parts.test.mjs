@@ -27,7 +27,7 @@ const places = (page) =>
 for (const [width, height] of [[1280, 720], [390, 844]]) {
   test(`nothing moves when the other parts come: ${width} × ${height}`, () =>
     withPage({ width, height, fresh: true }, async (page) => {
-      const release = await hold(page, /_split_desk/);
+      const release = await hold(page, /_split_lazy_ui/);
       await page.goto(site.url);
       await page.waitForSelector("#shell", { state: "detached" });
       const before = await places(page);
@@ -40,7 +40,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
 
 test("the first part elects a leader, and what needs more waits for it", () =>
   withPage({ fresh: true }, async (page) => {
-    const release = await hold(page, /_split_desk/);
+    const release = await hold(page, /_split_lazy_ui/);
     await page.goto(site.url);
     await page.waitForSelector("#shell", { state: "detached" });
     await page.getByRole("button", { name: "Start the election" }).click();
@@ -89,11 +89,11 @@ test("where the host has a new version instead of the part, the page is loaded a
   );
 });
 
-test("an address of the tour asks for its labs before the desk has come, and for each file once", () =>
+test("an address of the tour asks for its labs before the lazy UI has come, and for each file once", () =>
   withPage({ fresh: true, serviceWorkers: "block" }, async (page) => {
     const asked = [];
     page.on("request", (request) => asked.push(request.url()));
-    const release = await hold(page, /_split_desk/);
+    const release = await hold(page, /_split_lazy_ui/);
     await Promise.all([page.waitForRequest(/_split_system/), page.goto(`${site.url}#tour=1`)]);
     release();
     await page.locator(".system").waitFor();

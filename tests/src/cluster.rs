@@ -3,8 +3,8 @@
 use lockstep_core::check::Check;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::raft::RaftConfig;
-use lockstep_core::lab::raft::view::{OutcomeView, RaftView, RoleView, ServerView};
+use lockstep_core::lab::raft::LabConfig;
+use lockstep_core::lab::raft::view::{LabView, OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::log::Term;
@@ -25,7 +25,7 @@ pub const FIGURE_3: [RaftCheck; 5] = [
 
 /// The checks of figure 3 that fail in a session so far.
 #[must_use]
-pub fn convicted(session: &Session) -> Vec<RaftCheck> {
+pub fn detected(session: &Session) -> Vec<RaftCheck> {
     let failed = session.checks().into_iter();
     let failed = failed.filter(|report| matches!(report.verdict, Verdict::Fails(_)));
     failed.filter_map(|report| raft_check(report.check)).collect()
@@ -40,27 +40,27 @@ pub struct Cluster {
 impl Cluster {
     /// A cluster at the beginning of a run.
     #[must_use]
-    pub fn open(config: &RaftConfig, seed: u64) -> Self {
+    pub fn open(config: &LabConfig, seed: u64) -> Self {
         Self::scripted(config, seed, Vec::new())
     }
 
     /// The same with choices to come.
     #[must_use]
-    pub fn scripted(config: &RaftConfig, seed: u64, choices: Vec<Timed>) -> Self {
+    pub fn scripted(config: &LabConfig, seed: u64, choices: Vec<Timed>) -> Self {
         Self { session: Session::open(config, seed, choices) }
     }
 
     /// Five servers and one client, up and led by the returned server.
     #[must_use]
     pub fn of_five(seed: u64) -> (Self, NodeId) {
-        let mut cluster = Self::open(&RaftConfig::default(), seed);
+        let mut cluster = Self::open(&LabConfig::default(), seed);
         let leader = cluster.wait_for_leader();
         (cluster, leader)
     }
 
     /// What there is to see.
     #[must_use]
-    pub fn view(&self) -> RaftView {
+    pub fn view(&self) -> LabView {
         self.session.view(1_000)
     }
 
@@ -150,7 +150,7 @@ impl Cluster {
             assert!(next_us.is_some_and(|next_us| next_us < deadline_us), "never: {what}");
             self.session.go(Goal::Steps(self.session.steps() + 1));
         }
-        assert_eq!(convicted(&self.session), []);
+        assert_eq!(detected(&self.session), []);
     }
 
     /// Goes on until one server leads, and every other one that runs follows it.

@@ -6,13 +6,13 @@
 //! - [`thesis`]: the same for what the dissertation adds to the paper.
 //! - [`cluster`]: a whole simulated cluster, driven through the same session as the page.
 //! - [`scenarios`]: scenarios out of nothing, for tests of what comes in by a file or a link.
-//! - [`weather`]: random faults that follow from a seed.
+//! - [`faults`]: random faults that follow from a seed.
 //! - [`tidy`]: what the tidy test looks for in source text.
 
 pub mod cluster;
+pub mod faults;
 pub mod messages;
 pub mod scenarios;
 pub mod server;
 pub mod thesis;
 pub mod tidy;
-pub mod weather;

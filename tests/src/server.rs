@@ -30,7 +30,7 @@ pub const ELECTION_MAX_US: u64 = 300_000;
 /// The time between heartbeats on the bench, in microseconds.
 pub const HEARTBEAT_US: u64 = 50_000;
 /// How many entries one message carries at most on the bench.
-pub const MOST_ENTRIES: u32 = 16;
+pub const MAX_ENTRIES: u32 = 16;
 
 /// What a participant asked for.
 #[derive(Clone, Debug, Default)]
@@ -119,7 +119,7 @@ impl TestServer {
             election_min_us: ELECTION_MIN_US,
             election_max_us: ELECTION_MAX_US,
             heartbeat_us: HEARTBEAT_US,
-            most_entries: MOST_ENTRIES,
+            most_entries: MAX_ENTRIES,
             features: Features::default(),
         }
     }

@@ -7,7 +7,7 @@
 //! something.
 
 /// The most characters of a line.
-pub const MOST_COLUMNS: usize = 100;
+pub const MAX_COLUMNS: usize = 100;
 
 /// What may be imported by each module of the core: the modules below it.
 pub const ORDER: [(&str, &[&str]); 14] = [
@@ -58,7 +58,7 @@ pub const PAGE_ORDER: [&str; 28] = [
     "interventions",
     "timeline",
     "playback",
-    "clerk",
+    "worker",
     "ui",
     "run",
     "geometry",
@@ -79,7 +79,7 @@ pub const LABS: [&[&str]; 6] = [
 
 /// The registers: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTERS: [&str; 12] = [
+pub const REGISTRIES: [&str; 12] = [
     "core/src/bench",
     "core/src/check/mod.rs",
     "core/src/format/problem.rs",
@@ -147,7 +147,7 @@ fn numbered(text: &str) -> impl Iterator<Item = (usize, &str)> {
 #[must_use]
 pub fn wide_lines(text: &str) -> Vec<Finding> {
     let widths = numbered(text).map(|(line, content)| (line, content.chars().count()));
-    let wide = widths.filter(|(_, width)| *width > MOST_COLUMNS);
+    let wide = widths.filter(|(_, width)| *width > MAX_COLUMNS);
     wide.map(|(line, width)| Finding::new(line, format!("a line of {width} columns"))).collect()
 }
 
@@ -270,7 +270,7 @@ pub fn may_name_labs(place: &str) -> bool {
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']))
     };
     let stem = place.rsplit('/').next().unwrap_or(place).trim_end_matches(".rs");
-    LABS.into_iter().any(is_own) || REGISTERS.iter().any(is_register) || stem.ends_with("tests")
+    LABS.into_iter().any(is_own) || REGISTRIES.iter().any(is_register) || stem.ends_with("tests")
 }
 
 /// Names in code, before its tests, of which a lab's name is a part: `LockTable` or `cache_view`.
@@ -338,8 +338,8 @@ mod tests {
 
     #[test]
     fn columns_are_characters_not_bytes() {
-        assert_eq!(wide_lines(&"§".repeat(MOST_COLUMNS)), []);
-        assert_eq!(lines(&wide_lines(&format!("\n{}", "§".repeat(MOST_COLUMNS + 1)))), [2]);
+        assert_eq!(wide_lines(&"§".repeat(MAX_COLUMNS)), []);
+        assert_eq!(lines(&wide_lines(&format!("\n{}", "§".repeat(MAX_COLUMNS + 1)))), [2]);
     }
 
     #[test]

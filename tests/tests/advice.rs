@@ -6,7 +6,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::raft::advice::{Warning, warnings};
 use lockstep_core::lab::raft::view::OutcomeView;
-use lockstep_core::lab::raft::{Field, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig};
 use lockstep_core::raft::setting::{Features, Reads};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
@@ -17,8 +17,8 @@ const RUNS: u64 = 12;
 const BEGUN_US: u64 = 1_500_000;
 const END_US: u64 = 11_500_000;
 
-fn with(numbers: &[(Field, u64)]) -> RaftConfig {
-    let mut config = RaftConfig::default();
+fn with(numbers: &[(Field, u64)]) -> LabConfig {
+    let mut config = LabConfig::default();
     for (field, value) in numbers {
         field.set(&mut config, *value);
     }
@@ -35,7 +35,7 @@ fn term(session: &Session) -> u64 {
 }
 
 /// How many elections were begun in all runs: at first, and later, when a leader should stand.
-fn elections(config: &RaftConfig) -> (u64, u64) {
+fn elections(config: &LabConfig) -> (u64, u64) {
     let run = |seed| {
         let mut session = Session::open(config, seed, Vec::new());
         session.go(Goal::Moment(Moment::after(BEGUN_US)));
@@ -46,7 +46,7 @@ fn elections(config: &RaftConfig) -> (u64, u64) {
     (0..RUNS).map(run).fold((0, 0), |(first, later), run| (first + run.0, later + run.1))
 }
 
-fn kinds(config: &RaftConfig) -> Vec<&'static str> {
+fn kinds(config: &LabConfig) -> Vec<&'static str> {
     let kind = |warning: &Warning| match warning {
         Warning::SlowBroadcast { .. } => "slow broadcast",
         Warning::RareHeartbeats { .. } => "rare heartbeats",
@@ -63,7 +63,7 @@ fn kinds(config: &RaftConfig) -> Vec<&'static str> {
 
 #[test]
 fn the_default_is_stable_and_nothing_is_said_of_it() {
-    let config = RaftConfig::default();
+    let config = LabConfig::default();
     assert_eq!(warnings(&config), []);
     assert_eq!(elections(&config), (RUNS, 0));
     for servers in [1, 3, 7, 9] {
@@ -148,10 +148,10 @@ fn an_even_number_of_servers_stands_no_more_failures_than_one_less() {
         let tolerated = u8::try_from((servers - 1) / 2).expect("a small number");
         let config = with(&[(Field::Servers, servers)]);
         assert_eq!(warnings(&config), [Warning::EvenServers { tolerated }]);
-        let spare = RaftConfig {
+        let spare = LabConfig {
             servers: 9,
             voters: u8::try_from(servers).expect("a small number"),
-            ..RaftConfig::default()
+            ..LabConfig::default()
         };
         assert_eq!(warnings(&spare), [Warning::EvenServers { tolerated }], "members count");
     }
@@ -162,7 +162,7 @@ fn where_clients_give_up_too_soon_they_do_not_learn_what_became_of_their_request
     let unknown = |timeout, retries| {
         let load = [(Field::Load, 60_000), (Field::RequestTimeout, timeout)];
         let features = Features { retries, sessions: retries, ..Features::default() };
-        let config = RaftConfig { features, ..with(&load) };
+        let config = LabConfig { features, ..with(&load) };
         let mut session = Session::open(&config, 3, Vec::new());
         session.go(Goal::Moment(Moment::after(END_US)));
         let operations = session.operations();
@@ -179,7 +179,7 @@ fn where_clients_give_up_too_soon_they_do_not_learn_what_became_of_their_request
 }
 
 /// Whether some history of this configuration under load cannot be explained.
-fn convicted(config: &RaftConfig) -> bool {
+fn detected(config: &LabConfig) -> bool {
     (0..RUNS).any(|seed| {
         let mut session = Session::open(config, seed, Vec::new());
         session.go(Goal::Moment(Moment::after(END_US)));
@@ -192,10 +192,10 @@ fn where_requests_come_twice_histories_stop_being_linearizable_unless_there_are_
     let mut config =
         with(&[(Field::Clients, 3), (Field::Load, 10_000), (Field::Duplicate, percent(50))]);
     assert_eq!(kinds(&config), ["doubled requests"]);
-    assert!(convicted(&config), "some seed shows it");
+    assert!(detected(&config), "some seed shows it");
     config.features.sessions = true;
     assert_eq!(warnings(&config), []);
-    assert!(!convicted(&config));
+    assert!(!detected(&config));
 }
 
 #[test]
@@ -208,13 +208,13 @@ fn where_clients_ask_again_histories_stop_being_linearizable_unless_there_are_se
         (Field::RequestTimeout, 70_000),
     ]);
     assert_eq!(warnings(&config), []);
-    assert!(!convicted(&config), "what is not asked again is done once at most");
+    assert!(!detected(&config), "what is not asked again is done once at most");
     config.features.retries = true;
     assert_eq!(kinds(&config), ["repeated requests"]);
-    assert!(convicted(&config), "some seed shows it");
+    assert!(detected(&config), "some seed shows it");
     config.features.sessions = true;
     assert_eq!(warnings(&config), []);
-    assert!(!convicted(&config));
+    assert!(!detected(&config));
 }
 
 /// The leader is cut off with a client while its lease lasts, and somebody campaigns at once.
@@ -245,7 +245,7 @@ fn where_nobody_guards_a_lease_another_leader_may_be_elected_and_reads_are_stale
 fn nothing_is_said_of_a_cluster_with_everything_on() {
     for reads in Reads::ALL {
         let features = Features { reads, ..Features::full() };
-        let config = RaftConfig { features, load_us: Some(20_000), ..RaftConfig::default() };
+        let config = LabConfig { features, load_us: Some(20_000), ..LabConfig::default() };
         assert_eq!(warnings(&config), []);
         assert_eq!(elections(&config), (RUNS, 0), "{reads:?}");
     }

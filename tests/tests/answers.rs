@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use lockstep_core::lab::weather::{Demand, draw};
+use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{LockStory, Story};

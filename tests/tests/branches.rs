@@ -5,7 +5,7 @@ use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::gallery::{DetectorStory, Story};
-use lockstep_core::scenario::{MOST_CHOICES, Scenario};
+use lockstep_core::scenario::{MAX_CHOICES, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -125,7 +125,7 @@ fn many_futures_of_a_long_script_still_fit_into_a_link() {
         session.act(Choice::Pause(NodeId(4)));
     }
     let all = all_choices(&mut session);
-    assert!(all.iter().map(Vec::len).sum::<usize>() > 20 * MOST_CHOICES);
+    assert!(all.iter().map(Vec::len).sum::<usize>() > 20 * MAX_CHOICES);
     let captured = Scenario::capture(&session, 5_000_000);
     let alone = Scenario { branches: Vec::new(), cursor: None, digest: None, ..captured.clone() };
     let further = captured.encode().len() - alone.encode().len();

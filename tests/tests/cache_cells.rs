@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use lockstep_core::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::cache::note::Note as CacheNote;
 use lockstep_core::cache::state::{CacheState, DirectoryState};
 use lockstep_core::cache::table::{
@@ -38,7 +38,7 @@ fn variant(session: &Session) -> Variant {
 }
 
 /// The cell that an event tells of, and the line.
-fn cell(event: &Event) -> Option<(CellMark, u8)> {
+fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
     let What::Noted(Note::Own(Own::Cache(note))) = &event.what else { return None };
     let (CacheNote::Moved { line, .. }
     | CacheNote::DirectoryMoved { line, .. }
@@ -121,7 +121,7 @@ fn the_page_has_the_examples_that_the_gallery_gives() {
 }
 
 /// Every cell in which something happens that runs come to.
-fn cells(variant: Variant) -> Vec<CellMark> {
+fn cells(variant: Variant) -> Vec<CellLandmark> {
     let cache = CacheState::ALL.into_iter().flat_map(|state| {
         let on = CacheEvent::ALL.into_iter();
         let reached = move |event: &CacheEvent| {
@@ -129,12 +129,12 @@ fn cells(variant: Variant) -> Vec<CellMark> {
             let asks = matches!(event, Load | Store | Replacement);
             cache_cell_is_reached(state, *event) && !(asks && state.awaits_copy())
         };
-        on.filter(reached).map(move |event| CellMark::Cache(state, event))
+        on.filter(reached).map(move |event| CellLandmark::Cache(state, event))
     });
     let directory = DirectoryState::ALL.into_iter().flat_map(|state| {
         let on = DirectoryEvent::ALL.into_iter();
         let reached = move |event: &DirectoryEvent| directory_cell_is_reached(state, *event);
-        on.filter(reached).map(move |event| CellMark::Directory(state, event))
+        on.filter(reached).map(move |event| CellLandmark::Directory(state, event))
     });
     cache.chain(directory).filter(|mark| is_same_cell(*mark, variant, variant)).collect()
 }
@@ -169,7 +169,7 @@ fn more_than_half_of_mesi_is_shown_and_nothing_that_is_not_in_a_table() {
     let all = cells(Variant::MESI);
     let shown = all.iter().filter(|mark| CellExample::of(Variant::MESI, **mark).is_some()).count();
     assert!(shown * 2 > all.len(), "{shown} of {}", all.len());
-    let upgrade = CellMark::Cache(CacheState::E, CacheEvent::Store);
+    let upgrade = CellLandmark::Cache(CacheState::E, CacheEvent::Store);
     let example = CellExample::of(Variant::MESI, upgrade).expect("a story is about it");
     assert_eq!((example.story, example.line), (CacheStory::SilentUpgrade, 0));
     assert_eq!(CellExample::of(Variant::MSI, upgrade), None, "MSI has no such state");

@@ -414,27 +414,27 @@ fn a_bus_serves_one_transaction_at_a_time_and_shows_it_to_all() {
 }
 
 #[test]
-fn every_rule_that_is_broken_is_convicted_by_its_checks_and_keeps_quiet_when_mended() {
+fn every_rule_that_is_broken_is_detected_by_its_checks_and_keeps_quiet_when_fixed() {
     let broken = CacheStory::ALL.into_iter().filter(|one| matches!(one, CacheStory::Broken(_)));
-    let mut convicted = 0;
+    let mut detected = 0;
     for story in broken {
         let scenario = Story::Cache(story).scenario();
         let expected: Vec<&str> = scenario.expect.iter().map(|(check, _)| check.name()).collect();
         let session = played(story);
-        let convicting = failing(&session);
-        assert!(!convicting.is_empty(), "{story:?}");
-        let [convicting, expected] = [convicting, expected].map(BTreeSet::from_iter);
-        assert_eq!(convicting, expected, "{story:?}");
-        let mut mended = scenario.clone();
-        if let Some(cache) = mended.config.cache_mut() {
+        let detecting = failing(&session);
+        assert!(!detecting.is_empty(), "{story:?}");
+        let [detecting, expected] = [detecting, expected].map(BTreeSet::from_iter);
+        assert_eq!(detecting, expected, "{story:?}");
+        let mut fixed = scenario.clone();
+        if let Some(cache) = fixed.config.cache_mut() {
             cache.bugs.clear();
         }
-        let mut session = mended.open();
-        session.go(Goal::Moment(mended.end()));
+        let mut session = fixed.open();
+        session.go(Goal::Moment(fixed.end()));
         assert_eq!(failing(&session), [""; 0], "{story:?}, mended");
-        convicted += 1;
+        detected += 1;
     }
-    assert_eq!(convicted, Bug::ALL.len());
+    assert_eq!(detected, Bug::ALL.len());
 }
 
 #[test]

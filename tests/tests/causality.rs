@@ -12,7 +12,7 @@ use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::weather::stormy;
+use lockstep_tests::faults::stormy;
 
 fn played(story: Story) -> Session {
     let scenario = story.scenario();

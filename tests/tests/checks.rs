@@ -6,9 +6,9 @@
 
 use lockstep_core::check::raft::{BOUND, RaftCheck};
 use lockstep_core::check::{Assumption, Verdict};
+use lockstep_core::lab::faults::{Demand, Trial, draw};
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lab::raft::RaftConfig;
-use lockstep_core::lab::weather::{Demand, Trial, draw};
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::{Features, Reads, Setting};
@@ -22,7 +22,7 @@ use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 use lockstep_tests::cluster::Cluster;
 
 /// How many seeds a bug may take to be convicted by the check of its own.
-const MOST_SEEDS: u64 = 600;
+const MAX_SEEDS: u64 = 600;
 
 fn verdict(session: &Session, check: RaftCheck) -> Verdict {
     let reports = session.verdicts(BUDGET);
@@ -39,7 +39,7 @@ fn set(setting: Setting, value: u64) -> Choice {
 }
 
 /// A run of this configuration and these choices, played up to a time.
-fn played(config: &RaftConfig, choices: Vec<Timed>, until_us: u64) -> Session {
+fn played(config: &LabConfig, choices: Vec<Timed>, until_us: u64) -> Session {
     let mut session = Session::open(config, 1, choices);
     session.go(Goal::Moment(Moment::after(until_us)));
     session
@@ -53,9 +53,9 @@ fn replayed(trial: Trial) -> Session {
 }
 
 /// Finds weather in which the check convicts the bug, and plays it again without the bug.
-fn convicts(check: RaftCheck, bug: Bug) {
+fn catches(check: RaftCheck, bug: Bug) {
     let demand = Demand::of(bug.into());
-    let found = (0..MOST_SEEDS)
+    let found = (0..MAX_SEEDS)
         .map(|seed| draw(seed, demand))
         .find(|drawn| drawn.run.monitor.failures().any(|(failed, _)| failed == check));
     let found = found.unwrap_or_else(|| panic!("{} does not convict {bug:?}", check.name()));
@@ -63,38 +63,38 @@ fn convicts(check: RaftCheck, bug: Bug) {
         panic!("a replay of what {} has convicted is not convicted", check.name());
     };
     assert!(failure.step > 0 && !failure.nodes.is_empty(), "{failure:?}");
-    let mut mended = found.trial;
-    mended.config.bugs.retain(|planted| *planted != bug);
-    let sound = verdict(&replayed(mended), check);
+    let mut fixed = found.trial;
+    fixed.config.bugs.retain(|planted| *planted != bug);
+    let sound = verdict(&replayed(fixed), check);
     assert!(!matches!(sound, Verdict::Fails(_)), "{}: {sound:?}", check.name());
 }
 
 #[test]
-fn leader_stickiness_convicts_a_vote_despite_a_leader() {
-    convicts(RaftCheck::LeaderStickiness, Bug::VoteDespiteLeader);
+fn leader_stickiness_catches_a_vote_despite_a_leader() {
+    catches(RaftCheck::LeaderStickiness, Bug::VoteDespiteLeader);
 }
 
 #[test]
-fn commit_monotonic_convicts_a_commit_index_that_goes_back() {
-    convicts(RaftCheck::CommitMonotonic, Bug::CommitGoesBack);
-    convicts(RaftCheck::CommitMonotonic, Bug::SnapshotDropsLog);
+fn commit_monotonic_catches_a_commit_index_that_goes_back() {
+    catches(RaftCheck::CommitMonotonic, Bug::CommitGoesBack);
+    catches(RaftCheck::CommitMonotonic, Bug::SnapshotDropsLog);
 }
 
 #[test]
-fn session_exactness_convicts_a_snapshot_that_forgets_the_sessions() {
-    convicts(RaftCheck::SessionExactness, Bug::SnapshotForgetsSessions);
+fn session_exactness_catches_a_snapshot_that_forgets_the_sessions() {
+    catches(RaftCheck::SessionExactness, Bug::SnapshotForgetsSessions);
 }
 
 #[test]
-fn read_freshness_convicts_a_read_before_anything_is_committed() {
-    convicts(RaftCheck::ReadFreshness, Bug::ReadBeforeCommit);
+fn read_freshness_catches_a_read_before_anything_is_committed() {
+    catches(RaftCheck::ReadFreshness, Bug::ReadBeforeCommit);
 }
 
 /// A leader is cut off with one client, and the other client writes where the majority is. What
 /// read freshness says once the first has read.
 fn read_from_a_leader_that_is_cut_off(bugs: Vec<Bug>) -> Verdict {
     let features = Features { reads: Reads::ReadIndex, blank_entry: true, ..Features::default() };
-    let config = RaftConfig { features, bugs, clients: 2, ..RaftConfig::default() };
+    let config = LabConfig { features, bugs, clients: 2, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     let leader = cluster.wait_for_leader();
     let (here, there) = (NodeId(5), NodeId(6));
@@ -112,7 +112,7 @@ fn read_from_a_leader_that_is_cut_off(bugs: Vec<Bug>) -> Verdict {
 }
 
 #[test]
-fn read_freshness_convicts_a_read_that_asks_nobody() {
+fn read_freshness_catches_a_read_that_asks_nobody() {
     let stale = read_from_a_leader_that_is_cut_off(vec![Bug::ReadWithoutQuorum]);
     let Verdict::Fails(failure) = stale else { panic!("{stale:?}") };
     assert_eq!(failure.nodes.last(), Some(&NodeId(5)), "the client is named");
@@ -120,35 +120,35 @@ fn read_freshness_convicts_a_read_that_asks_nobody() {
 }
 
 #[test]
-fn liveness_convicts_silence_towards_a_leader_of_an_old_term() {
-    convicts(RaftCheck::Liveness, Bug::SilentToOldLeader);
+fn liveness_catches_silence_towards_a_leader_of_an_old_term() {
+    catches(RaftCheck::Liveness, Bug::SilentToOldLeader);
 }
 
 #[test]
-fn configuration_safety_convicts_wrong_quorums_and_wrong_members() {
-    convicts(RaftCheck::ConfigurationSafety, Bug::CountLearners);
-    convicts(RaftCheck::ConfigurationSafety, Bug::CountNewMajorityOnly);
-    convicts(RaftCheck::ConfigurationSafety, Bug::TwoChangesAtOnce);
-    convicts(RaftCheck::ConfigurationSafety, Bug::SnapshotForgetsMembers);
+fn configuration_safety_catches_wrong_quorums_and_wrong_members() {
+    catches(RaftCheck::ConfigurationSafety, Bug::CountLearners);
+    catches(RaftCheck::ConfigurationSafety, Bug::CountNewMajorityOnly);
+    catches(RaftCheck::ConfigurationSafety, Bug::TwoChangesAtOnce);
+    catches(RaftCheck::ConfigurationSafety, Bug::SnapshotForgetsMembers);
 }
 
 #[test]
 fn what_is_due_is_asked_for_by_checks_of_their_own() {
-    convicts(RaftCheck::MajorityDecides, Bug::CountWhenSent);
-    convicts(RaftCheck::TimeoutsKept, Bug::HeartbeatsIgnored);
-    convicts(RaftCheck::ChangeFinished, Bug::JointNotLeft);
-    convicts(RaftCheck::AllApply, Bug::CommitNeedsEntries);
-    convicts(RaftCheck::RequestsAnswered, Bug::OneReadWaits);
+    catches(RaftCheck::MajorityDecides, Bug::CountWhenSent);
+    catches(RaftCheck::TimeoutsKept, Bug::HeartbeatsIgnored);
+    catches(RaftCheck::ChangeFinished, Bug::JointNotLeft);
+    catches(RaftCheck::AllApply, Bug::CommitNeedsEntries);
+    catches(RaftCheck::RequestsAnswered, Bug::OneReadWaits);
 }
 
 #[test]
 fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
     let features = Features { reads: Reads::Lease, ..Features::full() };
-    let config = RaftConfig {
+    let config = LabConfig {
         features,
         clients: 2,
         load_us: Some(20 * MILLISECOND_US),
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let session = played(&config, Vec::new(), 3 * SECOND_US);
     for report in session.verdicts(BUDGET) {
@@ -162,7 +162,7 @@ fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
 #[test]
 fn a_switch_that_is_off_voids_the_checks_that_rest_on_it() {
     let features = Features { reads: Reads::Lease, ..Features::default() };
-    let config = RaftConfig { features, ..RaftConfig::default() };
+    let config = LabConfig { features, ..LabConfig::default() };
     let session = played(&config, Vec::new(), SECOND_US);
     for (check, assumption) in [
         (RaftCheck::LeaderStickiness, Assumption::CheckQuorumOff),
@@ -177,7 +177,7 @@ fn a_switch_that_is_off_voids_the_checks_that_rest_on_it() {
 fn a_switch_that_is_turned_as_the_run_begins_was_never_otherwise() {
     let on = [Setting::CheckQuorum, Setting::Sessions].map(|setting| at(0, set(setting, 1)));
     let choices = (0..).zip(on).map(|(taken, (_, choice))| (Moment { time_us: 0, taken }, choice));
-    let session = played(&RaftConfig::default(), choices.collect(), SECOND_US);
+    let session = played(&LabConfig::default(), choices.collect(), SECOND_US);
     for check in [RaftCheck::LeaderStickiness, RaftCheck::SessionExactness] {
         assert_eq!(verdict(&session, check), Verdict::Holds, "{}", check.name());
     }
@@ -187,19 +187,19 @@ fn a_switch_that_is_turned_as_the_run_begins_was_never_otherwise() {
         at(SECOND_US, set(Setting::Sessions, 0)),
         at(2 * SECOND_US, set(Setting::Sessions, 1)),
     ];
-    let session = played(&RaftConfig::default(), choices, 3 * SECOND_US);
+    let session = played(&LabConfig::default(), choices, 3 * SECOND_US);
     let verdict = verdict(&session, RaftCheck::SessionExactness);
     assert_eq!(verdict.assumption(), Some(Assumption::SessionsOff));
 }
 
 #[test]
-fn what_is_carried_out_twice_without_a_session_is_kept_and_convicts_nobody() {
+fn what_is_carried_out_twice_without_a_session_is_kept_and_fails_no_check() {
     let duplicate = LinkSettings { duplicate: Probability::ALWAYS, ..LinkSettings::default() };
-    let config = RaftConfig {
+    let config = LabConfig {
         network: duplicate,
         clients: 2,
         load_us: Some(10 * MILLISECOND_US),
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let session = played(&config, Vec::new(), 5 * SECOND_US);
     let verdict_of = |check| verdict(&session, check);
@@ -212,7 +212,7 @@ fn what_is_carried_out_twice_without_a_session_is_kept_and_convicts_nobody() {
     assert!(Scenario::default().is_met_by(&session));
     // In sessions, the same weather does no harm.
     let sessions = Features { sessions: true, ..Features::default() };
-    let session = played(&RaftConfig { features: sessions, ..config }, Vec::new(), 5 * SECOND_US);
+    let session = played(&LabConfig { features: sessions, ..config }, Vec::new(), 5 * SECOND_US);
     for check in [RaftCheck::SessionExactness, RaftCheck::LinearizableHistory] {
         assert_eq!(verdict(&session, check), Verdict::Holds, "{}", check.name());
     }
@@ -221,7 +221,7 @@ fn what_is_carried_out_twice_without_a_session_is_kept_and_convicts_nobody() {
 #[test]
 fn a_clock_that_jumps_or_runs_too_fast_voids_what_rests_on_clocks() {
     let features = Features { reads: Reads::Lease, ..Features::full() };
-    let config = RaftConfig { features, ..RaftConfig::default() };
+    let config = LabConfig { features, ..LabConfig::default() };
     let node = NodeId(1);
     for (strays, choice) in [
         (true, Choice::ClockJump { node, by_us: 1 }),
@@ -239,10 +239,10 @@ fn a_clock_that_jumps_or_runs_too_fast_voids_what_rests_on_clocks() {
 #[test]
 fn liveness_is_not_reached_while_faults_go_on_and_holds_after() {
     let crash = vec![at(0, Choice::Crash(NodeId(0)))];
-    let session = played(&RaftConfig::default(), crash.clone(), 20 * SECOND_US);
+    let session = played(&LabConfig::default(), crash.clone(), 20 * SECOND_US);
     assert_eq!(verdict(&session, RaftCheck::Liveness), Verdict::NotReached);
-    let mended = [crash, vec![at(SECOND_US, Choice::Restart(NodeId(0)))]].concat();
-    let session = played(&RaftConfig::default(), mended, 3 * SECOND_US);
+    let fixed = [crash, vec![at(SECOND_US, Choice::Restart(NodeId(0)))]].concat();
+    let session = played(&LabConfig::default(), fixed, 3 * SECOND_US);
     assert_eq!(verdict(&session, RaftCheck::Liveness), Verdict::Holds);
 }
 
@@ -255,7 +255,7 @@ const LEAVER_CAMPAIGNS: &str = "\
     ARLUwQrgKdvPFw";
 
 #[test]
-fn liveness_does_not_count_a_calm_that_somebody_disturbs_who_is_being_removed() {
+fn liveness_skips_a_fault_free_period_that_a_departing_server_disturbs() {
     let scenario = Scenario::decode(LEAVER_CAMPAIGNS).expect("a link");
     let mut session = scenario.open();
     session.go(Goal::Moment(Moment::after(20 * SECOND_US)));
@@ -279,7 +279,7 @@ fn liveness_gives_a_new_voter_the_time_to_catch_up() {
 #[test]
 fn liveness_rests_on_a_network_that_gives_elections_a_chance() {
     let network = LinkSettings { loss: Probability::ALWAYS, ..LinkSettings::default() };
-    let config = RaftConfig { network, ..RaftConfig::default() };
+    let config = LabConfig { network, ..LabConfig::default() };
     let until_us = (BOUND + 5) * config.election_max_us;
     let session = played(&config, Vec::new(), until_us);
     let verdict = verdict(&session, RaftCheck::Liveness);

@@ -9,7 +9,7 @@ use std::path::Path;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Note;
-use lockstep_core::lab::raft::view::{OutcomeView, RaftView, RoleView, ServerView};
+use lockstep_core::lab::raft::view::{LabView, OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Event, NodeName, Session, What};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
@@ -39,7 +39,7 @@ fn grown(story: Story, branch: usize) -> Session {
     session
 }
 
-fn server(view: &RaftView, number: u8) -> &ServerView {
+fn server(view: &LabView, number: u8) -> &ServerView {
     let name = NodeName::Server(number);
     view.servers.iter().find(|server| server.name == name).expect("the server exists")
 }
@@ -160,7 +160,7 @@ fn old_term_entry_is_lost_on_one_branch_and_kept_on_the_other() {
 }
 
 #[test]
-fn old_term_counted_is_convicted() {
+fn old_term_counted_is_detected() {
     let session = played(Story::OldTermCounted);
     let expected = [RaftCheck::LeaderCompleteness, RaftCheck::StateMachineSafety];
     assert_eq!(failing(&session), expected);

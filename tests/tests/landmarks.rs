@@ -7,7 +7,7 @@ use lockstep_core::check::Check;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::Note;
-use lockstep_core::lab::condition::search::{MOST_AHEAD, Progress, Search};
+use lockstep_core::lab::condition::search::{MAX_AHEAD, Progress, Search};
 use lockstep_core::lab::landmark::Landmark;
 use lockstep_core::lab::raft::Rule;
 use lockstep_core::lab::raft::view::RoleView;
@@ -19,7 +19,7 @@ use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::weather::stormy;
+use lockstep_tests::faults::stormy;
 
 fn story(story: Story) -> Session {
     let scenario = story.scenario();
@@ -212,7 +212,7 @@ fn a_search_for_what_never_comes_ends() {
     let failure = Landmark::Failure(Some(Check::Raft(RaftCheck::ElectionSafety)));
     let mut search = Search::forwards(&session, vec![failure]);
     assert_eq!(go_on(&session, &mut search, 10_000), None);
-    assert!(search.steps() <= MOST_AHEAD);
+    assert!(search.steps() <= MAX_AHEAD);
     // A cluster that does nothing: no server, no message, no timer is left after the crash.
     let alone = r#"{ "lockstep": 1, "lab": "raft", "config": { "servers": 1, "clients": 0 },
         "choices": [ { "at": "1ms", "crash": "n1" } ] }"#;

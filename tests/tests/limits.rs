@@ -2,7 +2,7 @@
 //! limit instead, soon, and with a message.
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::session::{Excess, MOST_UNDER_WAY};
+use lockstep_core::lab::session::{Excess, MAX_UNDER_WAY};
 use lockstep_core::scenario::{Problem, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -30,7 +30,7 @@ fn is_stopped(session: &Session) {
     assert!(!session.is_travelling());
     let problem = Problem::of_run(session).map(|problem| problem.to_string());
     let words =
-        format!("run: has more than the {MOST_UNDER_WAY} messages allowed on their way at once");
+        format!("run: has more than the {MAX_UNDER_WAY} messages allowed on their way at once");
     assert_eq!(problem, Some(words));
 }
 

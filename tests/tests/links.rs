@@ -16,7 +16,7 @@ use serde_json::Value;
 /// The characters that a link is made of.
 const ALPHABET: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 /// How many steps a run of these tests takes at most.
-const MOST_STEPS: u64 = 20_000;
+const MAX_STEPS: u64 = 20_000;
 
 proptest! {
     #![proptest_config(cases(500))]
@@ -103,7 +103,7 @@ proptest! {
 
     #[test]
     fn two_runs_of_one_scenario_have_one_digest(scenario in short_scenario(), slice in 1..99_u64) {
-        let at_once = run(&scenario, MOST_STEPS);
+        let at_once = run(&scenario, MAX_STEPS);
         let in_slices = run(&scenario, slice);
         prop_assert_eq!(outcome(&at_once), outcome(&in_slices));
         let events = in_slices.events(0, in_slices.steps());
@@ -117,7 +117,7 @@ proptest! {
         acts in proptest::collection::vec((0..2_000_u64, any::<Index>(), any::<u64>()), 1..6),
     ) {
         let names = scenario.config.names();
-        let mut session = run(&scenario, MOST_STEPS);
+        let mut session = run(&scenario, MAX_STEPS);
         for (steps, branch, number) in acts {
             let branch = branch.index(session.branches().len());
             session.switch(branch);
@@ -144,7 +144,7 @@ fn run(scenario: &Scenario, slice: u64) -> Session {
     let mut session = scenario.open();
     let end = scenario.end();
     session.seek(Goal::Moment(end));
-    while session.steps() < MOST_STEPS && !session.work(slice.min(MOST_STEPS - session.steps())) {}
+    while session.steps() < MAX_STEPS && !session.work(slice.min(MAX_STEPS - session.steps())) {}
     session.go(Goal::Steps(session.steps()));
     session
 }

@@ -1,5 +1,5 @@
 //! What the checks of the lock manager rest on: where it is taken away, nobody is convicted, and
-//! what happened is kept. (That each convicts somebody is for `convictions` to show.)
+//! what happened is kept. (That each convicts somebody is for `violations` to show.)
 
 use lockstep_core::check::lock::LockCheck;
 use lockstep_core::check::{Assumption, Verdict};
@@ -74,7 +74,7 @@ const LATE: Run = Run {
 };
 
 #[test]
-fn without_fencing_the_late_write_is_taken_and_kept_and_convicts_nobody() {
+fn without_fencing_the_late_write_is_taken_and_kept_and_fails_no_check() {
     let session = played(&Run { more: r#", "features": {"fencing": false}"#, ..LATE });
     let exclusion = verdict(&session, LockCheck::MutualExclusion);
     assert_eq!(exclusion.assumption(), Some(Assumption::FencingOff));

@@ -2,8 +2,8 @@
 //! what could go wrong. What is claimed of a future is checked by opening its link.
 
 use lockstep_core::lab::condition::search::{Progress, Search};
+use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::lab::odds::{Chance, Curve, Fear, Found, Future, Kind, Odds, Outcome, Tally};
-use lockstep_core::lab::weather::{Families, Family};
 use lockstep_core::lab::{Choice, Session};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Scenario};

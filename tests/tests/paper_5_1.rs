@@ -4,7 +4,7 @@
 //! whole cluster runs; else one server is on the bench.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::{OutcomeView, RoleView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
@@ -152,7 +152,7 @@ fn the_winner_of_an_election_leads_for_the_rest_of_the_term() {
 /// no leader; a new term (with a new election) will begin shortly."
 #[test]
 fn after_a_split_vote_a_new_term_begins_with_a_new_election() {
-    let config = RaftConfig { servers: 4, clients: 0, ..RaftConfig::default() };
+    let config = LabConfig { servers: 4, clients: 0, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     // Nobody hears of the two campaigns but one voter each.
     for (from, to) in [(N1, N4), (N2, N3)] {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::RoleView;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
@@ -215,7 +215,7 @@ fn the_answer_to_an_earlier_request_does_not_stand_for_the_present_one() {
 /// second time after a crash, with another log.
 #[test]
 fn the_only_server_leads_once_its_own_vote_is_on_disk() {
-    let config = RaftConfig { servers: 1, clients: 1, ..RaftConfig::default() };
+    let config = LabConfig { servers: 1, clients: 1, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     cluster.time_out(N1);
     assert_eq!(cluster.leaders(), []);
@@ -229,13 +229,13 @@ fn the_only_server_leads_once_its_own_vote_is_on_disk() {
 /// The same: the sync of an earlier campaign's vote says nothing about this one's.
 #[test]
 fn the_only_server_does_not_lead_on_an_earlier_vote() {
-    let config = RaftConfig {
+    let config = LabConfig {
         servers: 1,
         sync_min_us: 100_000,
         sync_max_us: 100_000,
         election_min_us: 1_000_000,
         election_max_us: 1_000_000,
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let mut cluster = Cluster::open(&config, 1);
     cluster.time_out(N1);
@@ -291,7 +291,7 @@ fn a_vote_that_was_not_on_disk_was_never_sent() {
 #[test]
 fn at_most_one_candidate_wins_a_term() {
     for seed in 0..20 {
-        let config = RaftConfig { clients: 0, ..RaftConfig::default() };
+        let config = LabConfig { clients: 0, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         cluster.time_out(N1);
         cluster.time_out(N2);
@@ -351,7 +351,7 @@ fn a_candidate_rejects_a_leader_of_an_earlier_term_and_goes_on() {
 /// obtains a majority."
 #[test]
 fn candidates_of_the_same_time_split_the_vote() {
-    let config = RaftConfig { servers: 3, clients: 0, ..RaftConfig::default() };
+    let config = LabConfig { servers: 3, clients: 0, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     for node in [N1, N2, N3] {
         cluster.time_out(node);
@@ -382,7 +382,7 @@ fn a_candidate_without_a_majority_times_out_and_starts_a_new_election() {
 fn a_split_vote_is_resolved_quickly() {
     let mut terms = Vec::new();
     for seed in 0..50 {
-        let config = RaftConfig { servers: 3, clients: 0, ..RaftConfig::default() };
+        let config = LabConfig { servers: 3, clients: 0, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         for node in [N1, N2, N3] {
             cluster.time_out(node);
@@ -416,7 +416,7 @@ fn election_timeouts_are_random_within_the_interval() {
 fn in_most_cases_a_single_server_times_out_and_wins() {
     // As in §9.3 a round trip is short beside the spread of the timeouts.
     let network = LinkSettings { delay_min_us: 500, delay_max_us: 2_000, ..Default::default() };
-    let config = RaftConfig { clients: 0, network, ..RaftConfig::default() };
+    let config = LabConfig { clients: 0, network, ..LabConfig::default() };
     let first_term = (0..100).filter(|seed| {
         let mut cluster = Cluster::open(&config, *seed);
         cluster.wait_for_leader();

@@ -2,7 +2,7 @@
 //! consistency check; what follows from it is in `paper_5_3_consistency`.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::raft::client::Outcome;
 use lockstep_core::raft::participant::Timer;
@@ -361,7 +361,7 @@ fn a_leader_names_the_entry_that_precedes_the_new_ones() {
 /// single slow follower will not impact performance."
 #[test]
 fn one_round_to_a_majority_commits_and_a_slow_follower_does_not_matter() {
-    let config = RaftConfig { servers: 3, ..RaftConfig::default() };
+    let config = LabConfig { servers: 3, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 3);
     let leader = cluster.wait_for_leader();
     let client = NodeId(3);

@@ -2,7 +2,7 @@
 //! again.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::{Preset, RaftConfig};
+use lockstep_core::lab::raft::{LabConfig, Preset};
 use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
@@ -10,7 +10,7 @@ use lockstep_tests::cluster::Cluster;
 use lockstep_tests::messages::{
     C1, Message, N1, N2, N3, append, command, conflict, heartbeat, matched, put, request, stale,
 };
-use lockstep_tests::server::{Effects, MOST_ENTRIES, TestServer};
+use lockstep_tests::server::{Effects, MAX_ENTRIES, TestServer};
 
 /// Figure 7: the log of the leader for term 8.
 const LEADER: &[Term] = &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -123,7 +123,7 @@ fn all_logs_of_figure_7_converge_to_the_leaders() {
     };
     let logs = [LEADER].into_iter().chain(FOLLOWERS);
     let presets = (0..7).map(NodeId).zip(logs.map(preset)).collect();
-    let config = RaftConfig { servers: 7, clients: 1, presets, ..RaftConfig::default() };
+    let config = LabConfig { servers: 7, clients: 1, presets, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     cluster.time_out(N1);
     cluster.wait("the leader of term 8", |cluster| cluster.leaders() == [N1]);
@@ -314,7 +314,7 @@ fn one_message_for_each_term_with_conflicting_entries() {
 /// batches, the next one when the last was answered.
 #[test]
 fn a_follower_far_behind_is_sent_all_entries_batch_by_batch() {
-    let long = vec![1; 2 * MOST_ENTRIES as usize + 3];
+    let long = vec![1; 2 * MAX_ENTRIES as usize + 3];
     let mut server = TestServer::leader(3, 2, &long);
     let retry = server.tell(N2, conflict(2, 35, None, 1));
     assert_eq!(sent_to(&retry, N2), ((0, 0), 16));

@@ -2,7 +2,7 @@
 //! restriction (§5.4.1), in committing entries from previous terms (§5.4.2) and in the argument
 //! (§5.4.3).
 
-use lockstep_core::lab::raft::{Preset, RaftConfig};
+use lockstep_core::lab::raft::{LabConfig, Preset};
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::raft::log::Term;
 use lockstep_core::raft::participant::Timer;
@@ -59,7 +59,7 @@ fn a_server_without_the_committed_entries_cannot_win() {
 /// §5.4.1: "A candidate must contact a majority of the cluster in order to be elected."
 #[test]
 fn a_candidate_in_a_minority_is_not_elected() {
-    let config = RaftConfig { clients: 0, ..RaftConfig::default() };
+    let config = LabConfig { clients: 0, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     cluster.act(Choice::Partition(vec![vec![N1, N2], vec![N3, N4, N5]]));
     cluster.wait("a leader", |cluster| !cluster.leaders().is_empty());
@@ -137,10 +137,10 @@ fn an_entry_of_the_current_term_is_committed_once_a_majority_stores_it() {
 /// replicating the entry."
 #[test]
 fn a_later_leader_finishes_replicating_an_entry() {
-    let config = RaftConfig {
+    let config = LabConfig {
         clients: 1,
         presets: presets([&[1, 1], &[1, 1], &[1], &[1], &[1]]),
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let mut cluster = Cluster::open(&config, 1);
     cluster.act(Choice::Crash(N1));
@@ -230,9 +230,9 @@ fn in_figure_8_an_entry_of_the_new_term_on_a_majority_protects_the_old_one() {
 /// Figure 8 at (c): `n1` leads term 4, its entry of term 2 is on `n2` and `n3`; `n5`, with an entry
 /// of term 3, is down, and nothing reaches `n4`.
 fn figure_8() -> Cluster {
-    let config = RaftConfig {
+    let config = LabConfig {
         presets: presets([&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]),
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let down: Timed = (Moment::START, Choice::Crash(N5));
     let mut cluster = Cluster::scripted(&config, 1, vec![down]);

@@ -24,9 +24,9 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 /// What the issue that asked for links promises of the first election's, in characters.
-const FIRST_ELECTION_MARK: usize = 80;
+const FIRST_ELECTION_TARGET: usize = 80;
 /// What it promises of a scenario with fifty choices, in characters.
-const FIFTY_CHOICES_MARK: usize = 600;
+const FIFTY_CHOICES_TARGET: usize = 600;
 
 /// The last version of the engine that was released: nobody holds a link of a later one.
 const RELEASED: u32 = 2;
@@ -144,12 +144,12 @@ fn the_first_elections_link_is_short() {
     let shared = Scenario::capture(&session, scenario.until_us);
     let link = shared.encode();
     println!("the first election, shared at its leader: {} characters: {link}", link.len());
-    assert!(link.len() <= FIRST_ELECTION_MARK, "{} characters", link.len());
+    assert!(link.len() <= FIRST_ELECTION_TARGET, "{} characters", link.len());
 }
 
 /// Fifty choices of every kind, as somebody would make them who plays for five seconds.
 fn played() -> Session {
-    let config = lockstep_core::lab::raft::RaftConfig::default();
+    let config = lockstep_core::lab::raft::LabConfig::default();
     let mut session = Session::open(&config, 42, Vec::new());
     let (client, node) = (NodeId(5), |number: u64| NodeId(u8::try_from(number % 5).expect("0..5")));
     for number in 0..50_u64 {
@@ -191,6 +191,6 @@ fn fifty_choices_fit_into_a_chat_message() {
     assert_eq!(shared.choices.len(), 50);
     let link = shared.encode();
     println!("fifty choices: {} characters: {link}", link.len());
-    assert!(link.len() <= FIFTY_CHOICES_MARK, "{} characters", link.len());
+    assert!(link.len() <= FIFTY_CHOICES_TARGET, "{} characters", link.len());
     assert_eq!(Scenario::decode(&link), Ok(shared));
 }

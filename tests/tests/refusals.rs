@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::query::topics;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
@@ -12,7 +12,7 @@ use lockstep_core::sim::time::Moment;
 use crate::answers::case;
 
 fn default_run(lab: Lab) -> Scenario {
-    Scenario { config: RaftConfig::usual(lab), ..Scenario::default() }
+    Scenario { config: LabConfig::usual(lab), ..Scenario::default() }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use lockstep_core::lab::raft::rules::{Part, section_of};
-use lockstep_core::lab::raft::{RaftConfig, Rule};
+use lockstep_core::lab::raft::{LabConfig, Rule};
 use lockstep_core::lab::{Choice, Session, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::setting::{Features, Reads};
@@ -15,7 +15,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::weather::stormy;
+use lockstep_tests::faults::stormy;
 
 #[test]
 fn every_rule_names_a_function_that_exists() {
@@ -43,14 +43,14 @@ fn beyond_the_basics(reads: Reads) -> Session {
         loss: Probability::from_parts(1 << 28).expect("a chance"),
         ..LinkSettings::default()
     };
-    let config = RaftConfig {
+    let config = LabConfig {
         features,
         network,
         voters: 3,
         clients: 2,
         load_us: Some(20_000),
         request_timeout_us: 100_000,
-        ..RaftConfig::default()
+        ..LabConfig::default()
     };
     let mut session = Session::open(&config, 3, Vec::new());
     let set = |nodes: &[u8]| nodes.iter().copied().map(NodeId).collect::<NodeSet>();

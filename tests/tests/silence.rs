@@ -11,7 +11,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::weather::stormy;
+use lockstep_tests::faults::stormy;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -184,7 +184,7 @@ fn every_campaign_of_the_gallery_has_a_reason() {
 }
 
 #[test]
-fn every_campaign_in_any_weather_has_a_reason() {
+fn every_campaign_under_any_faults_has_a_reason() {
     for seed in 1..12 {
         every_campaign_has_a_reason(&stormy(seed));
     }

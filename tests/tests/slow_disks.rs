@@ -1,7 +1,7 @@
 //! Slow disks raise no false alarm in any lab, and a void verdict names its true cause.
 
 use lockstep_core::check::{Check, Verdict};
-use lockstep_core::lab::weather::{Demand, draw};
+use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::rules::Rules;

@@ -2,7 +2,7 @@
 //! One test for each sentence that says what a server does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::RoleView;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
@@ -21,7 +21,7 @@ use lockstep_tests::thesis::{
 
 /// A cluster of five with these features, and its leader.
 fn five_with(features: Features, seed: u64) -> (Cluster, NodeId) {
-    let config = RaftConfig { features, ..RaftConfig::default() };
+    let config = LabConfig { features, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, seed);
     let leader = cluster.wait_for_leader();
     (cluster, leader)

@@ -2,7 +2,7 @@
 //! sentence that says what a server does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
@@ -264,7 +264,7 @@ fn all_servers_are_replaced_at_once() {
     for (seed, features) in [(1, Features::default()), (2, Features::full()), (3, Features::full())]
     {
         let features = Features { joint_consensus: true, ..features };
-        let config = RaftConfig { servers: 6, voters: 3, features, ..RaftConfig::default() };
+        let config = LabConfig { servers: 6, voters: 3, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
         cluster.ask_until_answered(C, &put("x", "before"));
@@ -291,7 +291,7 @@ fn all_servers_are_replaced_at_once() {
 #[test]
 fn the_new_servers_alone_decide_nothing_in_between() {
     let features = Features { joint_consensus: true, ..Features::default() };
-    let config = RaftConfig { servers: 6, voters: 3, features, ..RaftConfig::default() };
+    let config = LabConfig { servers: 6, voters: 3, features, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 5);
     cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
     let leader = cluster.leaders()[0];

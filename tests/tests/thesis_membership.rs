@@ -2,7 +2,7 @@
 //! says what a server does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::RoleView;
 use lockstep_core::raft::configuration::Configuration;
 use lockstep_core::raft::instruction::Instruction;
@@ -333,7 +333,7 @@ fn a_change_is_given_up_if_the_new_server_does_not_catch_up() {
 fn a_new_server_that_lags_behind_puts_availability_at_risk_unless_it_catches_up_first() {
     for catch_up in [false, true] {
         let features = Features { catch_up, ..Features::default() };
-        let config = RaftConfig { servers: 4, voters: 3, features, ..RaftConfig::default() };
+        let config = LabConfig { servers: 4, voters: 3, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 4);
         cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
         let (leader, client) = (cluster.leaders()[0], NodeId(4));
@@ -424,7 +424,7 @@ fn a_removed_server_campaigns_until_that_is_committed_without_counting_its_vote(
 #[test]
 fn the_leader_of_two_is_removed() {
     for seed in 0..10 {
-        let config = RaftConfig { servers: 2, ..RaftConfig::default() };
+        let config = LabConfig { servers: 2, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let leader = cluster.wait_for_leader();
         let (other, client) = (if leader == N1 { N2 } else { N1 }, N3);
@@ -444,7 +444,7 @@ fn the_leader_of_two_is_removed() {
 fn a_removed_server_disrupts_the_cluster_unless_servers_stick_to_their_leader() {
     for check_quorum in [false, true] {
         let features = Features { check_quorum, ..Features::default() };
-        let config = RaftConfig { servers: 4, features, ..RaftConfig::default() };
+        let config = LabConfig { servers: 4, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 3);
         let leader = cluster.wait_for_leader();
         let removed = if leader == N4 { N3 } else { N4 };
@@ -472,7 +472,7 @@ fn a_removed_server_disrupts_the_cluster_unless_servers_stick_to_their_leader() 
 fn a_cluster_is_moved_to_other_machines_one_by_one() {
     for (seed, features) in [(1, Features::default()), (2, Features::full())] {
         let features = Features { joint_consensus: false, ..features };
-        let config = RaftConfig { servers: 5, voters: 2, features, ..RaftConfig::default() };
+        let config = LabConfig { servers: 5, voters: 2, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let steps: [&[NodeId]; 6] =
             [&[N1, N2, N3], &[N2, N3], &[N2, N3, N4], &[N3, N4], &[N3, N4, N5], &[N4, N5]];

@@ -2,7 +2,7 @@
 //! for each sentence that says what a leader does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::raft::log::Index;
 use lockstep_core::raft::participant::Timer;
@@ -12,7 +12,7 @@ use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
 use lockstep_tests::messages::{C1, Message, N2, N3, conflict, matched, put, request};
-use lockstep_tests::server::{Effects, MOST_ENTRIES, TestServer};
+use lockstep_tests::server::{Effects, MAX_ENTRIES, TestServer};
 
 /// The leader of term 2 whose log is `[1]`, with a window of so many batches, and `n2` in step.
 fn leader(window: u64) -> TestServer {
@@ -55,7 +55,7 @@ fn a_leader_commits_what_a_majority_of_followers_has_written() {
 fn a_batch_carries_what_is_available_up_to_a_limit() {
     let mut server = leader(1);
     ask(&mut server, 1);
-    let most = usize::try_from(MOST_ENTRIES).expect("small");
+    let most = usize::try_from(MAX_ENTRIES).expect("small");
     for number in 2..=20 {
         assert_eq!(batches(&ask(&mut server, number), N2), [], "one batch at a time");
     }
@@ -208,7 +208,7 @@ fn a_pipeline_is_faster_over_slow_links_and_as_safe() {
     let finish = |pipeline: u64, network: LinkSettings, seed: u64| {
         let features = Features { pipeline, ..Features::default() };
         let config =
-            RaftConfig { clients: 4, most_entries: 1, features, network, ..RaftConfig::default() };
+            LabConfig { clients: 4, most_entries: 1, features, network, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let leader = cluster.wait_for_leader();
         let began_us = cluster.now_us();

@@ -4,7 +4,7 @@
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::leadership::Leading;
@@ -275,7 +275,7 @@ fn a_reader_that_asked_again_is_turned_away_at_its_latest_try() {
 #[test]
 fn a_leader_that_is_cut_off_answers_no_read() {
     let features = Features { reads: Reads::ReadIndex, blank_entry: true, ..Features::default() };
-    let config = RaftConfig { clients: 2, features, ..RaftConfig::default() };
+    let config = LabConfig { clients: 2, features, ..LabConfig::default() };
     let (reader, writer) = (NodeId(5), NodeId(6));
     let mut cluster = Cluster::open(&config, 8);
     let old = cluster.wait_for_leader();
@@ -371,7 +371,7 @@ fn a_timer_that_runs_out_early_is_a_clock_that_cannot_be_trusted() {
         blank_entry: true,
         ..Features::default()
     };
-    let config = RaftConfig { servers: 3, features, ..RaftConfig::default() };
+    let config = LabConfig { servers: 3, features, ..LabConfig::default() };
     let mut stale = 0;
     for seed in 0..10 {
         let (mut cluster, client) = (Cluster::open(&config, seed), N4);

@@ -2,8 +2,8 @@
 //! that says what a server or a client does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
-use lockstep_core::raft::client::{MOST_TRIES, Outcome};
+use lockstep_core::lab::raft::LabConfig;
+use lockstep_core::raft::client::{MAX_TRIES, Outcome};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::setting::{Features, Setting};
@@ -191,7 +191,7 @@ fn a_client_without_an_answer_resubmits_with_the_same_number() {
 fn a_client_gives_up_after_some_tries() {
     let mut client = TestServer::client().with(Setting::Retries, 1);
     client.operate(append_a());
-    for _ in 1..MOST_TRIES {
+    for _ in 1..MAX_TRIES {
         assert_eq!(client.time_out(Timer::RequestTimeout).sent.len(), 1);
     }
     assert_eq!(client.time_out(Timer::RequestTimeout).sent, []);
@@ -213,7 +213,7 @@ fn a_client_that_does_not_retry_sends_nothing_twice() {
 fn a_command_whose_answer_was_lost_is_executed_once_with_sessions_and_twice_without() {
     for sessions in [false, true] {
         let features = Features { sessions, retries: true, ..Features::default() };
-        let config = RaftConfig { features, ..RaftConfig::default() };
+        let config = LabConfig { features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 9);
         let leader = cluster.wait_for_leader();
         cluster.act(Choice::Cut { from: leader, to: C1, both_ways: false });

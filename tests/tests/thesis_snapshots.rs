@@ -5,7 +5,7 @@
 //! than is in the snapshot.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;
@@ -329,7 +329,7 @@ fn a_follower_loads_the_snapshots_configuration() {
 fn a_server_that_was_away_for_long_catches_up_by_a_snapshot() {
     for (seed, pipeline) in [(1, 1), (2, 4), (3, 4)] {
         let features = Features { snapshot_every: 10, pipeline, ..Features::default() };
-        let config = RaftConfig { features, ..RaftConfig::default() };
+        let config = LabConfig { features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let leader = cluster.wait_for_leader();
         let away = if leader == N1 { N2 } else { N1 };

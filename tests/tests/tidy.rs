@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
-    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, REGISTERS, imports_upwards, left_behind,
+    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES, imports_upwards, left_behind,
     may_name_labs, missing_opening, names_of_labs, page_imports_upwards, wide_lines, words,
 };
 
@@ -126,7 +126,7 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
         assert!(is_known || entry.path().is_file(), "`LABS` does not know {name}");
     }
     let guide = fs::read_to_string(root.join("docs/adding-a-lab.md")).expect("there is a guide");
-    for register in REGISTERS {
+    for register in REGISTRIES {
         assert!(root.join(register).exists(), "{register} is gone");
         assert!(guide.contains(register), "docs/adding-a-lab.md does not name {register}");
     }

@@ -1,14 +1,14 @@
 //! Why: chains lead from a timer or a choice to the event, each link by one of its causes; a
 //! majority shows all its members.
 
-use lockstep_core::lab::why::{Inquiry, MOST_LINKS, Reason};
+use lockstep_core::lab::why::{Inquiry, MAX_LINKS, Reason};
 use lockstep_core::lab::{Choice, Event, Session, What};
 use lockstep_core::raft::note::Note;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::weather::stormy;
+use lockstep_tests::faults::stormy;
 
 fn played(story: Story) -> Session {
     let scenario = story.scenario();
@@ -104,7 +104,7 @@ fn leads_to(events: &[Event], cause: EventId, effect: &Event) -> bool {
 }
 
 #[test]
-fn in_any_weather_each_link_is_a_cause_of_the_next() {
+fn under_any_faults_each_link_is_a_cause_of_the_next() {
     for seed in [2, 5, 8] {
         let session = stormy(seed);
         let events = session.events(0, session.steps());
@@ -112,7 +112,7 @@ fn in_any_weather_each_link_is_a_cause_of_the_next() {
             let whole = reason(&session, event.id, u64::MAX);
             assert_eq!(reason(&session, event.id, 7), whole, "in slices");
             for chain in std::iter::once(&whole.chain).chain(&whole.members) {
-                assert!(chain.links.len() <= MOST_LINKS);
+                assert!(chain.links.len() <= MAX_LINKS);
                 for pair in chain.links.windows(2) {
                     assert!(leads_to(&events, pair[0].event.id, &pair[1].event), "{pair:?}");
                 }

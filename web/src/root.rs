@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::parts::{Fetch, Part, desk};
+use crate::app::parts::{Fetch, Part, lazy_ui};
 use crate::app::update::update;
 use crate::app::view::Context as PageContext;
 use crate::browser::runner::Runner;
@@ -102,7 +102,7 @@ impl Component for App {
             self.is_published = true;
         }
         // First, so that a list of the last runs is one of now.
-        let told = desk().map(|desk| desk.follow(&mut self.model.borrow_mut(), woken));
+        let told = lazy_ui().map(|lazy_ui| lazy_ui.follow(&mut self.model.borrow_mut(), woken));
         let told = told.unwrap_or_default();
         told.into_iter().chain(effects).for_each(|effect| self.runner.run(effect));
         // A judgement that is not finished has nothing to show.
@@ -116,7 +116,7 @@ impl Component for App {
     fn rendered(&mut self, context: &Context<Self>, first: bool) {
         self.runner.drawn();
         if first {
-            context.link().send_message(Action::Fetch(Part::Desk));
+            context.link().send_message(Action::Fetch(Part::LazyUi));
         }
     }
 
@@ -125,7 +125,7 @@ impl Component for App {
             language: self.model.borrow().preferences.language,
             dispatch: self.dispatch.clone(),
             run: self.dispatch.reform(Action::from),
-            is_whole: desk().is_some(),
+            is_whole: lazy_ui().is_some(),
         };
         // For paper everything is made anew. Yew may put changes off until after the browser has
         // printed, but never what is new.

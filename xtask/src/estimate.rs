@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 /// Past this many cores, nothing gets faster: some parts of a build are done by one core alone.
-const MOST_CORES: usize = 8;
+const MAX_CORES: usize = 8;
 
 /// How many cores this machine has.
 pub(crate) fn cores() -> usize {
@@ -30,7 +30,7 @@ pub(crate) fn minutes(duration: Duration) -> u64 {
 }
 
 fn scaled(minutes_on_two_cores: u32, cores: usize) -> Duration {
-    let cores = u32::try_from(cores.clamp(1, MOST_CORES)).expect("eight at most");
+    let cores = u32::try_from(cores.clamp(1, MAX_CORES)).expect("eight at most");
     Duration::from_secs(60) * minutes_on_two_cores * 2 / cores
 }
 

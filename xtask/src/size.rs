@@ -6,7 +6,7 @@
 //!
 //! Two things have a budget. A first visit brings index.html and whatever it names: with that the
 //! first run plays. A lab that is opened brings its part of the program, and what it shares only
-//! with other labs. The rest comes while nobody waits for it, or for who asks: the desk, the small
+//! with other labs. The rest comes while nobody waits for it, or for who asks: the lazy UI, the small
 //! parts of the program in one file, the labs' styles, the judges of histories, the clerk, which
 //! reads and writes files, and the sources that the page shows.
 
@@ -18,17 +18,17 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// What a first visit should cost, in bytes after compression.
-const MARK_BYTES: usize = 245_000;
+const TARGET_BYTES: usize = 245_000;
 /// What a first visit may cost, so that the distance to the mark does not grow. To be lowered
 /// whenever the page gets lighter, and never raised without a reason in the commit.
 const BUDGET_BYTES: usize = 264_000;
 /// What a lab should cost when it is opened. The lock lab does not reach it.
-const LAB_MARK_BYTES: usize = 120_000;
+const LAB_TARGET_BYTES: usize = 120_000;
 /// What a lab may cost then.
 const LAB_BUDGET_BYTES: usize = 150_000;
 
 /// The parts of the program that everybody is sent, if not at first.
-const FOR_ALL: [&str; 2] = ["desk", "judge"];
+const FOR_ALL: [&str; 2] = ["lazy_ui", "judge"];
 
 /// The lab that is made of others and loads them first: what it shares is counted with them.
 const COMPOSED: &str = "system";
@@ -80,12 +80,12 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
     weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.brotli_bytes)));
     let first = weights.iter().filter(|weight| weight.first);
     let mut loads = vec![Load {
-        what: format!("a first visit, mark {MARK_BYTES}"),
+        what: format!("a first visit, mark {TARGET_BYTES}"),
         files: first.map(|weight| weight.name.clone()).collect(),
         budget_bytes: BUDGET_BYTES,
     }];
     loads.extend(labs(&loader).into_iter().map(|(lab, files)| Load {
-        what: format!("the lab “{lab}”, when it is opened, mark {LAB_MARK_BYTES}"),
+        what: format!("the lab “{lab}”, when it is opened, mark {LAB_TARGET_BYTES}"),
         files,
         budget_bytes: LAB_BUDGET_BYTES,
     }));
@@ -200,14 +200,14 @@ mod tests {
     #[test]
     fn a_lab_brings_what_nobody_else_has_brought() {
         let loader = r#"
-/* cache, desk */
+/* cache, lazy_ui */
 const __chunk_1 = makeLoad(() => {
     const src = fetch(new URL("./web_chunk_1.wasm", import.meta.url));
 /* cache, locks */
 const __chunk_2 = makeLoad(() => {
     const src = fetch(new URL("./web_chunk_2.wasm", import.meta.url));
-export const __wasm_split_load_desk = wrapAsyncCb(makeLoad(() => {
-    const src = fetch(new URL("./web_split_desk.wasm", import.meta.url));
+export const __wasm_split_load_lazy_ui = wrapAsyncCb(makeLoad(() => {
+    const src = fetch(new URL("./web_split_lazy_ui.wasm", import.meta.url));
 export const __wasm_split_load_locks = wrapAsyncCb(makeLoad(() => {
     const src = fetch(new URL("./web_split_locks.wasm", import.meta.url));
 "#;

@@ -6,7 +6,7 @@ use crate::detector::message::Group;
 use crate::detector::node::Node;
 use crate::detector::opinion::Detector;
 use crate::lab::detectors::config::DetectorConfig;
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::sim::choice::Choice;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;
@@ -23,7 +23,7 @@ pub fn first_detection(nodes: u8, runs: u64) -> u64 {
     let mut own = DetectorConfig { nodes, bugs: vec![Bug::RandomTarget], ..Default::default() };
     own.features.heartbeats = false;
     let period_us = own.features.period_us;
-    let config = RaftConfig { own: OwnConfig::Detectors(own), ..RaftConfig::of_detectors() };
+    let config = LabConfig { own: OwnConfig::Detectors(own), ..LabConfig::of_detectors() };
     let crashed = NodeId(0);
     let periods = (0..runs).map(|seed| {
         let mut run = config.begin(seed, false);
@@ -66,11 +66,11 @@ fn mistakes(seed: u64, per_mille: u64, by: Detector, set: impl FnOnce(&mut Detec
     set(&mut own);
     let loss = Probability::from_parts((per_mille << 32) / 1_000).unwrap_or_default();
     let (delay_min_us, delay_max_us) = (5 * MILLISECOND_US, 15 * MILLISECOND_US);
-    let config = RaftConfig {
+    let config = LabConfig {
         own: OwnConfig::Detectors(own),
         transport: Transport::Datagrams,
         network: LinkSettings { delay_min_us, delay_max_us, loss, ..LinkSettings::default() },
-        ..RaftConfig::of_detectors()
+        ..LabConfig::of_detectors()
     };
     let mut run = config.begin(seed, false);
     while run.step(&[], Goal::Moment(Moment::after(HOUR_US))).is_some() {}

@@ -7,7 +7,7 @@
 //! servers are down.
 
 use super::unwatched;
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::raft::server::Role;
 use crate::sim::choice::Choice;
 use crate::sim::network::LinkSettings;
@@ -36,13 +36,13 @@ pub const PUBLISHED: [Published; 2] = [
 pub const ELECTIONS: u64 = 10_000;
 
 /// Five servers that span a continent.
-fn config() -> RaftConfig {
+fn config() -> LabConfig {
     let network = LinkSettings {
         delay_min_us: 30 * MILLISECOND_US,
         delay_max_us: 40 * MILLISECOND_US,
         ..LinkSettings::default()
     };
-    RaftConfig {
+    LabConfig {
         servers: 5,
         clients: 0,
         election_min_us: 300 * MILLISECOND_US,
@@ -50,7 +50,7 @@ fn config() -> RaftConfig {
         network,
         sync_min_us: 0,
         sync_max_us: 0,
-        ..RaftConfig::default()
+        ..LabConfig::default()
     }
 }
 

@@ -9,7 +9,7 @@ use crate::broker::ring::{Key, Placement, Ring, Table, hash};
 use crate::lab::LabMonitor;
 use crate::lab::brokers::BrokerConfig;
 use crate::lab::machine::Machine;
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::raft::Participant;
 use crate::sim::choice::Choice;
 use crate::sim::monitor::Monitor;
@@ -34,7 +34,7 @@ const SLICE: u64 = 1_000;
 
 /// The configuration of the workload: five brokers, four producers and four consumers.
 #[must_use]
-pub fn config() -> RaftConfig {
+pub fn config() -> LabConfig {
     let own = BrokerConfig {
         brokers: 5,
         consumers: 4,
@@ -43,7 +43,7 @@ pub fn config() -> RaftConfig {
         ..BrokerConfig::default()
     };
     let own = OwnConfig::Brokers(own);
-    RaftConfig { own, load_us: Some(5_000), ..RaftConfig::of_brokers() }
+    LabConfig { own, load_us: Some(5_000), ..LabConfig::of_brokers() }
 }
 
 /// Takes so many steps of the workload, with all checks, and returns the digest.
@@ -65,7 +65,7 @@ pub fn steps_without_checks(steps: u64) -> u64 {
 /// Never: it is a queue lab.
 #[must_use]
 pub fn work_off(messages: u32) -> u64 {
-    let mut run = RaftConfig { load_us: None, ..config() }.begin(1, false);
+    let mut run = LabConfig { load_us: None, ..config() }.begin(1, false);
     let nodes = |run: &Bench, wanted: fn(&Node) -> bool| -> Vec<NodeId> {
         let nodes = (0..).map(NodeId).zip(run.world.nodes());
         let is_wanted = |node: &Node| wanted(node);

@@ -15,7 +15,7 @@ use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::message::Packet;
 use super::note::Note;
 use super::old::OldRule;
-use super::ring::{MOST_BROKERS, Placement, Ring};
+use super::ring::{MAX_BROKERS, Placement, Ring};
 use super::setup::{HEARTBEAT_US, Setup};
 use super::store::{Entry, File, Store};
 use crate::sim::node_set::NodeSet;
@@ -40,7 +40,7 @@ pub struct Keeper {
     setup: Setup,
     file: File,
     ring: Ring,
-    known: [Known; MOST_BROKERS],
+    known: [Known; MAX_BROKERS],
     /// The brokers that it has not heard for longer than the grace.
     missing: NodeSet,
     /// The brokers that a person has removed, or never added.
@@ -54,7 +54,7 @@ impl Keeper {
     #[must_use]
     pub fn new(setup: Setup) -> Self {
         let ring = setup.first_ring();
-        let (known, file) = ([Known::default(); MOST_BROKERS], File::default());
+        let (known, file) = ([Known::default(); MAX_BROKERS], File::default());
         let (missing, recovering) = (NodeSet::EMPTY, NodeSet::EMPTY);
         Self { setup, file, ring, known, missing, excluded: ring.outside, recovering }
     }

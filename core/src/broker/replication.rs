@@ -2,7 +2,7 @@
 //! and have not confirmed that they do.
 
 use super::record::Id;
-use super::ring::MOST_BROKERS;
+use super::ring::MAX_BROKERS;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::{SharedMap, SharedSet};
@@ -12,7 +12,7 @@ use crate::sim::shared_map::{SharedMap, SharedSet};
 pub struct Replication {
     brokers: SharedMap<Id, NodeSet>,
     /// By node.
-    messages: [SharedSet<Id>; MOST_BROKERS],
+    messages: [SharedSet<Id>; MAX_BROKERS],
 }
 
 impl Replication {

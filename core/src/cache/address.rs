@@ -9,14 +9,14 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::lease::MOST_HOMES;
+use super::lease::MAX_HOMES;
 use crate::sim::digest::{Digest, Encode};
 use crate::sim::random::mix;
 
 /// The most lines that a memory can have.
-pub const MOST_LINES: u8 = 64;
+pub const MAX_LINES: u8 = 64;
 /// The most words that a line can have.
-pub const MOST_WORDS: u8 = 8;
+pub const MAX_WORDS: u8 = 8;
 
 /// A word of memory.
 pub type Word = u32;
@@ -29,12 +29,12 @@ pub type Word = u32;
 pub struct Line(pub u8);
 
 /// For each number of homes, from one on: which of them each line belongs to.
-static HOMES: [[u8; MOST_LINES as usize]; MOST_HOMES] = {
-    let mut places = [[0; MOST_LINES as usize]; MOST_HOMES];
+static HOMES: [[u8; MAX_LINES as usize]; MAX_HOMES] = {
+    let mut places = [[0; MAX_LINES as usize]; MAX_HOMES];
     let mut homes = 1;
-    while homes <= MOST_HOMES {
+    while homes <= MAX_HOMES {
         let mut line = 0;
-        while line < MOST_LINES as usize {
+        while line < MAX_LINES as usize {
             let place = mix(line as u64 + 1) % homes as u64;
             #[expect(clippy::cast_possible_truncation, reason = "it is less than a byte")]
             let place = place as u8;
@@ -93,7 +93,7 @@ impl FromStr for Line {
 
     fn from_str(text: &str) -> Result<Self, NotAnAddress> {
         let named = |line: &Self| line.to_string() == text;
-        (0..MOST_LINES).map(Self).find(named).ok_or(NotAnAddress)
+        (0..MAX_LINES).map(Self).find(named).ok_or(NotAnAddress)
     }
 }
 
@@ -123,7 +123,7 @@ impl FromStr for Address {
         let word = word.parse().map_err(|_| NotAnAddress)?;
         let address = Self { line: line.parse()?, word };
         // One spelling for each address.
-        let spelt = address.to_string() == text && word < MOST_WORDS;
+        let spelt = address.to_string() == text && word < MAX_WORDS;
         if spelt { Ok(address) } else { Err(NotAnAddress) }
     }
 }
@@ -136,7 +136,7 @@ impl Encode for Address {
 
 /// What a line holds. Words that a line does not have stay 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Words([Word; MOST_WORDS as usize]);
+pub struct Words([Word; MAX_WORDS as usize]);
 
 impl Words {
     /// One word.
@@ -172,9 +172,9 @@ mod tests {
 
     #[test]
     fn every_line_has_a_name_of_its_own_that_leads_back_to_it() {
-        let names: BTreeSet<String> = (0..MOST_LINES).map(|line| Line(line).to_string()).collect();
-        assert_eq!(names.len(), usize::from(MOST_LINES));
-        assert!((0..MOST_LINES).map(Line).all(|line| line.to_string().parse() == Ok(line)));
+        let names: BTreeSet<String> = (0..MAX_LINES).map(|line| Line(line).to_string()).collect();
+        assert_eq!(names.len(), usize::from(MAX_LINES));
+        assert!((0..MAX_LINES).map(Line).all(|line| line.to_string().parse() == Ok(line)));
         let first: Vec<String> = (0..5).map(|line| Line(line).to_string()).collect();
         assert_eq!(first, ["x", "y", "z", "w", "a"]);
     }

@@ -4,7 +4,7 @@
 //! a [store](super::store) moves a shard to another home. Each move raises the shard's *epoch*.
 
 use super::address::Line;
-use super::lease::MOST_HOMES;
+use super::lease::MAX_HOMES;
 use super::placement::Placement;
 use super::table::Interconnect;
 use crate::sim::process::NodeId;
@@ -22,7 +22,7 @@ pub struct Seat {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Assignment {
     shards: u8,
-    seats: [Seat; MOST_HOMES],
+    seats: [Seat; MAX_HOMES],
 }
 
 impl Assignment {

@@ -25,7 +25,7 @@ mod moving;
 use super::address::{Line, Words};
 use super::assignment::Assignment;
 use super::event::CacheEvent;
-use super::lease::{MOST_HOMES, Session};
+use super::lease::{MAX_HOMES, Session};
 use super::message::{Message, Request, Transaction, What};
 use super::note::Note;
 use super::operation::Operation;
@@ -96,7 +96,7 @@ pub struct CacheController {
     /// The bound on write-backs when it last looked, in microseconds; 0: none.
     bound_us: u64,
     /// One with each home.
-    sessions: [Session; MOST_HOMES],
+    sessions: [Session; MAX_HOMES],
     /// The lease when settings were changed last, in microseconds.
     lease_us: u64,
 }
@@ -118,7 +118,7 @@ impl CacheController {
             touched: 0,
             leasing: false,
             bound_us: features.write_back_within_us,
-            sessions: [Session::default(); MOST_HOMES],
+            sessions: [Session::default(); MAX_HOMES],
             lease_us: features.lease_us,
         }
     }

@@ -171,14 +171,14 @@ mod tests {
 
 /// The place of a cell in a table: a state, and what happens in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum CellMark {
+pub enum CellLandmark {
     /// In the table of caches.
     Cache(CacheState, CacheEvent),
     /// In the table of directories.
     Directory(DirectoryState, DirectoryEvent),
 }
 
-impl CellMark {
+impl CellLandmark {
     /// The numbers of its row and of its column.
     #[must_use]
     pub const fn numbers(self) -> (u8, u8) {

@@ -17,7 +17,7 @@ pub use recovery::{Grant, Loss};
 use super::address::{Line, Words};
 use super::assignment::Assignment;
 use super::bug::Bug;
-use super::event::{CellMark, DirectoryEvent};
+use super::event::{CellLandmark, DirectoryEvent};
 use super::lease::{Tenancy, patience_us};
 use super::message::{Message, Request, Transaction, What};
 use super::note::Note;
@@ -193,7 +193,7 @@ impl Home {
                 let by_table =
                     |event: &DirectoryEvent| self.cell(before.state, *event) == Cell::Stall;
                 let cell = event.filter(by_table);
-                let cell = cell.map(|event| CellMark::Directory(before.state, event));
+                let cell = cell.map(|event| CellLandmark::Directory(before.state, event));
                 outlet.note(Note::Stalled { line, cell });
             }
             (Some(event), Cell::Do { actions, next }) => {

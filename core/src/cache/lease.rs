@@ -18,10 +18,10 @@
 //! own: the primer knows no failures.
 
 use super::setting::Features;
-use crate::sim::clock::{MOST_DRIFT_PPM, TRUE_RATE_PPM};
+use crate::sim::clock::{MAX_DRIFT_PPM, TRUE_RATE_PPM};
 
 /// The most homes that there can be.
-pub const MOST_HOMES: usize = 4;
+pub const MAX_HOMES: usize = 4;
 
 /// What the two clocks lose by showing whole microseconds, at most.
 const ROUNDED_US: u64 = 4;
@@ -29,8 +29,8 @@ const ROUNDED_US: u64 = 4;
 /// How long a home waits for a node before it gives it up, in microseconds.
 #[must_use]
 pub const fn patience_us(features: &Features) -> u64 {
-    let fastest_us = features.lease_us * (TRUE_RATE_PPM + MOST_DRIFT_PPM);
-    fastest_us.div_ceil(TRUE_RATE_PPM - MOST_DRIFT_PPM) + ROUNDED_US
+    let fastest_us = features.lease_us * (TRUE_RATE_PPM + MAX_DRIFT_PPM);
+    fastest_us.div_ceil(TRUE_RATE_PPM - MAX_DRIFT_PPM) + ROUNDED_US
 }
 
 /// How often a cache asks for its lease to be renewed, and a home looks at leases, in microseconds.
@@ -53,7 +53,7 @@ pub struct Session {
 
 /// How often a cache asks for a session's first lease before it takes it that the home has given
 /// the session up.
-pub(super) const MOST_IN_VAIN: u8 = 4;
+pub(super) const MAX_IN_VAIN: u8 = 4;
 
 impl Default for Session {
     fn default() -> Self {
@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn the_cache_stops_first_however_wrong_the_clocks_may_be() {
-        let rates = [TRUE_RATE_PPM - MOST_DRIFT_PPM, TRUE_RATE_PPM, TRUE_RATE_PPM + MOST_DRIFT_PPM];
+        let rates = [TRUE_RATE_PPM - MAX_DRIFT_PPM, TRUE_RATE_PPM, TRUE_RATE_PPM + MAX_DRIFT_PPM];
         for (cache_ppm, home_ppm) in rates.iter().flat_map(|one| rates.map(|other| (*one, other))) {
             let running = |rate_ppm| {
                 let mut clock = Clock::default();

@@ -12,7 +12,7 @@ use super::operation::{Operated, Operation, Outcome};
 use crate::sim::shared::SharedList;
 
 /// How many operations may wait for the one that is under way.
-pub const MOST_WAITING: usize = 1_000;
+pub const MAX_WAITING: usize = 1_000;
 
 /// A processor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -67,7 +67,7 @@ impl Processor {
 
     /// Puts an operation at the end of what waits. `false`: too much waits already.
     pub(super) fn ask(&mut self, operation: Operation) -> bool {
-        let has_room = self.waiting.len() < MOST_WAITING;
+        let has_room = self.waiting.len() < MAX_WAITING;
         if has_room {
             self.waiting.push_back(operation);
         }

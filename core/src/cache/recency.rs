@@ -9,12 +9,12 @@ use super::address::Line;
 /// The most lines that a cache can hold: what [`Setting::Capacity`] goes up to.
 ///
 /// [`Setting::Capacity`]: super::setting::Setting::Capacity
-pub const MOST_HELD: usize = 16;
+pub const MAX_HELD: usize = 16;
 
 /// The lines that take up room, the least recently used first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Recency {
-    lines: [Line; MOST_HELD],
+    lines: [Line; MAX_HELD],
     count: u8,
 }
 

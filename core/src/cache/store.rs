@@ -26,7 +26,7 @@ pub use message::{Holder, SavedLine, Stamp, StoreMessage};
 
 use super::address::{Line, Words};
 use super::assignment::{Assignment, Seat};
-use super::lease::{MOST_HOMES, patience_us, renewal_us};
+use super::lease::{MAX_HOMES, patience_us, renewal_us};
 use super::note::Note;
 use super::outlet::Outlet;
 use super::setting::Features;
@@ -88,8 +88,8 @@ pub struct Store {
     setup: Setup,
     flaws: Flaws,
     assignment: Assignment,
-    shards: [Shard; MOST_HOMES],
-    contacts: [Option<Contact>; MOST_HOMES],
+    shards: [Shard; MAX_HOMES],
+    contacts: [Option<Contact>; MAX_HOMES],
     entries: Vec<Entry>,
     /// The time of the last timeout, and the length of leases then.
     checked: (u64, u64),
@@ -103,8 +103,8 @@ impl Store {
             setup,
             flaws: Flaws::default(),
             assignment: Assignment::new(setup.placement),
-            shards: [Shard { incarnation: 1, version: 0, silent_since_us: 0 }; MOST_HOMES],
-            contacts: [None; MOST_HOMES],
+            shards: [Shard { incarnation: 1, version: 0, silent_since_us: 0 }; MAX_HOMES],
+            contacts: [None; MAX_HOMES],
             entries: memory.iter().map(|&words| Entry { words, ..Entry::default() }).collect(),
             checked: (0, setup.features.lease_us),
         }

@@ -25,7 +25,7 @@ mod reach;
 pub(super) use broken::{broken_cache_cell, broken_directory_cell};
 pub use reach::{cache_cell_is_reached, directory_cell_is_reached};
 
-use super::event::{CacheEvent, CellMark, DirectoryEvent};
+use super::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use super::state::{CacheState, DirectoryState};
 
 /// How caches and memory are connected.
@@ -292,13 +292,13 @@ pub fn directory_cell_is_own(
 
 /// Whether something happens in a cell of one variant's table, and the very same in another's.
 #[must_use]
-pub fn is_same_cell(mark: CellMark, one: Variant, other: Variant) -> bool {
+pub fn is_same_cell(mark: CellLandmark, one: Variant, other: Variant) -> bool {
     match mark {
-        CellMark::Cache(state, event) => {
+        CellLandmark::Cache(state, event) => {
             let cell = cache_cell(one, state, event);
             cell != Cell::Impossible && cell == cache_cell(other, state, event)
         }
-        CellMark::Directory(state, event) => {
+        CellLandmark::Directory(state, event) => {
             let cell = directory_cell(one, state, event);
             cell != Cell::Impossible && cell == directory_cell(other, state, event)
         }

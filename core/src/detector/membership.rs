@@ -21,7 +21,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// How much a node of Lifeguard can doubt itself.
-pub const MOST_SCORE: u8 = 7;
+pub const MAX_SCORE: u8 = 7;
 
 /// What a node knows of another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -105,7 +105,7 @@ impl Membership {
         &self.members[node.index()]
     }
 
-    /// How much it doubts itself, up to [`MOST_SCORE`].
+    /// How much it doubts itself, up to [`MAX_SCORE`].
     #[must_use]
     pub const fn score(&self) -> u8 {
         self.score
@@ -364,7 +364,7 @@ impl Membership {
 
     /// A node of Lifeguard trusts itself less, or more.
     pub(super) fn doubt(&mut self, by: i8, kernel: &mut Kernel<'_>) {
-        let score = self.score.saturating_add_signed(by).min(MOST_SCORE);
+        let score = self.score.saturating_add_signed(by).min(MAX_SCORE);
         if self.is_lifeguard() && score != self.score {
             self.score = score;
             kernel.note(|| Note::ScoreChanged(score));

@@ -8,7 +8,7 @@
 /// What one step of a table is, in thousandths of φ.
 const STEP: u64 = 500;
 /// The greatest φ of the tables, in thousandths.
-const MOST: u64 = 32 * STEP;
+const MAX: u64 = 32 * STEP;
 
 /// A way to compute the chance that a heartbeat comes even later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl Tail {
         let Ok(deviations) = u64::try_from(deviations) else { return 0 };
         let table = self.table();
         let after = table.partition_point(|one| *one <= deviations);
-        let Some(above) = table.get(after) else { return MOST };
+        let Some(above) = table.get(after) else { return MAX };
         // At the mean itself half of all heartbeats have come: φ is log₁₀ 2.
         let (low, phi) =
             after.checked_sub(1).map_or((0, 301), |at| (table[at], at as u64 * STEP + STEP));

@@ -7,7 +7,7 @@ use crate::sim::order::arrange;
 use crate::sim::process::NodeId;
 
 /// How many rumours a message takes along at most.
-const MOST_RUMOURS: usize = 6;
+const MAX_RUMOURS: usize = 6;
 /// memberlist's `RetransmitMult`.
 const REPEATS: u32 = 4;
 
@@ -47,7 +47,7 @@ impl Membership {
         let mut taken = Vec::new();
         for Spread { rumour, sent } in &mut self.rumours {
             let is_own_word = rumour.about == to && rumour.from == to;
-            if taken.len() < MOST_RUMOURS && !is_own_word {
+            if taken.len() < MAX_RUMOURS && !is_own_word {
                 taken.push(*rumour);
                 *sent += 1;
             }

@@ -51,7 +51,7 @@ fn all_are(world: &World<Node>, about: NodeId, opinion: Opinion) {
 }
 
 #[test]
-fn in_a_calm_everybody_is_alive_and_who_crashes_has_failed_by_every_detector() {
+fn without_faults_all_nodes_are_alive_and_every_detector_finds_a_crash() {
     let mut world = world(5, Transport::Streams, |_| {});
     run(&mut world, 5 * SECOND_US);
     (0..5).for_each(|node| all_are(&world, NodeId(node), Opinion::Alive));

@@ -6,7 +6,7 @@
 /// The longest word that is compared letter by letter: no name is as long.
 const LONGEST_NAME: usize = 60;
 /// The most names that are offered.
-const MOST_OFFERED: usize = 24;
+const MAX_OFFERED: usize = 24;
 
 /// A word without what is written now one way and now another: capitals, `_`, `-` and spaces.
 pub(crate) fn plain(word: &str) -> String {
@@ -44,8 +44,8 @@ pub(crate) fn instead(word: &str, known: &[&str]) -> Vec<String> {
         None if known.len() == 1 => Vec::new(),
         None => known.to_vec(),
     };
-    let more = (offered.len() > MOST_OFFERED).then(|| "…".to_owned());
-    offered.into_iter().take(MOST_OFFERED).map(str::to_owned).chain(more).collect()
+    let more = (offered.len() > MAX_OFFERED).then(|| "…".to_owned());
+    offered.into_iter().take(MAX_OFFERED).map(str::to_owned).chain(more).collect()
 }
 
 /// As much of a word as a message can repeat.
@@ -81,6 +81,6 @@ mod tests {
         assert_eq!(instead(&"n".repeat(1 << 22), &nodes), nodes);
         let many: Vec<String> = (100..200).map(|number| format!("name{number}")).collect();
         let many: Vec<&str> = many.iter().map(String::as_str).collect();
-        assert_eq!(instead("x", &many).len(), MOST_OFFERED + 1);
+        assert_eq!(instead("x", &many).len(), MAX_OFFERED + 1);
     }
 }

@@ -22,7 +22,7 @@ use crate::sim::order::order;
 use crate::sim::process::NodeId;
 
 /// The most nodes of a run.
-pub const MOST_NODES: usize = 16;
+pub const MAX_NODES: usize = 16;
 
 /// The node whose event it is; `None`: it happens between nodes.
 #[must_use]
@@ -163,7 +163,7 @@ pub struct Stamp {
     /// Lamport's clock: one more than that of anything that happened before.
     pub lamport: u64,
     /// The vector clock: how many events of each node happened before, this one included.
-    pub vector: [u32; MOST_NODES],
+    pub vector: [u32; MAX_NODES],
 }
 
 impl Stamp {
@@ -180,7 +180,7 @@ impl Stamp {
 /// were read, from the beginning of the run on.
 #[derive(Clone, Debug, Default)]
 pub struct Counter {
-    nodes: [Stamp; MOST_NODES],
+    nodes: [Stamp; MAX_NODES],
     /// What the senders of messages knew, for those that may still arrive.
     sent: BTreeMap<EventId, Stamp>,
 }
@@ -217,7 +217,7 @@ impl Counter {
 }
 
 /// The most messages that are remembered before those that have arrived are forgotten.
-const MOST_REMEMBERED: usize = 256;
+const MAX_REMEMBERED: usize = 256;
 
 /// Counts the clocks of one event, from the beginning of the run on, in slices.
 #[derive(Clone, Debug)]
@@ -248,7 +248,7 @@ impl Clocks {
                     self.found = Some(stamp);
                 }
             }
-            if self.counter.sent.len() > MOST_REMEMBERED {
+            if self.counter.sent.len() > MAX_REMEMBERED {
                 self.counter.keep(self.reader.sendings());
             }
         }

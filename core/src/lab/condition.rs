@@ -29,7 +29,7 @@ use crate::format::text::parse_duration;
 use watch::Watch;
 
 /// The most times that a condition can ask for.
-pub const MOST_TIMES: u32 = 1_000_000;
+pub const MAX_TIMES: u32 = 1_000_000;
 
 /// Numbers are compared in millionths, so times in microseconds.
 const MILLION: i128 = 1_000_000;

@@ -1,7 +1,7 @@
 //! Reading a session: the events of any stretch of any branch, and the indexes of whole branches.
 
 use super::raft::view::{MessageKind, message_kind};
-use super::session::{Excess, MOST_STEPS, excess};
+use super::session::{Excess, MAX_STEPS, excess};
 use super::{Event, LabMonitor, Session};
 use crate::lab::machine::Machine;
 use crate::raft::Participant;
@@ -118,7 +118,7 @@ impl Session {
     /// Reads on, up to step `last` and by at most `most` steps.
     #[must_use]
     pub fn read(&self, reader: &mut EventReader, last: u64, most: u64) -> Vec<Event> {
-        self.history.read(&mut reader.0, last.min(MOST_STEPS), most)
+        self.history.read(&mut reader.0, last.min(MAX_STEPS), most)
     }
 
     /// When the next step of a reader is due, in microseconds; `None` if nothing more will happen.
@@ -145,11 +145,11 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::raft::RaftConfig;
+    use crate::lab::raft::LabConfig;
 
     #[test]
     fn a_reader_tells_what_a_fresh_replay_does_but_keeps_no_second_copy_of_the_logs() {
-        let config = RaftConfig { load_us: Some(5_000), ..RaftConfig::default() };
+        let config = LabConfig { load_us: Some(5_000), ..LabConfig::default() };
         let mut session = Session::open(&config, 1, Vec::new());
         let without_keyframes = session.events(0, 5_000);
         session.go(Goal::Steps(5_000));

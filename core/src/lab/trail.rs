@@ -1,12 +1,12 @@
 //! The trail of a transaction: its messages in order, from the request to the last acknowledgement.
 //!
 //! Where messages say to which transaction they belong, a trail is read off the messages of a
-//! [`Sheet`], with no bookkeeping in the run. A sheet may reach past the cursor:
+//! [`TimelineData`], with no bookkeeping in the run. A sheet may reach past the cursor:
 //! what is asked here is asked as of a step, and what was sent later is not there yet.
 //!
-//! [`Sheet`]: crate::lab::sheet::Sheet
+//! [`TimelineData`]: crate::lab::timeline_data::TimelineData
 
-use crate::lab::sheet::{Arrow, End, Sheet};
+use crate::lab::timeline_data::{Arrow, End, TimelineData};
 use crate::sim::event::EventId;
 use crate::sim::order::arrange;
 use crate::sim::transaction::Transaction;
@@ -30,8 +30,8 @@ impl Arrow {
 /// The messages of a transaction that were sent by the end of a step, as far as they are on a
 /// sheet, in the order in which they were sent.
 #[must_use]
-pub fn trail(sheet: &Sheet, transaction: Transaction, step: u64) -> Vec<Arrow> {
-    let all = sheet.arrows().iter().chain(sheet.flying());
+pub fn trail(timeline_data: &TimelineData, transaction: Transaction, step: u64) -> Vec<Arrow> {
+    let all = timeline_data.arrows().iter().chain(timeline_data.flying());
     let own = all.filter(|arrow| arrow.is_of(transaction) && arrow.sent.step() <= step);
     let mut own: Vec<Arrow> = own.copied().collect();
     let key = |event: EventId| (event.step(), event.ordinal().into());
@@ -46,15 +46,15 @@ pub fn trail(sheet: &Sheet, transaction: Transaction, step: u64) -> Vec<Arrow> {
 /// those `open`, with their lines: at most `most`, that which ended last first.
 #[must_use]
 pub fn finished(
-    sheet: &Sheet,
+    timeline_data: &TimelineData,
     step: u64,
     most: usize,
     open: impl Fn(Transaction) -> bool,
 ) -> Vec<(Transaction, u8)> {
     let mut found: Vec<(Transaction, u8)> = Vec::new();
     // Arrows lie in the order of their ends.
-    let ended = sheet.arrows().partition_point(|arrow| arrow.event.step() <= step);
-    for about in sheet.arrows()[..ended].iter().rev().filter_map(|arrow| arrow.about) {
+    let ended = timeline_data.arrows().partition_point(|arrow| arrow.event.step() <= step);
+    for about in timeline_data.arrows()[..ended].iter().rev().filter_map(|arrow| arrow.about) {
         if found.len() == most {
             break;
         }
@@ -72,7 +72,7 @@ mod tests {
     use crate::cache::address::{Address, Line};
     use crate::cache::operation::Operation;
     use crate::lab::Session;
-    use crate::lab::raft::RaftConfig;
+    use crate::lab::raft::LabConfig;
     use crate::sim::choice::Choice;
     use crate::sim::network::LinkSettings;
     use crate::sim::process::NodeId;
@@ -99,16 +99,16 @@ mod tests {
             delay_max_us: delay_us,
             ..LinkSettings::default()
         };
-        let config = RaftConfig { network, ..RaftConfig::of_cache() };
+        let config = LabConfig { network, ..LabConfig::of_cache() };
         let mut session = Session::open(&config, 1, choices);
         session.go(Goal::Moment(Moment::after(200 * MILLISECOND_US)));
         session
     }
 
-    fn sheet(session: &Session) -> Sheet {
-        let mut sheet = Sheet::new(session, 0, 1);
-        assert!(sheet.read(session, session.steps(), u64::MAX));
-        sheet
+    fn timeline_data(session: &Session) -> TimelineData {
+        let mut timeline_data = TimelineData::new(session, 0, 1);
+        assert!(timeline_data.read(session, session.steps(), u64::MAX));
+        timeline_data
     }
 
     /// The last step up to a time.
@@ -119,7 +119,7 @@ mod tests {
     #[test]
     fn a_trail_leads_from_the_request_to_the_last_acknowledgement() {
         let session = upgrade();
-        let sheet = sheet(&session);
+        let timeline_data = timeline_data(&session);
         let told = |at_ms| -> Vec<_> {
             let step = step_at(&session, at_ms);
             let one = |arrow: &Arrow| {
@@ -128,7 +128,7 @@ mod tests {
                 let way = (arrow.id.from.0, arrow.id.to.0);
                 (says, way, arrow.sent_us / MILLISECOND_US, ended)
             };
-            trail(&sheet, WRITE, step).iter().map(one).collect()
+            trail(&timeline_data, WRITE, step).iter().map(one).collect()
         };
         let home = 4;
         assert_eq!(told(79), []);
@@ -145,10 +145,10 @@ mod tests {
     #[test]
     fn what_is_finished_is_listed_last_ended_first_and_nothing_that_is_open() {
         let session = upgrade();
-        let sheet = sheet(&session);
+        let timeline_data = timeline_data(&session);
         let listed = |at_ms, most, open: &[Transaction]| -> Vec<(u16, u32)> {
             let step = step_at(&session, at_ms);
-            let all = finished(&sheet, step, most, |one| open.contains(&one));
+            let all = finished(&timeline_data, step, most, |one| open.contains(&one));
             assert!(all.iter().all(|(_, line)| *line == 0));
             all.iter().map(|(one, _)| (one.requester.0.into(), one.number)).collect()
         };

@@ -11,13 +11,13 @@
 use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant, replace};
 
-use super::causality::MOST_NODES;
+use super::causality::MAX_NODES;
 use super::condition::history::HistoryScout;
 use super::condition::{Condition, Fact};
+use super::faults::LabRun;
 use super::query::Witness;
-use super::raft::RaftConfig;
+use super::raft::LabConfig;
 use super::session::EventReader;
-use super::weather::Directed;
 use super::{Event, Session};
 use crate::check::Check;
 use crate::raft::server::Role;
@@ -50,20 +50,20 @@ pub struct Glance<'a> {
 
 /// The role of each server, to see which of them has another one after a step.
 #[derive(Clone, Debug)]
-pub(super) struct Roles([Option<Discriminant<Role>>; MOST_NODES]);
+pub(super) struct Roles([Option<Discriminant<Role>>; MAX_NODES]);
 
 impl Roles {
-    pub(super) fn of(run: &Directed) -> Self {
+    pub(super) fn of(run: &LabRun) -> Self {
         Self(std::array::from_fn(|node| role(run, node)))
     }
 }
 
-fn role(run: &Directed, node: usize) -> Option<Discriminant<Role>> {
+fn role(run: &LabRun, node: usize) -> Option<Discriminant<Role>> {
     Some(discriminant(run.world.nodes().get(node)?.process.server()?.role()))
 }
 
 /// The checks that failed first in the last step of a run.
-fn just_failed(run: &Directed) -> Vec<Check> {
+fn just_failed(run: &LabRun) -> Vec<Check> {
     let (monitor, step) = (&run.monitor, run.world.steps());
     let now = monitor.failures().filter(|(_, failure)| failure.step == step);
     // Of two clusters, the other may have failed before.
@@ -78,8 +78,8 @@ fn just_failed(run: &Directed) -> Vec<Check> {
 impl<'a> Glance<'a> {
     /// The last step of a run, with its events. `roles` are those before it, and are kept up.
     pub(super) fn after(
-        config: &'a RaftConfig,
-        run: &'a Directed,
+        config: &'a LabConfig,
+        run: &'a LabRun,
         events: &'a [Event],
         roles: &mut Roles,
     ) -> Self {

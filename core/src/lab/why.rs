@@ -16,7 +16,7 @@ use super::{Event, Session, What};
 use crate::sim::event::EventId;
 
 /// How many links a chain has at most.
-pub const MOST_LINKS: usize = 40;
+pub const MAX_LINKS: usize = 40;
 
 /// A link of a chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -189,7 +189,7 @@ impl Inquiry {
             self.pending.extend(also);
         }
         match next {
-            Some(_) if self.chains[chain].links.len() >= MOST_LINKS => {
+            Some(_) if self.chains[chain].links.len() >= MAX_LINKS => {
                 self.chains[chain].is_cut = true;
             }
             Some(event) => self.pending.push(Quest::Link { chain, event }),

@@ -11,7 +11,7 @@
 //!
 //! - *Holders die.* A client's locks belong to its session, which lives as long as its lease is
 //!   renewed. Only the leader looks at a clock; that a lease is over becomes an entry of the log
-//!   like everything else ([`steward`]), so that all tables agree on when it was.
+//!   like everything else ([`leader_task`]), so that all tables agree on when it was.
 //! - *Holders do not know that they are dead.* A client that slept past its lease still believes
 //!   that it holds the lock. So every grant carries a *fencing token*, a number that only grows,
 //!   and whatever the lock protects refuses what comes with too low a number ([`vault`]).
@@ -21,7 +21,7 @@
 //! - [`mode`] and [`command`]: what can be asked, and what is answered.
 //! - [`table`]: the state machine, with [`session`], [`queue`], [`journal`] and [`effects`];
 //!   [`graph`] and [`resolution`]: who waits for whom in it, and how a cycle is broken; [`policy`]:
-//!   what is done about deadlock; [`steward`]: what the leader proposes by itself.
+//!   what is done about deadlock; [`leader_task`]: what the leader proposes by itself.
 //! - [`script`] and [`client`]: what a client is told to do, and how it does it; [`vault`]: what
 //!   the locks protect; [`collector`]: who joins the graphs of several tables.
 //! - [`setting`], [`bug`] and [`note`]: what can be switched, what can be broken, what is told.
@@ -34,13 +34,14 @@ mod display;
 pub mod effects;
 pub mod graph;
 pub mod journal;
+pub mod leader_task;
 mod locking;
 mod machine;
 pub mod mode;
 pub mod note;
 pub mod old;
-pub mod parcel;
 pub mod party;
+pub mod payload;
 pub mod policy;
 mod prevention;
 pub mod queue;
@@ -49,7 +50,6 @@ pub mod script;
 pub mod session;
 pub mod setting;
 mod step;
-pub mod steward;
 pub mod table;
 pub mod vault;
 

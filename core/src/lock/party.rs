@@ -5,7 +5,7 @@ use super::client::Client;
 use super::collector::Collector;
 use super::command::{Answer, Command};
 use super::note::Note;
-use super::parcel::{Order, Parcel};
+use super::payload::{Order, Payload};
 use super::setting::Setting;
 use super::vault::Vault;
 use crate::raft::message::Message;
@@ -19,12 +19,12 @@ use crate::sim::process::NodeId;
 
 /// A machine that is asked and answers as a lock table does.
 pub trait Locks:
-    StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Parcel, Note = Note>
+    StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Payload, Note = Note>
 {
 }
 
 impl<S> Locks for S where
-    S: StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Parcel, Note = Note>
+    S: StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Payload, Note = Note>
 {
 }
 
@@ -92,10 +92,12 @@ impl<S: Locks> party::Party<S> for Party {
             (Self::Client(client), Message::Answer { request, attempt, reply }) => {
                 client.answered(from, (request, attempt), reply, context);
             }
-            (Self::Client(client), Message::Parcel(Parcel::Judged { number, verdict })) => {
+            (Self::Client(client), Message::Parcel(Payload::Judged { number, verdict })) => {
                 client.judged(number, verdict, context);
             }
-            (Self::Vault(vault), Message::Parcel(parcel)) => vault.receive(from, &parcel, context),
+            (Self::Vault(vault), Message::Parcel(payload)) => {
+                vault.receive(from, &payload, context)
+            }
             (Self::Collector(collector), Message::Answer { request, attempt, reply }) => {
                 collector.answered(from, (request, attempt), reply, context);
             }

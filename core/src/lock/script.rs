@@ -46,7 +46,7 @@ use crate::sim::digest::{Digest, Encode};
 use crate::sim::time::{LONGEST_RUN_US, MILLISECOND_US, SECOND_US};
 
 /// The most steps of a script.
-pub const MOST_STEPS: usize = 64;
+pub const MAX_STEPS: usize = 64;
 /// The most characters of the name of a resource.
 pub const LONGEST_NAME: usize = 32;
 /// The longest time in a script, in microseconds.
@@ -220,7 +220,7 @@ impl fmt::Display for Step {
     }
 }
 
-/// What a transaction is to do: 1 to [`MOST_STEPS`] steps that make sense together. Copies share.
+/// What a transaction is to do: 1 to [`MAX_STEPS`] steps that make sense together. Copies share.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct Script(Rc<[Step]>);
@@ -233,7 +233,7 @@ impl Script {
     /// none.
     pub fn new(steps: Vec<Step>) -> Result<Self, (usize, Problem)> {
         grammar::check(&steps)?;
-        assert!((1..=MOST_STEPS).contains(&steps.len()));
+        assert!((1..=MAX_STEPS).contains(&steps.len()));
         Ok(Self(steps.into()))
     }
 

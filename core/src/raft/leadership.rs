@@ -31,7 +31,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// How many rounds a leader remembers the time of; of older ones nobody will answer.
-const MOST_ROUNDS: usize = 64;
+const MAX_ROUNDS: usize = 64;
 
 /// Leadership on its way to another server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -111,7 +111,7 @@ impl<S: StateMachine> Server<S> {
         let leading = &mut self.leading;
         leading.round += 1;
         leading.rounds.push_back((leading.round, context.now_us()));
-        if leading.rounds.len() > MOST_ROUNDS {
+        if leading.rounds.len() > MAX_ROUNDS {
             leading.rounds.pop_front();
         }
         // A majority of one has answered as soon as it is asked.

@@ -213,9 +213,9 @@ where
                 digest.word(10);
                 digest.word(*term);
             }
-            Self::Parcel(parcel) => {
+            Self::Parcel(payload) => {
                 digest.word(11);
-                parcel.encode(digest);
+                payload.encode(digest);
             }
         }
     }

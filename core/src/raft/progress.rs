@@ -10,12 +10,12 @@
 //! [`Setting::Pipeline`]: super::setting::Setting::Pipeline
 
 use super::log::Index;
-use super::setting::MOST_IN_FLIGHT;
+use super::setting::MAX_IN_FLIGHT;
 use crate::sim::event::EventId;
 
 /// The widest window.
-const MOST: usize = 8;
-const _: () = assert!(MOST as u64 == MOST_IN_FLIGHT);
+const MAX: usize = 8;
+const _: () = assert!(MAX as u64 == MAX_IN_FLIGHT);
 
 /// What a leader knows about a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -42,7 +42,7 @@ pub struct Progress {
 /// The batches that are on their way to a server, by the index of the last entry of each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct InFlight {
-    ends: [Index; MOST],
+    ends: [Index; MAX],
     count: u8,
 }
 
@@ -64,7 +64,7 @@ impl InFlight {
     /// # Panics
     /// If as many as there may be are under way: the sender looks before.
     pub fn push(&mut self, end: Index) {
-        assert!(self.len() < MOST_IN_FLIGHT, "the window is looked at before");
+        assert!(self.len() < MAX_IN_FLIGHT, "the window is looked at before");
         self.ends[usize::from(self.count)] = end;
         self.count += 1;
     }

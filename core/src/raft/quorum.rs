@@ -18,7 +18,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// As many as a set of nodes can hold.
-const MOST_VOTERS: usize = u64::BITS as usize;
+const MAX_VOTERS: usize = u64::BITS as usize;
 
 /// How a vote stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -52,7 +52,7 @@ pub const fn reached(voters: NodeSet, nodes: NodeSet) -> bool {
 pub fn committed(voters: NodeSet, match_index: impl Fn(NodeId) -> Index) -> Index {
     // Sorted by insertion, the highest first: for as few as there are, that takes half the time
     // of counting the copies of each index.
-    let mut sorted = [0; MOST_VOTERS];
+    let mut sorted = [0; MAX_VOTERS];
     let mut count = 0;
     for voter in voters.iter() {
         let index = match_index(voter);

@@ -14,7 +14,7 @@ use super::note::Note;
 use super::old::OldRule;
 use super::server::{Role, Server, ServerContext};
 use super::session::Seen;
-use super::state_machine::{StateMachine, Steward};
+use super::state_machine::{LeaderTask, StateMachine};
 use crate::sim::process::NodeId;
 
 impl<S: StateMachine> Server<S> {
@@ -61,7 +61,7 @@ impl<S: StateMachine> Server<S> {
         context: &mut ServerContext<'_, S>,
     ) {
         let in_session = self.settings.features.sessions && !S::remembers(&command);
-        let command = self.steward.stamped(command);
+        let command = self.leader_task.stamped(command);
         let proposal = Proposal::new(client, request, command);
         let proposal = if in_session { proposal.in_session() } else { proposal };
         self.append(proposal, context);

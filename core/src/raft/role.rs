@@ -7,7 +7,7 @@ use super::log::{Payload, Proposal, Term};
 use super::note::Note;
 use super::participant::Timer;
 use super::progress::Progress;
-use super::server::{Ballot, MOST_SERVERS, PerServer, Role, Server, ServerContext};
+use super::server::{Ballot, MAX_SERVERS, PerServer, Role, Server, ServerContext};
 use super::state_machine::StateMachine;
 use crate::sim::process::NodeId;
 
@@ -76,7 +76,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     fn own_ballot(&self, context: &ServerContext<'_, S>) -> PerServer<Option<Ballot>> {
-        let mut ballots = [None; MOST_SERVERS];
+        let mut ballots = [None; MAX_SERVERS];
         ballots[self.id.index()] = Some(Ballot { granted: true, event: context.event() });
         ballots
     }
@@ -117,7 +117,7 @@ impl<S: StateMachine> Server<S> {
         );
         // "When a leader first comes to power, it initializes all nextIndex values to the index
         // just after the last one in its log." (§5.3)
-        let mut progress = [Progress::unknown(self.log().last_index()); MOST_SERVERS];
+        let mut progress = [Progress::unknown(self.log().last_index()); MAX_SERVERS];
         let (synced_term, synced_index) = self.synced;
         if synced_term == term {
             progress[self.id.index()].match_index = synced_index;

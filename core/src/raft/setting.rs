@@ -57,9 +57,9 @@ pub enum Setting {
 }
 
 /// The most batches on their way to one follower.
-pub const MOST_IN_FLIGHT: u64 = 8;
+pub const MAX_IN_FLIGHT: u64 = 8;
 /// The longest log that is kept between snapshots, in entries.
-pub const MOST_BETWEEN_SNAPSHOTS: u64 = 10_000;
+pub const MAX_BETWEEN_SNAPSHOTS: u64 = 10_000;
 
 impl Setting {
     /// Every setting, in the order of its number.
@@ -121,8 +121,8 @@ impl Setting {
     #[must_use]
     pub const fn bounds(self) -> Bounds {
         match self {
-            Self::SnapshotEvery => Bounds::new(0, MOST_BETWEEN_SNAPSHOTS),
-            Self::Pipeline => Bounds::new(1, MOST_IN_FLIGHT),
+            Self::SnapshotEvery => Bounds::new(0, MAX_BETWEEN_SNAPSHOTS),
+            Self::Pipeline => Bounds::new(1, MAX_IN_FLIGHT),
             Self::Reads => Bounds::new(0, 2),
             _ => Bounds::SWITCH,
         }

@@ -11,28 +11,28 @@ use crate::sim::process::TimerKind;
 const PLAIN: u8 = 12;
 
 /// What the timers of a lodger are called in scenario files.
-macro_rules! of_lodger {
-    ($lodger:literal) => {
+macro_rules! of_layer {
+    ($layer:literal) => {
         [
-            concat!($lodger, "_election"),
-            concat!($lodger, "_heartbeat"),
-            concat!($lodger, "_request_timeout"),
-            concat!($lodger, "_retry"),
-            concat!($lodger, "_load"),
-            concat!($lodger, "_duty"),
-            concat!($lodger, "_work"),
-            concat!($lodger, "_renewal"),
-            concat!($lodger, "_retransmission"),
-            concat!($lodger, "_silence"),
-            concat!($lodger, "_probe"),
-            concat!($lodger, "_other_probe"),
+            concat!($layer, "_election"),
+            concat!($layer, "_heartbeat"),
+            concat!($layer, "_request_timeout"),
+            concat!($layer, "_retry"),
+            concat!($layer, "_load"),
+            concat!($layer, "_duty"),
+            concat!($layer, "_work"),
+            concat!($layer, "_renewal"),
+            concat!($layer, "_retransmission"),
+            concat!($layer, "_silence"),
+            concat!($layer, "_probe"),
+            concat!($layer, "_other_probe"),
         ]
     };
 }
 
 /// The names of timers, by lodger.
-const LODGED: [[&str; PLAIN as usize]; 4] =
-    [of_lodger!("queue"), of_lodger!("cache"), of_lodger!("home"), of_lodger!("detector")];
+const LAYERED: [[&str; PLAIN as usize]; 4] =
+    [of_layer!("queue"), of_layer!("cache"), of_layer!("home"), of_layer!("detector")];
 
 /// The timers of servers and parties. Links name them by number: new ones come last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -68,8 +68,8 @@ pub enum Timer {
 impl Timer {
     /// The same timer of a lodger. They count from 1; 0 is whoever has the plain timers.
     #[must_use]
-    pub fn of(self, lodger: usize) -> Self {
-        Self::ALL[lodger * Self::PLAIN + usize::from(self.number())]
+    pub fn of(self, layer: usize) -> Self {
+        Self::ALL[layer * Self::PLAIN + usize::from(self.number())]
     }
 
     /// Whether it runs out only where somebody else was waited for in vain.
@@ -102,7 +102,7 @@ impl Timer {
             Self::Probe => "probe",
             Self::OtherProbe => "other_probe",
             Self::Lodged(number) => {
-                LODGED[(number / PLAIN - 1) as usize][(number % PLAIN) as usize]
+                LAYERED[(number / PLAIN - 1) as usize][(number % PLAIN) as usize]
             }
         }
     }
@@ -124,7 +124,7 @@ impl TimerKind for Timer {
             Self::Probe,
             Self::OtherProbe,
         ];
-        let mut all = [Self::Election; Self::PLAIN * (1 + LODGED.len())];
+        let mut all = [Self::Election; Self::PLAIN * (1 + LAYERED.len())];
         let mut number = 0;
         while (number as usize) < all.len() {
             all[number as usize] =

@@ -3,7 +3,7 @@
 //! The page writes captions, which can do more, and takes bookmarks for such ([`Scenario::notes`]).
 //! Files and links that have some go on working.
 
-use super::{Caption, LONGEST_CAPTION, MOST_BOOKMARKS, Problem, Scenario, Unit, Wrong};
+use super::{Caption, LONGEST_CAPTION, MAX_BOOKMARKS, Problem, Scenario, Unit, Wrong};
 use super::{check_length, check_moment, no_branch};
 use crate::lab::Session;
 use crate::sim::order::arrange;
@@ -32,8 +32,8 @@ impl Bookmark {
 
 impl Scenario {
     pub(super) fn check_bookmarks(&self) -> Result<(), Problem> {
-        if self.bookmarks.len() > MOST_BOOKMARKS {
-            let wrong = Wrong::TooLong(MOST_BOOKMARKS as u64, Unit::Bookmarks);
+        if self.bookmarks.len() > MAX_BOOKMARKS {
+            let wrong = Wrong::TooLong(MAX_BOOKMARKS as u64, Unit::Bookmarks);
             return Err(Problem::new("bookmarks", wrong));
         }
         let mut before = None;

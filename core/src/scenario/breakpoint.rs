@@ -8,13 +8,13 @@ use super::{Problem, Scenario, Unit, Wrong};
 use crate::check::Check;
 use crate::format::word::instead;
 use crate::lab::condition::Condition;
-use crate::lab::landmark::{Landmark, OwnMark};
+use crate::lab::landmark::{Landmark, OwnLandmark};
 use crate::lab::odds::Outcome;
 use crate::lab::{Lab, Names};
 use crate::sim::process::NodeId;
 
 /// The most breakpoints that are more than something that happens.
-pub const MOST_CONDITIONS: usize = 50;
+pub const MAX_CONDITIONS: usize = 50;
 
 /// The number of a breakpoint in links; `None` if a scenario does not hold such ones.
 pub(super) fn number(breakpoint: Landmark) -> Option<(u8, u16)> {
@@ -45,9 +45,9 @@ pub(super) fn numbered(kind: u8, detail: u16) -> Option<Landmark> {
             None => None,
             Some(check) => Some(Check::numbered(check)?),
         }),
-        _ => {
-            OwnMark::all().find(|mark| mark.numbers() == Some((kind, detail))).map(Landmark::Own)?
-        }
+        _ => OwnLandmark::all()
+            .find(|mark| mark.numbers() == Some((kind, detail)))
+            .map(Landmark::Own)?,
     };
     (number(breakpoint) == Some((kind, detail))).then_some(breakpoint)
 }
@@ -101,8 +101,8 @@ impl Scenario {
     pub(super) fn check_breakpoints(&self) -> Result<(), Problem> {
         let (lab, names) = (self.config.lab(), self.config.names());
         let conditions = self.breakpoints.iter().filter(|one| one.landmark().is_none());
-        if conditions.count() > MOST_CONDITIONS {
-            let wrong = Wrong::TooLong(MOST_CONDITIONS as u64, Unit::Conditions);
+        if conditions.count() > MAX_CONDITIONS {
+            let wrong = Wrong::TooLong(MAX_CONDITIONS as u64, Unit::Conditions);
             return Err(Problem::new("breakpoints", wrong));
         }
         for (place, breakpoint) in self.breakpoints.iter().enumerate() {

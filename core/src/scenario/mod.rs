@@ -18,8 +18,8 @@ pub mod gallery;
 pub mod json;
 pub mod link;
 mod log;
-mod mending;
 mod question;
+mod repair;
 mod report;
 mod source;
 mod trial;
@@ -42,8 +42,8 @@ pub use crate::format::{Kind, Position, Problem, Syntax, Unit, Wrong, text};
 use crate::check::{Check, Verdict};
 use crate::lab::condition::Condition;
 use crate::lab::raft::bounds::check_choice;
-use crate::lab::raft::{Must, RaftConfig};
-use crate::lab::session::{Excess, MOST_STEPS, MOST_UNDER_WAY, usual_name};
+use crate::lab::raft::{LabConfig, Must};
+use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
 use crate::lab::{Choice, Session, Timed};
 use crate::sim::history::Record;
 use crate::sim::rules::Rules;
@@ -52,26 +52,26 @@ use crate::sim::time::{LONGEST_RUN_US, Moment};
 
 /// The most choices of a scenario, over all branches. What a branch has from its parent does not
 /// count again.
-pub const MOST_CHOICES: usize = 2_000;
+pub const MAX_CHOICES: usize = 2_000;
 /// The most branches of a scenario.
-pub const MOST_BRANCHES: usize = 200;
+pub const MAX_BRANCHES: usize = 200;
 /// The most captions of a scenario.
-pub const MOST_CAPTIONS: usize = 500;
+pub const MAX_CAPTIONS: usize = 500;
 /// The longest caption, in characters.
 pub const LONGEST_CAPTION: usize = 500;
 /// The most bookmarks of a scenario. The text of one is no longer than a caption.
-pub const MOST_BOOKMARKS: usize = 500;
+pub const MAX_BOOKMARKS: usize = 500;
 /// The longest name of a branch, in characters.
 pub const LONGEST_NAME: usize = 40;
 /// The most steps that a moment may name: no run takes more.
 #[expect(clippy::cast_possible_truncation, reason = "it is below 2³²")]
-pub const MOST_TAKEN: u32 = MOST_STEPS as u32;
+pub const MAX_TAKEN: u32 = MAX_STEPS as u32;
 
 /// A run, as a thing to write down.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     /// The configuration of the lab, and by the rules of which engine it runs.
-    pub config: RaftConfig,
+    pub config: LabConfig,
     /// Everything random follows from it.
     pub seed: u64,
     /// How long it is worth watching, in microseconds.
@@ -220,7 +220,7 @@ impl Default for Scenario {
     /// Never changes, but for the rules: links leave out what is as here.
     fn default() -> Self {
         Self {
-            config: RaftConfig::default(),
+            config: LabConfig::default(),
             seed: 1,
             until_us: 5_000_000,
             first: usual_name(0),
@@ -252,11 +252,8 @@ impl Scenario {
         let named =
             |branch: &Branch| branch.choices.len() + branch.follows.as_ref().map_or(0, Vec::len);
         let all = self.branches.iter().map(named).sum::<usize>() + self.choices.len();
-        if all > MOST_CHOICES {
-            return Err(Problem::new(
-                "choices",
-                Wrong::TooLong(MOST_CHOICES as u64, Unit::Choices),
-            ));
+        if all > MAX_CHOICES {
+            return Err(Problem::new("choices", Wrong::TooLong(MAX_CHOICES as u64, Unit::Choices)));
         }
         self.check_choices("choices", Moment::START, &self.choices)?;
         check_name("first", &self.first)?;
@@ -290,10 +287,10 @@ impl Scenario {
     }
 
     fn check_captions(&self) -> Result<(), Problem> {
-        if self.captions.len() > MOST_CAPTIONS {
+        if self.captions.len() > MAX_CAPTIONS {
             return Err(Problem::new(
                 "captions",
-                Wrong::TooLong(MOST_CAPTIONS as u64, Unit::Captions),
+                Wrong::TooLong(MAX_CAPTIONS as u64, Unit::Captions),
             ));
         }
         let mut before = (0, Moment::START);
@@ -325,10 +322,10 @@ impl Scenario {
     }
 
     fn check_branches(&self) -> Result<(), Problem> {
-        if self.branches.len() > MOST_BRANCHES {
+        if self.branches.len() > MAX_BRANCHES {
             return Err(Problem::new(
                 "branches",
-                Wrong::TooLong(MOST_BRANCHES as u64, Unit::Branches),
+                Wrong::TooLong(MAX_BRANCHES as u64, Unit::Branches),
             ));
         }
         for (place, branch) in self.branches.iter().enumerate() {
@@ -467,15 +464,15 @@ impl Problem {
     #[must_use]
     pub fn of_excess(excess: Excess) -> Self {
         let wrong = match excess {
-            Excess::Steps => Wrong::TooManySteps(MOST_STEPS),
-            Excess::Messages => Wrong::TooManyMessages(MOST_UNDER_WAY as u64),
+            Excess::Steps => Wrong::TooManySteps(MAX_STEPS),
+            Excess::Messages => Wrong::TooManyMessages(MAX_UNDER_WAY as u64),
         };
         Self::new("run", wrong)
     }
 }
 
 /// Whether a choice can be made in a run of this configuration.
-fn check_possible(config: &RaftConfig, path: &str, choice: &Choice) -> Result<(), Problem> {
+fn check_possible(config: &LabConfig, path: &str, choice: &Choice) -> Result<(), Problem> {
     check_choice(choice).map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
     if config.allows(choice) {
         return Ok(());
@@ -490,8 +487,8 @@ fn check_moment(place: &str, at: Moment) -> Result<(), Problem> {
         let must = Must::LastBetween(0, LONGEST_RUN_US);
         return Err(Problem::new(place, Wrong::OutOfBounds(must)));
     }
-    if at.taken > MOST_TAKEN {
-        return Err(Problem::new(place, Wrong::TooManySteps(MOST_TAKEN.into())));
+    if at.taken > MAX_TAKEN {
+        return Err(Problem::new(place, Wrong::TooManySteps(MAX_TAKEN.into())));
     }
     Ok(())
 }

@@ -215,11 +215,11 @@ impl Till {
 /// Which place in its record a processor will give to what it is asked now; `None` if it is full.
 fn next_read(processor: &Processor) -> Option<usize> {
     let waiting = processor.waiting().count();
-    (waiting < processor::MOST_WAITING).then(|| processor.record().len() + waiting)
+    (waiting < processor::MAX_WAITING).then(|| processor.record().len() + waiting)
 }
 
 /// The same of a producer.
 fn next_put(producer: &Producer) -> Option<usize> {
     let waiting = producer.waiting();
-    (waiting < producer::MOST_WAITING).then(|| producer.puts().len() + waiting)
+    (waiting < producer::MAX_WAITING).then(|| producer.puts().len() + waiting)
 }

@@ -11,7 +11,7 @@ use super::process::NodeId;
 use super::time::Window;
 
 /// How many buckets there are at most.
-const MOST_BUCKETS: usize = 8_192;
+const MAX_BUCKETS: usize = 8_192;
 /// How wide a bucket is at first, in microseconds.
 const FIRST_WIDTH_US: u64 = 512;
 
@@ -42,7 +42,7 @@ impl Density {
     /// A step was taken: when, which, and whom it concerned (`None`: everybody). Times never
     /// decrease.
     pub fn note(&mut self, time_us: u64, step: u64, node: Option<NodeId>) {
-        while self.bucket(time_us) >= MOST_BUCKETS {
+        while self.bucket(time_us) >= MAX_BUCKETS {
             self.halve();
         }
         let bucket = self.bucket(time_us);
@@ -183,7 +183,7 @@ mod tests {
         let mut density = Density::new(13);
         density.note(5, 1, None);
         density.note(3_600_000_000, 2, Some(NodeId(12)));
-        assert!(density.until.len() <= MOST_BUCKETS);
+        assert!(density.until.len() <= MAX_BUCKETS);
         assert_eq!(density.steps_until(3_600_000_000), 2);
         assert_eq!(density.steps_before(3_000_000_000), 1);
     }

@@ -8,7 +8,7 @@
 use super::connection::{Connection, Ending};
 use super::digest::Encode;
 use super::event::{EventId, LossReason, What};
-use super::network::{Fate, MessageId};
+use super::network::{DeliveryPlan, MessageId};
 use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
 use super::timers::Setting;
 use super::world::{Flight, Item, Node, Outgoing, Stepped, Surroundings, World};
@@ -182,28 +182,28 @@ impl<P: Process> World<P> {
             return self.stream((from, to), message, causes);
         }
         let place = self.link_place(from, to);
-        let (count, fate, doubled) = self.links[place].accept();
+        let (count, plan, doubled) = self.links[place].accept();
         let id = MessageId { from, to, count, copy: 0 };
-        let due_us = self.now_us + fate.delay_us;
+        let due_us = self.now_us + plan.delay_us;
         let cause = self.emit(from, causes, || What::Sent { id, due_us, message: message.clone() });
         let meddling = self.links[place].cut_by;
         let copies = u8::from(doubled.is_some());
-        if let Some(fate) = doubled {
+        if let Some(plan) = doubled {
             let id = MessageId { copy: 1, ..id };
             let message = message.clone();
-            self.launch(fate, Departure { id, message, cause, meddling, copies });
+            self.launch(plan, Departure { id, message, cause, meddling, copies });
         }
-        self.launch(fate, Departure { id, message, cause, meddling, copies });
+        self.launch(plan, Departure { id, message, cause, meddling, copies });
     }
 
     #[inline(always)]
-    pub(super) fn launch(&mut self, fate: Fate, departure: Departure<P::Message>) {
+    pub(super) fn launch(&mut self, plan: DeliveryPlan, departure: Departure<P::Message>) {
         let Departure { id, message, cause, meddling, copies } = departure;
         let sent_us = self.now_us;
-        let due_us = sent_us + fate.delay_us;
+        let due_us = sent_us + plan.delay_us;
         let reason =
             if self.link(id.from, id.to).up { LossReason::Chance } else { LossReason::Cut };
-        let breaks = fate.breaks_us.map(|after_us| (sent_us + after_us, reason));
+        let breaks = plan.breaks_us.map(|after_us| (sent_us + after_us, reason));
         let key = (breaks.map_or(due_us, |(time_us, _)| time_us), self.next_sequence());
         let (held_us, alone_us, holds) = (None, due_us, false);
         let flight = Flight {

@@ -32,10 +32,10 @@ use super::run::{Goal, Run, Timed};
 use super::time::Moment;
 
 /// How many keyframes a branch keeps at most.
-const MOST_KEYFRAMES: usize = 256;
+const MAX_KEYFRAMES: usize = 256;
 /// How many messages on their way the keyframes of a branch hold together at most: a run that is
 /// full of them keeps fewer keyframes.
-const MOST_KEPT_MESSAGES: usize = 100_000;
+const MAX_KEPT_MESSAGES: usize = 100_000;
 /// How many steps apart keyframes are at first.
 const FIRST_SPACING: u64 = 256;
 
@@ -493,7 +493,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
 
     fn keeps_too_much(&self) -> bool {
         let messages = self.keyframes.iter().map(|frame| frame.world.under_way());
-        self.keyframes.len() > MOST_KEYFRAMES || messages.sum::<usize>() > MOST_KEPT_MESSAGES
+        self.keyframes.len() > MAX_KEYFRAMES || messages.sum::<usize>() > MAX_KEPT_MESSAGES
     }
 
     /// How many choices are made before a moment.

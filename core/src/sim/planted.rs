@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bug_can_be_planted_and_mended() {
+    fn a_bug_can_be_planted_and_fixed() {
         let mut planted = Planted::default();
         planted.set(63, true);
         assert!(planted.has(63) && !planted.has(0) && !planted.is_empty());

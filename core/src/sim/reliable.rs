@@ -183,8 +183,8 @@ impl<M: Clone> ReliableLinks<M> {
     /// # Panics
     /// If there is no such node.
     pub fn send(&mut self, to: NodeId, message: M, now_us: u64, actions: &mut Vec<Action<M>>) {
-        let (peer, mut desk) = self.desk(to, now_us, actions);
-        peer.say(message, &mut desk);
+        let (peer, mut lazy_ui) = self.lazy_ui(to, now_us, actions);
+        peer.say(message, &mut lazy_ui);
     }
 
     /// Says hello to a peer of which nothing is known, though there is nothing else to say.
@@ -192,8 +192,8 @@ impl<M: Clone> ReliableLinks<M> {
     /// # Panics
     /// If there is no such node.
     pub fn hail(&mut self, to: NodeId, now_us: u64, actions: &mut Vec<Action<M>>) {
-        let (peer, mut desk) = self.desk(to, now_us, actions);
-        peer.hail(&mut desk);
+        let (peer, mut lazy_ui) = self.lazy_ui(to, now_us, actions);
+        peer.hail(&mut lazy_ui);
     }
 
     /// Takes a frame that has arrived. What is to be done is added to `actions`.
@@ -207,8 +207,8 @@ impl<M: Clone> ReliableLinks<M> {
         now_us: u64,
         actions: &mut Vec<Action<M>>,
     ) {
-        let (peer, mut desk) = self.desk(from, now_us, actions);
-        peer.take(frame, &mut desk);
+        let (peer, mut lazy_ui) = self.lazy_ui(from, now_us, actions);
+        peer.take(frame, &mut lazy_ui);
     }
 
     /// Does what is due. Being woken early does no harm. What is to be done is added to `actions`.
@@ -216,26 +216,26 @@ impl<M: Clone> ReliableLinks<M> {
         for number in 0..self.peers.len() {
             if self.peers[number].next_wake_us().is_some_and(|due_us| due_us <= now_us) {
                 let node = NodeId(u8::try_from(number).expect("nodes are numbered by bytes"));
-                let (peer, mut desk) = self.desk(node, now_us, actions);
-                peer.wake(&mut desk);
+                let (peer, mut lazy_ui) = self.lazy_ui(node, now_us, actions);
+                peer.wake(&mut lazy_ui);
             }
         }
     }
 
-    fn desk<'a>(
+    fn lazy_ui<'a>(
         &'a mut self,
         node: NodeId,
         now_us: u64,
         actions: &'a mut Vec<Action<M>>,
-    ) -> (&'a mut Peer<M>, Desk<'a, M>) {
+    ) -> (&'a mut Peer<M>, LazyUi<'a, M>) {
         let Self { incarnation, settings, peers } = self;
-        let desk = Desk { incarnation: *incarnation, settings, node, now_us, actions };
-        (&mut peers[node.index()], desk)
+        let lazy_ui = LazyUi { incarnation: *incarnation, settings, node, now_us, actions };
+        (&mut peers[node.index()], lazy_ui)
     }
 }
 
 /// What a peer's part of the layer works with, during one call.
-struct Desk<'a, M> {
+struct LazyUi<'a, M> {
     /// This node's own incarnation.
     incarnation: u32,
     settings: &'a ReliableSettings,
@@ -245,7 +245,7 @@ struct Desk<'a, M> {
     actions: &'a mut Vec<Action<M>>,
 }
 
-impl<M> Desk<'_, M> {
+impl<M> LazyUi<'_, M> {
     fn send(&mut self, frame: Frame<M>) {
         self.actions.push(Action::Send { to: self.node, frame });
     }

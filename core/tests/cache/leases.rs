@@ -15,7 +15,7 @@ use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::bench::SMALL;
 use crate::checks::Watched;
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 /// Both layers that see to it that what is said arrives.
 pub(crate) const LAYERS: [LinkLayer; 2] = [LinkLayer::Reliable, LinkLayer::Resumption];
@@ -42,13 +42,13 @@ fn stormy(settings: NodeSettings, seed: u64, bug: Option<Bug>) -> Watched {
     for round in 0..4 {
         // Each clock is as wrong as it may be, one way or the other.
         for node in (0..nodes).map(NodeId).filter(|_| round > 0) {
-            let rate_ppm = if watched.dice.one_in(2) { 950_000 } else { 1_050_000 };
+            let rate_ppm = if watched.rng.one_in(2) { 950_000 } else { 1_050_000 };
             watched.choose(&Choice::ClockRate { node, rate_ppm });
         }
         for _ in 0..20 {
             watched.operate();
         }
-        let (node, trouble) = trouble(&mut watched.dice, settings.placement);
+        let (node, trouble) = trouble(&mut watched.rng, settings.placement);
         watched.choose(&trouble);
         for _ in 0..30 {
             watched.operate();
@@ -63,9 +63,9 @@ fn stormy(settings: NodeSettings, seed: u64, bug: Option<Bug>) -> Watched {
 }
 
 /// Something happens to a node.
-fn trouble(dice: &mut Dice, placement: Placement) -> (NodeId, Choice<Operation>) {
+fn trouble(rng: &mut Rng, placement: Placement) -> (NodeId, Choice<Operation>) {
     let mut draw = |from: u8, below: u8| {
-        NodeId(from + u8::try_from(dice.below(u64::from(below))).expect("few"))
+        NodeId(from + u8::try_from(rng.below(u64::from(below))).expect("few"))
     };
     let node = draw(0, placement.caches);
     let home = draw(placement.caches, placement.homes);
@@ -101,7 +101,7 @@ fn with_leases_every_check_holds_though_nodes_fail() {
 }
 
 #[test]
-fn bugs_of_leases_are_convicted() {
+fn bugs_of_leases_are_detected() {
     for (bug, check) in [
         (Bug::LeaseIgnored, CacheCheck::LeaseRespected),
         (Bug::ReclaimTooEarly, CacheCheck::LeaseRespected),

@@ -4,14 +4,14 @@
 
 #[path = "../shared/cache_bugs.rs"]
 mod cache_bugs;
-#[path = "../shared/dice.rs"]
-mod dice;
+#[path = "../shared/rng.rs"]
+mod rng;
 
 mod bench;
 mod bugs;
-mod calm;
 mod checks;
 mod failures;
+mod fault_free;
 mod leases;
 mod rates;
 mod streams;

@@ -3,11 +3,11 @@
 
 use lockstep_core::check::coherence::{Shape, Tie, Verdict, judge};
 
-use super::{PLENTY, conviction, history, is_coherent};
+use super::{PLENTY, history, is_coherent, violation};
 
 /// The shape of a contradiction, the places of its cycle, and those of what it saw.
 fn found(text: &str) -> (Shape, Vec<usize>, Vec<usize>) {
-    let found = conviction(&history(text));
+    let found = violation(&history(text));
     assert!(found.is_least, "{text}");
     let cycle = found.cycle.iter().map(|link| link.operation).collect();
     (found.shape, cycle, found.sources)
@@ -83,7 +83,7 @@ fn a_compare_and_swap_leaves_room_for_nothing() {
 
 #[test]
 fn a_refused_compare_and_swap_has_seen_something_else() {
-    let between = conviction(&history("1w1 1c1,2- 1r1"));
+    let between = violation(&history("1w1 1c1,2- 1r1"));
     assert_eq!((between.shape, between.cycle.len()), (Shape::CoRR, 3));
     assert!(is_coherent(&history("1w1 2w3 1c1,2- 1r3")));
     // Whether somebody wrote between is known of nobody: it is so if the open write was done.
@@ -111,7 +111,7 @@ fn values_that_were_written_twice_are_searched() {
     assert!(is_coherent(&history("1w1 2w2 1w1 3r1 3r2 3r1")));
     let thrice = "1w1 2w2 1w1 3r1 3r2 3r1 3r2";
     assert!(!is_coherent(&history(thrice)));
-    let found = conviction(&history(thrice));
+    let found = violation(&history(thrice));
     assert_eq!(found.shape, Shape::Unordered);
     assert!(found.cycle.iter().all(|link| link.tie == Tie::Unordered));
     assert!(!is_coherent(&history("1w0 1r0 2w1 1r1 1r0 1r1")));
@@ -131,7 +131,7 @@ fn each_location_stands_for_itself_and_the_shortest_contradiction_counts() {
         };
     }
     two.extend(shorter);
-    let found = conviction(&two);
+    let found = violation(&two);
     assert_eq!((&*found.address, found.shape), ("y", Shape::CoWR));
     assert_eq!(found.cycle[0].operation, 6);
 }

@@ -1,13 +1,13 @@
 //! Coherence of histories: by hand, one contradiction of each shape; and against a naive twin.
 
-#[path = "../shared/dice.rs"]
-mod dice;
 mod hand;
 mod naive;
 mod random;
+#[path = "../shared/rng.rs"]
+mod rng;
 
 use lockstep_core::check::coherence::{
-    Conviction, Memory, MemoryAction, MemoryAnswer, Verdict, judge,
+    Memory, MemoryAction, MemoryAnswer, Verdict, Violation, judge,
 };
 use lockstep_core::check::linearizability::Operation;
 
@@ -57,9 +57,9 @@ fn is_coherent(history: &[Operation<Memory>]) -> bool {
 }
 
 /// What shows that there is none.
-fn conviction(history: &[Operation<Memory>]) -> Conviction {
+fn violation(history: &[Operation<Memory>]) -> Violation {
     match judge(history, PLENTY) {
-        Verdict::NotCoherent(conviction) => conviction,
+        Verdict::NotCoherent(violation) => violation,
         other => panic!("{other:?}: {history:?}"),
     }
 }

@@ -4,9 +4,9 @@
 use lockstep_core::check::coherence::{Memory, MemoryAction, MemoryAnswer, Shape};
 use lockstep_core::check::linearizability::{Model, Operation};
 
-use super::dice::Dice;
 use super::naive::{has_order, has_order_without};
-use super::{conviction, is_coherent};
+use super::rng::Rng;
+use super::{is_coherent, violation};
 
 /// What is drawn.
 #[derive(Clone, Copy)]
@@ -22,32 +22,32 @@ struct Kind {
 
 /// A history of a memory that is often right: each answer is that of a memory which does one thing
 /// at a time, or what it held some time before.
-fn draw(dice: &mut Dice, kind: Kind) -> Vec<Operation<Memory>> {
+fn draw(rng: &mut Rng, kind: Kind) -> Vec<Operation<Memory>> {
     let mut held = vec![0];
     let mut fresh = 0;
-    let mut value = |dice: &mut Dice| {
+    let mut value = |rng: &mut Rng| {
         fresh += 1;
-        if kind.distinct { fresh } else { u32::try_from(dice.below(3)).expect("small") }
+        if kind.distinct { fresh } else { u32::try_from(rng.below(3)).expect("small") }
     };
-    let count = 1 + dice.below(kind.most);
+    let count = 1 + rng.below(kind.most);
     (0..count)
         .map(|at| {
-            let client = dice.below(kind.clients).to_string();
+            let client = rng.below(kind.clients).to_string();
             let now = *held.last().expect("it holds something");
-            let seen = if dice.one_in(2) { *dice.pick(&held) } else { now };
+            let seen = if rng.one_in(2) { *rng.pick(&held) } else { now };
             let address = || "x".into();
-            let action = match dice.below(if kind.swaps { 6 } else { 4 }) {
-                0 | 1 => MemoryAction::Write(address(), value(dice)),
+            let action = match rng.below(if kind.swaps { 6 } else { 4 }) {
+                0 | 1 => MemoryAction::Write(address(), value(rng)),
                 2 | 3 => MemoryAction::Read(address()),
-                _ => MemoryAction::CompareAndSwap(address(), *dice.pick(&held), value(dice)),
+                _ => MemoryAction::CompareAndSwap(address(), *rng.pick(&held), value(rng)),
             };
             let (next, answer) = Memory::apply(&seen, &action);
             let answer = match answer {
-                MemoryAnswer::Swapped(swapped) if dice.one_in(8) => MemoryAnswer::Swapped(!swapped),
+                MemoryAnswer::Swapped(swapped) if rng.one_in(8) => MemoryAnswer::Swapped(!swapped),
                 answer => answer,
             };
-            let is_open = kind.open > 0 && dice.one_in(kind.open);
-            if next != seen && (!is_open || dice.one_in(2)) {
+            let is_open = kind.open > 0 && rng.one_in(kind.open);
+            if next != seen && (!is_open || rng.one_in(2)) {
                 held.push(next);
             }
             let returned = (!is_open).then_some(10 * at + 5);
@@ -67,17 +67,17 @@ fn contradict(history: &[Operation<Memory>], many: usize) -> bool {
 
 /// Compares with the naive twin; how many were coherent, and how many not.
 fn compare(seed: u64, rounds: usize, kind: Kind) -> [usize; 2] {
-    let mut dice = Dice::new(seed);
+    let mut rng = Rng::new(seed);
     let mut counts = [0; 2];
     for round in 0..rounds {
-        let history = draw(&mut dice, kind);
+        let history = draw(&mut rng, kind);
         let expected = has_order(&history);
         assert_eq!(is_coherent(&history), expected, "round {round}: {history:?}");
         counts[usize::from(!expected)] += 1;
         if expected {
             continue;
         }
-        let found = conviction(&history);
+        let found = violation(&history);
         let refused = |at: &usize| history[*at].answer == Some(MemoryAnswer::Swapped(false));
         let is_open = |at: &usize| history[*at].returned.is_none();
         let is_plain = !(0..history.len()).any(|at| refused(&at) || is_open(&at));

@@ -94,10 +94,10 @@ fn recorded(events: &[Event<Ping>]) -> Record {
 /// Everything that was done to a world is undone.
 fn made_whole(at: Moment) -> Vec<Timed<Request>> {
     let nodes = || (0..NODES).map(NodeId);
-    let calm = LinkSettings { delay_min_us: 500, ..steady().network };
+    let fault_free = LinkSettings { delay_min_us: 500, ..steady().network };
     let mut all: Vec<Choice<Request>> = nodes().map(Choice::Restart).collect();
     all.extend(nodes().map(Choice::Resume));
-    all.extend([Choice::HealAll, Choice::Network(calm)]);
+    all.extend([Choice::HealAll, Choice::Network(fault_free)]);
     all.into_iter().map(|choice| (at, choice)).collect()
 }
 

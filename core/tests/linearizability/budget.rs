@@ -5,7 +5,7 @@ use lockstep_core::check::linearizability::{Judge, Kv, Operation, Register, Verd
 use lockstep_core::raft::store;
 
 use crate::objects::small;
-use crate::random::{Dice, real};
+use crate::random::{Rng, real};
 use crate::{PLENTY, done, open, searched};
 
 fn write(value: u64) -> RegisterAction {
@@ -24,7 +24,7 @@ fn slices_come_to_the_same_verdict() {
 
 #[test]
 fn a_slice_ends_though_the_work_does_not() {
-    let history = real::<Register>(&mut Dice::new(1), 4, 200);
+    let history = real::<Register>(&mut Rng::new(1), 4, 200);
     let mut judge = Judge::new(&history, PLENTY);
     assert!(!judge.work(50));
     assert_eq!(judge.verdict(), None);
@@ -34,7 +34,7 @@ fn a_slice_ends_though_the_work_does_not() {
 
 #[test]
 fn a_spent_budget_is_no_verdict() {
-    let history = real::<Register>(&mut Dice::new(1), 4, 200);
+    let history = real::<Register>(&mut Rng::new(1), 4, 200);
     assert_eq!(judge(&history, 50), Verdict::Undecided);
     assert_eq!(judge(&history, 0), Verdict::Undecided);
     assert_eq!(judge::<Register>(&[], 0), Verdict::Linearizable, "nothing has to be decided");
@@ -49,7 +49,7 @@ fn a_budget_that_suffices_for_a_verdict_may_not_suffice_for_the_shortest_window(
     let stale = ValueAnswer::Value(Some("48".into()));
     history.push(done("b", RegisterAction::Read, times(50), stale));
     let found = |budget| match searched(&history, budget) {
-        Verdict::NotLinearizable(conviction) => conviction,
+        Verdict::NotLinearizable(violation) => violation,
         other => panic!("{other:?}"),
     };
     let (short, long) = (found(PLENTY), found(120));

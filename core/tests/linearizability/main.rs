@@ -2,17 +2,17 @@
 //! whose verdicts others have published.
 
 mod budget;
-#[path = "../shared/dice.rs"]
-mod dice;
 mod naive;
 mod objects;
 mod random;
+#[path = "../shared/rng.rs"]
+mod rng;
 #[cfg(feature = "cli")]
 mod vectors;
 mod windows;
 mod zones;
 
-use lockstep_core::check::linearizability::{Conviction, Judge, Model, Operation, Verdict, judge};
+use lockstep_core::check::linearizability::{Judge, Model, Operation, Verdict, Violation, judge};
 
 /// Far more steps than any history here needs.
 const PLENTY: u64 = 50_000_000;
@@ -34,9 +34,9 @@ fn searched<M: Model>(history: &[Operation<M>], budget: u64) -> Verdict {
 }
 
 /// What shows that there is none.
-fn conviction<M: Model>(history: &[Operation<M>]) -> Conviction {
+fn violation<M: Model>(history: &[Operation<M>]) -> Violation {
     match judge(history, PLENTY) {
-        Verdict::NotLinearizable(conviction) => conviction,
+        Verdict::NotLinearizable(violation) => violation,
         other => panic!("{other:?}"),
     }
 }

@@ -3,18 +3,18 @@
 use lockstep_core::check::linearizability::{Bag, Kv, Mutex, Operation, Queue, Register};
 
 use crate::naive::has_order;
-use crate::random::{Dice, Sampled, alter, real};
+use crate::random::{Rng, Sampled, alter, real};
 use crate::{is_linearizable, open};
 
 const HISTORIES: u64 = 6_000;
 
 /// A small history, altered more often than not.
 pub(crate) fn small<M: Sampled>(seed: u64) -> Vec<Operation<M>> {
-    let mut dice = Dice::new(seed);
-    let (clients, most) = (2 + dice.below(2), 2 + dice.below(6));
-    let mut history = real(&mut dice, clients, usize::try_from(most).expect("a few"));
-    for _ in 0..dice.below(6) {
-        alter(&mut history, &mut dice);
+    let mut rng = Rng::new(seed);
+    let (clients, most) = (2 + rng.below(2), 2 + rng.below(6));
+    let mut history = real(&mut rng, clients, usize::try_from(most).expect("a few"));
+    for _ in 0..rng.below(6) {
+        alter(&mut history, &mut rng);
     }
     history
 }
@@ -61,7 +61,7 @@ fn elements_of_bags_are_judged_as_the_naive_twin_does() {
 
 fn accept<M: Sampled>(most: usize) {
     for seed in 0..400 {
-        let history = real::<M>(&mut Dice::new(seed), 4, most);
+        let history = real::<M>(&mut Rng::new(seed), 4, most);
         assert!(is_linearizable(&history), "seed {seed}");
     }
 }

@@ -9,63 +9,63 @@ use lockstep_core::check::linearizability::model::{
 use lockstep_core::check::linearizability::{Bag, Kv, Model, Mutex, Operation, Queue, Register};
 use lockstep_core::raft::store::Text;
 
-pub(crate) use crate::dice::Dice;
+pub(crate) use crate::rng::Rng;
 
-fn text(dice: &mut Dice, sides: u64) -> Text {
-    dice.below(sides).to_string().into()
+fn text(rng: &mut Rng, sides: u64) -> Text {
+    rng.below(sides).to_string().into()
 }
 
 /// An object that can be asked for something at random.
 pub(crate) trait Sampled: Model {
-    fn sample(dice: &mut Dice) -> Self::Action;
+    fn sample(rng: &mut Rng) -> Self::Action;
 }
 
 impl Sampled for Register {
-    fn sample(dice: &mut Dice) -> RegisterAction {
-        match dice.below(5) {
+    fn sample(rng: &mut Rng) -> RegisterAction {
+        match rng.below(5) {
             0 | 1 => RegisterAction::Read,
-            2 | 3 => RegisterAction::Write(Some(text(dice, 3))),
-            _ => RegisterAction::CompareAndSet(Some(text(dice, 3)), Some(text(dice, 3))),
+            2 | 3 => RegisterAction::Write(Some(text(rng, 3))),
+            _ => RegisterAction::CompareAndSet(Some(text(rng, 3)), Some(text(rng, 3))),
         }
     }
 }
 
 /// One key only: the naive twin knows no keys.
 impl Sampled for Kv {
-    fn sample(dice: &mut Dice) -> KvAction {
+    fn sample(rng: &mut Rng) -> KvAction {
         let key = || "x".into();
-        let anything = |dice: &mut Dice| (!dice.one_in(4)).then(|| text(dice, 2));
-        match dice.below(6) {
+        let anything = |rng: &mut Rng| (!rng.one_in(4)).then(|| text(rng, 2));
+        match rng.below(6) {
             0 | 1 => KvAction::Get(key()),
-            2 => KvAction::Put(key(), anything(dice)),
-            3 | 4 => KvAction::Append(key(), text(dice, 2)),
-            _ => KvAction::CompareAndSet(key(), anything(dice), text(dice, 2)),
+            2 => KvAction::Put(key(), anything(rng)),
+            3 | 4 => KvAction::Append(key(), text(rng, 2)),
+            _ => KvAction::CompareAndSet(key(), anything(rng), text(rng, 2)),
         }
     }
 }
 
 /// One element only.
 impl Sampled for Bag {
-    fn sample(dice: &mut Dice) -> BagAction {
+    fn sample(rng: &mut Rng) -> BagAction {
         let element = "x".into();
-        if dice.one_in(2) { BagAction::Enqueue(element) } else { BagAction::Dequeue(element) }
+        if rng.one_in(2) { BagAction::Enqueue(element) } else { BagAction::Dequeue(element) }
     }
 }
 
 impl Sampled for Mutex {
-    fn sample(dice: &mut Dice) -> MutexAction {
-        if dice.one_in(2) { MutexAction::Acquire } else { MutexAction::Release }
+    fn sample(rng: &mut Rng) -> MutexAction {
+        if rng.one_in(2) { MutexAction::Acquire } else { MutexAction::Release }
     }
 }
 
 impl Sampled for Queue {
-    fn sample(dice: &mut Dice) -> QueueAction {
-        if dice.one_in(2) { QueueAction::Enqueue(text(dice, 3)) } else { QueueAction::Dequeue }
+    fn sample(rng: &mut Rng) -> QueueAction {
+        if rng.one_in(2) { QueueAction::Enqueue(text(rng, 3)) } else { QueueAction::Dequeue }
     }
 }
 
 /// What clients of a real object saw: at most `most` operations.
-pub(crate) fn real<M: Sampled>(dice: &mut Dice, clients: u64, most: usize) -> Vec<Operation<M>> {
+pub(crate) fn real<M: Sampled>(rng: &mut Rng, clients: u64, most: usize) -> Vec<Operation<M>> {
     let mut history: Vec<Operation<M>> = Vec::new();
     let mut state = M::State::default();
     // What each client waits for: the place of the operation, and its answer once it took effect.
@@ -73,8 +73,8 @@ pub(crate) fn real<M: Sampled>(dice: &mut Dice, clients: u64, most: usize) -> Ve
     waiting.resize_with(usize::try_from(clients).expect("a few"), || None);
     let mut now = 0;
     loop {
-        now += dice.below(2);
-        let client = usize::try_from(dice.below(clients)).expect("a few");
+        now += rng.below(2);
+        let client = usize::try_from(rng.below(clients)).expect("a few");
         waiting[client] = match waiting[client].take() {
             None if history.len() == most => {
                 if waiting.iter().all(Option::is_none) {
@@ -83,14 +83,14 @@ pub(crate) fn real<M: Sampled>(dice: &mut Dice, clients: u64, most: usize) -> Ve
                 None
             }
             None => {
-                let (action, name) = (M::sample(dice), format!("c{client}").into());
+                let (action, name) = (M::sample(rng), format!("c{client}").into());
                 let operation =
                     Operation { client: name, action, called: now, returned: None, answer: None };
                 history.push(operation);
                 Some((history.len() - 1, None))
             }
             // Given up: nobody will know whether it took effect.
-            Some(_) if dice.one_in(20) => None,
+            Some(_) if rng.one_in(20) => None,
             Some((place, None)) => {
                 let (next, answer) = M::apply(&state, &history[place].action);
                 state = next;
@@ -98,7 +98,7 @@ pub(crate) fn real<M: Sampled>(dice: &mut Dice, clients: u64, most: usize) -> Ve
             }
             Some((place, answer)) => {
                 history[place].returned = Some(now);
-                history[place].answer = answer.filter(|_| !dice.one_in(20));
+                history[place].answer = answer.filter(|_| !rng.one_in(20));
                 None
             }
         };
@@ -106,18 +106,18 @@ pub(crate) fn real<M: Sampled>(dice: &mut Dice, clients: u64, most: usize) -> Ve
 }
 
 /// Alters what somebody saw, or when.
-pub(crate) fn alter<M: Sampled>(history: &mut [Operation<M>], dice: &mut Dice) {
+pub(crate) fn alter<M: Sampled>(history: &mut [Operation<M>], rng: &mut Rng) {
     if history.is_empty() {
         return;
     }
-    let place = usize::try_from(dice.below(history.len() as u64)).expect("a few");
-    let other = usize::try_from(dice.below(history.len() as u64)).expect("a few");
-    match dice.below(4) {
+    let place = usize::try_from(rng.below(history.len() as u64)).expect("a few");
+    let other = usize::try_from(rng.below(history.len() as u64)).expect("a few");
+    match rng.below(4) {
         0 => {
             // The answer of another state.
             let mut state = M::State::default();
-            for _ in 0..dice.below(4) {
-                state = M::apply(&state, &M::sample(dice)).0;
+            for _ in 0..rng.below(4) {
+                state = M::apply(&state, &M::sample(rng)).0;
             }
             history[place].answer = Some(M::apply(&state, &history[place].action).1);
         }
@@ -142,10 +142,10 @@ pub(crate) fn alter<M: Sampled>(history: &mut [Operation<M>], dice: &mut Dice) {
 /// Reads and writes of a register to which each value is written once, seldom two events at the
 /// same time; some reads saw what somebody wrote, but not what was there.
 pub(crate) fn written_once(seed: u64) -> Vec<Operation<Register>> {
-    let mut dice = Dice::new(seed);
-    let (clients, most) = (2 + dice.below(3), 2 + dice.below(9));
+    let mut rng = Rng::new(seed);
+    let (clients, most) = (2 + rng.below(3), 2 + rng.below(9));
     let mut history: Vec<Operation<Register>> =
-        real(&mut dice, clients, usize::try_from(most).expect("a few"));
+        real(&mut rng, clients, usize::try_from(most).expect("a few"));
     let mut writes = vec![None];
     for (place, operation) in history.iter_mut().enumerate() {
         operation.called = 100 * operation.called + 50 + place as u64;
@@ -168,9 +168,9 @@ pub(crate) fn written_once(seed: u64) -> Vec<Operation<Register>> {
                 RegisterAction::Write(value) => value.clone(),
                 _ => None,
             });
-            let any = usize::try_from(dice.below(writes.len() as u64)).expect("a few");
-            let seen = if dice.one_in(3) { writes[any].clone() } else { written.next_back() };
-            history[place].answer = (!dice.one_in(20)).then_some(ValueAnswer::Value(seen));
+            let any = usize::try_from(rng.below(writes.len() as u64)).expect("a few");
+            let seen = if rng.one_in(3) { writes[any].clone() } else { written.next_back() };
+            history[place].answer = (!rng.one_in(20)).then_some(ValueAnswer::Value(seen));
         }
     }
     history

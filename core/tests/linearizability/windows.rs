@@ -2,13 +2,13 @@
 
 use lockstep_core::check::linearizability::model::{RegisterAction, ValueAnswer};
 use lockstep_core::check::linearizability::{
-    Conviction, Kv, Model, Mutex, Operation, Queue, Register, Verdict, judge,
+    Kv, Model, Mutex, Operation, Queue, Register, Verdict, Violation, judge,
 };
 
 use crate::naive::{has_order, has_order_from, states};
 use crate::objects::small;
 use crate::random::Sampled;
-use crate::{PLENTY, conviction, done, open};
+use crate::{PLENTY, done, open, violation};
 
 /// What is seen of an operation from `from` to `to`; as the judge defines it.
 fn seen<M: Model>(operation: &Operation<M>, from: u64, to: u64) -> Option<Operation<M>> {
@@ -28,8 +28,8 @@ fn window<M: Model>(history: &[Operation<M>], from: u64, to: u64) -> Vec<Operati
     history.iter().filter_map(|operation| seen(operation, from, to)).collect()
 }
 
-fn is_least<M: Sampled>(seed: u64, history: &[Operation<M>], found: &Conviction) {
-    let Conviction { from, to, ref operations, ref unorderable, .. } = *found;
+fn is_least<M: Sampled>(seed: u64, history: &[Operation<M>], found: &Violation) {
+    let Violation { from, to, ref operations, ref unorderable, .. } = *found;
     let (all, start) = (states(&window(history, 0, to)), M::State::default());
     let is_whole = history.iter().all(|operation| operation.called >= from);
     let ordered = |from: u64, to: u64, is_whole: bool| {
@@ -77,17 +77,17 @@ fn is_least<M: Sampled>(seed: u64, history: &[Operation<M>], found: &Conviction)
 }
 
 fn all_are_least<M: Sampled>() {
-    let (mut convicted, mut partly) = (0, 0);
+    let (mut detected, mut partly) = (0, 0);
     for seed in 0..3_000 {
         let history = small::<M>(seed);
         if let Verdict::NotLinearizable(found) = judge(&history, PLENTY) {
             assert!(found.is_least);
             is_least(seed, &history, &found);
-            convicted += 1;
+            detected += 1;
             partly += u32::from(history.iter().any(|operation| operation.called < found.from));
         }
     }
-    assert!(convicted > 500 && partly > 100, "{convicted} convicted, {partly} by a part");
+    assert!(detected > 500 && partly > 100, "{detected} convicted, {partly} by a part");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_stale_read_is_shown_with_the_write_that_it_missed() {
         done("b", RegisterAction::Read, (30, 31), value("1")),
         done("b", RegisterAction::Read, (40, 41), value("2")),
     ];
-    let found = conviction(&history);
+    let found = violation(&history);
     assert_eq!((found.from, found.to), (21, 31));
     assert_eq!(found.operations, [2, 3, 4, 5], "what was under way, the open one too");
     assert_eq!(found.unorderable, [4, 5]);
@@ -142,7 +142,7 @@ fn a_value_that_nobody_wrote_is_shown_alone() {
         done("b", RegisterAction::Read, (12, 13), value("3")),
         done("a", write("3"), (20, 21), ValueAnswer::Done),
     ];
-    let found = conviction(&history);
+    let found = violation(&history);
     assert_eq!((found.from, found.to, found.unorderable), (12, 13, vec![1]));
 }
 
@@ -155,5 +155,5 @@ fn what_one_client_does_is_in_order_even_within_an_instant() {
         ]
     };
     assert_eq!(judge(&one("b"), PLENTY), Verdict::Linearizable);
-    assert_eq!(conviction(&one("a")).unorderable, [0, 1]);
+    assert_eq!(violation(&one("a")).unorderable, [0, 1]);
 }

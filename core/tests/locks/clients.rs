@@ -13,7 +13,7 @@ use lockstep_core::lock::resolution::{Rules, Whose, resolve};
 use lockstep_core::lock::setting::Directives;
 use lockstep_core::lock::table::LockTable;
 
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 /// What one client thinks.
 #[derive(Clone, Debug)]
@@ -108,25 +108,25 @@ impl Clients {
     }
 
     /// One thing happens. Who was queued by it.
-    pub(crate) fn step(&mut self, dice: &mut Dice) -> Option<Owner> {
-        if dice.one_in(40) {
+    pub(crate) fn step(&mut self, rng: &mut Rng) -> Option<Owner> {
+        if rng.one_in(40) {
             self.term += 1;
         }
-        let owner = Owner(u32::try_from(dice.below(self.clients.len() as u64)).expect("few") + 1);
-        match dice.below(20) {
-            0 => self.propose_or_apply(owner, dice),
+        let owner = Owner(u32::try_from(rng.below(self.clients.len() as u64)).expect("few") + 1);
+        match rng.below(20) {
+            0 => self.propose_or_apply(owner, rng),
             1 => self.ask_again(owner),
-            _ => return self.ask(owner, dice),
+            _ => return self.ask(owner, rng),
         }
         None
     }
 
-    fn ask(&mut self, owner: Owner, dice: &mut Dice) -> Option<Owner> {
-        let ask = self.draw(owner, dice);
+    fn ask(&mut self, owner: Owner, rng: &mut Rng) -> Option<Owner> {
+        let ask = self.draw(owner, rng);
         let client = self.clients.get_mut(&owner)?;
         client.request += 1;
         let Client { session, transaction, attempt, request, .. } = *client;
-        let call = Call { session, transaction, attempt, spent_us: dice.below(9), ask };
+        let call = Call { session, transaction, attempt, spent_us: rng.below(9), ask };
         let is_numbered = call.ask != Ask::KeepAlive;
         let answer = self.carry_out(Some(owner), request, Action::Call(call.clone()));
         let client = self.clients.get_mut(&owner)?;
@@ -143,15 +143,15 @@ impl Clients {
     }
 
     /// What it asks next: mostly what makes sense.
-    fn draw(&self, owner: Owner, dice: &mut Dice) -> Ask {
-        if self.clients[&owner].waits && !dice.one_in(10) {
+    fn draw(&self, owner: Owner, rng: &mut Rng) -> Ask {
+        if self.clients[&owner].waits && !rng.one_in(10) {
             return Ask::KeepAlive;
         }
-        let resource = dice.pick(self.table.resources()).clone();
-        let patience = *dice.pick(&[Patience::Endless, Patience::For(5), Patience::None]);
-        match dice.below(20) {
+        let resource = rng.pick(self.table.resources()).clone();
+        let patience = *rng.pick(&[Patience::Endless, Patience::For(5), Patience::None]);
+        match rng.below(20) {
             0..9 => {
-                let mode = *dice.pick(&[Mode::Shared, Mode::Exclusive]);
+                let mode = *rng.pick(&[Mode::Shared, Mode::Exclusive]);
                 Ask::Acquire { resource, mode, patience }
             }
             9..12 => Ask::Upgrade { resource, patience },
@@ -172,11 +172,11 @@ impl Clients {
     }
 
     /// A leader finds something to be over, or what it found earlier is applied.
-    fn propose_or_apply(&mut self, owner: Owner, dice: &mut Dice) {
-        if dice.one_in(2) && !self.proposed.is_empty() {
+    fn propose_or_apply(&mut self, owner: Owner, rng: &mut Rng) {
+        if rng.one_in(2) && !self.proposed.is_empty() {
             let action = self.proposed.remove(0);
             self.carry_out(None, 0, action);
-        } else if let Some((_, waiter)) = self.table.waiting(owner).filter(|_| dice.one_in(2)) {
+        } else if let Some((_, waiter)) = self.table.waiting(owner).filter(|_| rng.one_in(2)) {
             let (request, aborts) = (waiter.request, self.policy == Policy::TimeOut);
             self.proposed.push(Action::TimeOut { owner, request, aborts });
         } else if let Some(session) = self.table.session(owner) {

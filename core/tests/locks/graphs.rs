@@ -14,7 +14,7 @@ use petgraph::algo::{has_path_connecting, tarjan_scc};
 use petgraph::graphmap::DiGraphMap;
 
 use crate::clients::Clients;
-use crate::dice::Dice;
+use crate::rng::Rng;
 use crate::scene::{Scene, queued, scene};
 
 type Graph = DiGraphMap<Owner, bool>;
@@ -94,18 +94,18 @@ fn on_self(graph: &Graph, owner: Owner) -> bool {
 fn the_detector_agrees_with_petgraph_on_random_tables() {
     let mut cycles = 0;
     for seed in 0..60 {
-        let mut dice = Dice::new(seed);
+        let mut rng = Rng::new(seed);
         // Half of them with a bug under which holders do not tolerate each other.
         let mut bugs = Bugs::default();
         bugs.set(Bug::GrantBesideHolders, seed % 2 == 1);
         bugs.set(Bug::LostWakeUp, seed % 5 == 4);
         let rules = Rules { bugs, ..Rules::default() };
-        let count = u32::try_from(3 + dice.below(12)).expect("few");
-        let resources = usize::try_from(1 + dice.below(6)).expect("few");
+        let count = u32::try_from(3 + rng.below(12)).expect("few");
+        let resources = usize::try_from(1 + rng.below(6)).expect("few");
         // Nobody detects, so that cycles pile up.
         let mut clients = Clients::new(count, resources, Policy::Detect, rules);
         for step in 0..150 {
-            clients.step(&mut dice);
+            clients.step(&mut rng);
             cycles += compare(&clients.table, &format!("seed {seed} step {step}"));
         }
     }
@@ -116,15 +116,15 @@ fn the_detector_agrees_with_petgraph_on_random_tables() {
 fn whatever_is_decided_leaves_no_cycle_and_every_victim_was_on_one() {
     let mut resolved = 0;
     for seed in 0..200 {
-        let mut dice = Dice::new(1_000 + seed);
+        let mut rng = Rng::new(1_000 + seed);
         let rules = Rules {
-            victim: *dice.pick(&Victim::ALL),
+            victim: *rng.pick(&Victim::ALL),
             overtaking: seed % 3 > 0,
             bugs: Bugs::default(),
         };
         let mut clients = Clients::new(12, 4, Policy::Detect, rules);
         for _ in 0..120 {
-            clients.step(&mut dice);
+            clients.step(&mut rng);
         }
         resolved += resolve(&clients.table, Whose::Everybody, &rules, &[]).len();
         // Each is carried out, and asserted to have had an effect.

@@ -3,11 +3,11 @@
 
 mod auditor;
 mod clients;
-#[path = "../shared/dice.rs"]
-mod dice;
 mod graphs;
+mod leader_task;
 mod random;
+#[path = "../shared/rng.rs"]
+mod rng;
 mod rules;
 mod scene;
 mod sessions;
-mod steward;

@@ -6,21 +6,21 @@ use lockstep_core::lock::resolution::{Rules, Whose};
 
 use crate::auditor::{Auditor, has_cycle};
 use crate::clients::Clients;
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 const STEPS: u64 = 400;
 
 /// Runs one seed, and says what is broken first.
 fn run(seed: u64, policy: Policy, bugs: Bugs) -> Result<(), String> {
-    let mut dice = Dice::new(seed);
-    let rules = Rules { victim: *dice.pick(&Victim::ALL), overtaking: !dice.one_in(3), bugs };
-    let clients = u32::try_from(2 + dice.below(7)).expect("few");
-    let resources = usize::try_from(1 + dice.below(4)).expect("few");
+    let mut rng = Rng::new(seed);
+    let rules = Rules { victim: *rng.pick(&Victim::ALL), overtaking: !rng.one_in(3), bugs };
+    let clients = u32::try_from(2 + rng.below(7)).expect("few");
+    let resources = usize::try_from(1 + rng.below(4)).expect("few");
     let mut clients = Clients::new(clients, resources, policy, rules);
     let mut auditor = Auditor::default();
-    let at_each_wait = !dice.one_in(3);
+    let at_each_wait = !rng.one_in(3);
     for step in 0..STEPS {
-        let queued = clients.step(&mut dice);
+        let queued = clients.step(&mut rng);
         auditor.audit(&clients.table).map_err(|broken| format!("step {step}: {broken}"))?;
         match policy {
             Policy::Detect if at_each_wait => {
@@ -84,15 +84,15 @@ fn each_bug_of_the_table_breaks_a_rule() {
 fn no_mixture_of_bugs_breaks_what_is_asserted() {
     for policy in Policy::ALL {
         for seed in 0..60 {
-            let mut dice = Dice::new(5_000 + seed);
+            let mut rng = Rng::new(5_000 + seed);
             let mut bugs = Bugs::default();
             for bug in Bug::ALL {
-                bugs.set(bug, dice.one_in(3));
+                bugs.set(bug, rng.one_in(3));
             }
             let rules = Rules { victim: Victim::Youngest, overtaking: true, bugs };
             let mut clients = Clients::new(6, 3, policy, rules);
             for step in 0..STEPS {
-                if let Some(owner) = clients.step(&mut dice) {
+                if let Some(owner) = clients.step(&mut rng) {
                     clients.try_detect(Whose::Of(owner));
                 }
                 if step % 10 == 9 {

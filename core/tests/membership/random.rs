@@ -8,10 +8,10 @@ use lockstep_core::raft::quorum::{self, VoteResult};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::dice::Dice;
 use crate::naive::{self, Members, Nodes};
+use crate::rng::Rng;
 
-impl Dice {
+impl Rng {
     fn node(&mut self, among: u64) -> NodeId {
         NodeId(u8::try_from(self.below(among)).expect("few nodes"))
     }
@@ -44,11 +44,11 @@ fn halves(configuration: &Configuration) -> [Nodes; 2] {
 
 #[test]
 fn what_is_committed_is_the_best_of_what_a_quorum_stores() {
-    let mut dice = Dice::new(1);
+    let mut rng = Rng::new(1);
     for _ in 0..5_000 {
-        let configuration = dice.configuration(7);
+        let configuration = rng.configuration(7);
         let stored: BTreeMap<NodeId, Index> =
-            (0..7).map(|node| (NodeId(node), dice.below(6))).collect();
+            (0..7).map(|node| (NodeId(node), rng.below(6))).collect();
         let match_index = |node: NodeId| stored[&node];
         let [new, outgoing] = halves(&configuration);
         let context = format!("{configuration} {stored:?}");
@@ -61,13 +61,13 @@ fn what_is_committed_is_the_best_of_what_a_quorum_stores() {
 
 #[test]
 fn a_vote_stands_as_what_may_still_come_allows() {
-    let mut dice = Dice::new(2);
+    let mut rng = Rng::new(2);
     let mut counts = [0; 3];
     for _ in 0..5_000 {
-        let configuration = dice.configuration(7);
+        let configuration = rng.configuration(7);
         let mut ballots = BTreeMap::new();
         for node in (0..7).map(NodeId) {
-            match dice.below(3) {
+            match rng.below(3) {
                 0 => _ = ballots.insert(node, true),
                 1 => _ = ballots.insert(node, false),
                 _ => {}
@@ -90,17 +90,17 @@ fn a_vote_stands_as_what_may_still_come_allows() {
 
 #[test]
 fn quorums_overlap_exactly_where_every_pair_of_them_does() {
-    let mut dice = Dice::new(3);
+    let mut rng = Rng::new(3);
     let mut counts = [0; 2];
     for round in 0..4_000 {
         let among = if round % 40 == 0 { 9 } else { 5 };
-        let one = dice.configuration(among);
+        let one = rng.configuration(among);
         // What differs by little is what is likely to overlap.
         let mut other = one;
-        for _ in 0..dice.below(9) {
-            let node = NodeSet::of(dice.node(among));
+        for _ in 0..rng.below(9) {
+            let node = NodeSet::of(rng.node(among));
             let toggled = |half: NodeSet| half.minus(node).union(node.minus(half));
-            if dice.below(2) == 0 {
+            if rng.below(2) == 0 {
                 other.voters = toggled(other.voters);
             } else {
                 other.outgoing = toggled(other.outgoing);
@@ -118,15 +118,15 @@ fn quorums_overlap_exactly_where_every_pair_of_them_does() {
 /// configuration. Whatever is allowed overlaps with what it was before: §4's safety argument.
 #[test]
 fn changes_lead_where_the_twin_is_led() {
-    let mut dice = Dice::new(4);
+    let mut rng = Rng::new(4);
     let (mut allowed, mut refused) = (0, 0);
     for _ in 0..2_000 {
         let mut configuration = Configuration::default();
         let mut members = Members::default();
         for _ in 0..20 {
-            let changes: Vec<Change> = (0..dice.below(4)).map(|_| dice.change(6)).collect();
-            let auto_leave = dice.below(2) == 0;
-            let (found, expected) = match dice.below(3) {
+            let changes: Vec<Change> = (0..rng.below(4)).map(|_| rng.change(6)).collect();
+            let auto_leave = rng.below(2) == 0;
+            let (found, expected) = match rng.below(3) {
                 0 => (configuration.simple(&changes), members.simple(&changes)),
                 1 => (
                     configuration.enter_joint(auto_leave, &changes),
@@ -152,13 +152,13 @@ fn changes_lead_where_the_twin_is_led() {
 /// From anywhere, the changes that are computed lead to what was asked for, and none is idle.
 #[test]
 fn changes_can_be_computed_from_where_they_lead() {
-    let mut dice = Dice::new(5);
+    let mut rng = Rng::new(5);
     for _ in 0..2_000 {
-        let voters = dice.nodes(6).with(dice.node(6));
+        let voters = rng.nodes(6).with(rng.node(6));
         let here =
-            Configuration { learners: dice.nodes(6).minus(voters), ..Configuration::of(voters) };
-        let voters = dice.nodes(6).with(dice.node(6));
-        let learners = dice.nodes(6).minus(voters);
+            Configuration { learners: rng.nodes(6).minus(voters), ..Configuration::of(voters) };
+        let voters = rng.nodes(6).with(rng.node(6));
+        let learners = rng.nodes(6).minus(voters);
         let changes = here.changes_to(voters, learners);
         let there = Configuration { learners, ..Configuration::of(voters) };
         let joint = here.enter_joint(true, &changes).expect("there are voters");

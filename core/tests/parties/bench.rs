@@ -7,10 +7,10 @@ use lockstep_core::lock::bug::{Bug, Bugs};
 use lockstep_core::lock::client::link::Group;
 use lockstep_core::lock::client::{Client, ClientSettings, Tally};
 use lockstep_core::lock::collector::{Collector, CollectorSettings};
-use lockstep_core::lock::parcel::Order;
+use lockstep_core::lock::leader_task::LeaderTask;
 use lockstep_core::lock::party::Party;
+use lockstep_core::lock::payload::Order;
 use lockstep_core::lock::setting::Features;
-use lockstep_core::lock::steward::Steward;
 use lockstep_core::lock::table::LockTable;
 use lockstep_core::lock::vault::{Shelf, Vault};
 use lockstep_core::raft::Participant;
@@ -96,8 +96,13 @@ impl Plan {
             most_entries: 64,
             features: RaftFeatures::default(),
         };
-        let steward = Steward::new(self.features, Bugs::default());
-        Participant::Server(Server::carrying((table, steward), id, settings, Durable::default()))
+        let leader_task = LeaderTask::new(self.features, Bugs::default());
+        Participant::Server(Server::carrying(
+            (table, leader_task),
+            id,
+            settings,
+            Durable::default(),
+        ))
     }
 
     /// The world as it begins.

@@ -23,7 +23,7 @@ fn one_in(count: u64) -> Probability {
 }
 
 /// A world of busy clients, through a storm and ten quiet seconds after it.
-fn weathered(seed: u64, policy: Policy, groups: u8, bug: Option<Bug>) -> Bench {
+fn with_faults(seed: u64, policy: Policy, groups: u8, bug: Option<Bug>) -> Bench {
     let features = Features { policy, longest_wait_us: 300 * MS, ..Features::default() };
     let network = LinkSettings {
         delay_min_us: MS,
@@ -89,8 +89,8 @@ fn left_behind(bench: &mut Bench) -> Option<Doing> {
     stuck.map(|(client, _)| client.doing())
 }
 
-fn assert_weathers(seed: u64, policy: Policy, groups: u8) {
-    let mut bench = weathered(seed, policy, groups, None);
+fn assert_survives(seed: u64, policy: Policy, groups: u8) {
+    let mut bench = with_faults(seed, policy, groups, None);
     assert_eq!(disorder(&bench), None, "{policy:?} {seed}");
     for (resource, shelf) in bench.vault().shelves() {
         assert_eq!(shelf.lost(), 0, "{policy:?} {seed}: {resource}: {shelf:?}");
@@ -106,29 +106,29 @@ fn assert_weathers(seed: u64, policy: Policy, groups: u8) {
 
 #[test]
 fn under_detection_no_update_is_lost_and_all_get_on() {
-    (0..6).for_each(|seed| assert_weathers(seed, Policy::Detect, 1));
+    (0..6).for_each(|seed| assert_survives(seed, Policy::Detect, 1));
 }
 
 #[test]
 fn under_prevention_no_update_is_lost_and_all_get_on() {
     for policy in [Policy::WaitDie, Policy::WoundWait, Policy::NoWait, Policy::TimeOut] {
-        (0..3).for_each(|seed| assert_weathers(seed, policy, 1));
+        (0..3).for_each(|seed| assert_survives(seed, policy, 1));
     }
 }
 
 #[test]
 fn over_two_tables_no_update_is_lost_and_all_get_on() {
-    (0..4).for_each(|seed| assert_weathers(seed, Policy::Detect, 2));
+    (0..4).for_each(|seed| assert_survives(seed, Policy::Detect, 2));
 }
 
 #[test]
 fn where_a_release_wakes_nobody_somebody_is_left_behind() {
-    let mut bench = weathered(1, Policy::Detect, 1, Some(Bug::LostWakeUp));
+    let mut bench = with_faults(1, Policy::Detect, 1, Some(Bug::LostWakeUp));
     assert_eq!(left_behind(&mut bench), Some(Doing::Waiting));
 }
 
 #[test]
 fn a_run_is_the_same_when_it_is_run_again() {
-    let digest = || weathered(3, Policy::Detect, 2, None).world.digest();
+    let digest = || with_faults(3, Policy::Detect, 2, None).world.digest();
     assert_eq!(digest(), digest());
 }

@@ -9,7 +9,6 @@ use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::author;
 use crate::branches;
-use crate::clerk::Answer;
 use crate::film;
 use crate::find;
 use crate::futures;
@@ -33,6 +32,7 @@ use crate::story;
 use crate::timeline;
 use crate::tour;
 use crate::words::Language;
+use crate::worker::Answer;
 
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
@@ -161,7 +161,7 @@ pub enum Page {
     /// The next page of the side panel.
     NextTab,
     /// The side panel is pulled up or down.
-    Sheet(bool),
+    TimelineData(bool),
     /// A dialog opens.
     Dialog(Dialog),
     /// The link of this moment is shown as a QR code.
@@ -194,7 +194,7 @@ pub enum Window {
     /// It has become broad, or is no longer.
     Broad(bool),
     /// Its owner asks for less motion, or does no longer.
-    Calm(bool),
+    FaultFree(bool),
     /// The system's theme is dark, or no longer.
     Dark(bool),
     /// The page is about to be printed, or no longer.
@@ -277,7 +277,10 @@ mod tests {
             assert!(!refused.is_allowed(bare), "{refused:?}");
         }
         assert!(Action::Play(Play::Seek(0)).is_allowed(bare));
-        assert!(Action::Fetch(Part::Desk).is_allowed(bare), "what did not come is asked for again");
+        assert!(
+            Action::Fetch(Part::LazyUi).is_allowed(bare),
+            "what did not come is asked for again"
+        );
         let acting = Embed::of_query("?embed&controls=act").expect("it is embedded");
         assert!(crash.is_allowed(acting) && !Action::Share.is_allowed(acting));
     }

@@ -6,11 +6,11 @@
 
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Part;
-use crate::clerk::Errand;
 use crate::film::Shot;
 use crate::saved::Memory;
 use crate::saved::trail::Step;
 use crate::words::Language;
+use crate::worker::Errand;
 use lockstep_core::lab::Lab;
 
 /// Something to be done in the browser.
@@ -58,7 +58,7 @@ pub enum Effect {
     /// Remember the number of the tour's part that is told.
     RememberTour(&'static str),
     /// Send the clerk away, whatever it is doing.
-    DismissClerk,
+    DismissWorker,
     /// Have no more futures counted.
     StopFutures,
     /// Offer a text as a file.

@@ -5,10 +5,10 @@
 //! [`effect`]s the browser owes the page; the [`view`] puts the features' cards together.
 
 pub mod action;
-pub mod desk;
 pub mod effect;
 pub(crate) mod features;
 pub mod keys;
+pub mod lazy_ui;
 pub mod model;
 pub mod parts;
 pub mod speech;

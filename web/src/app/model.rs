@@ -7,7 +7,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::scenario::gallery::{Story, Unknown, first};
 use lockstep_core::scenario::{Problem, Scenario};
 
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
@@ -339,6 +339,8 @@ impl Model {
     pub fn is_moving(&self) -> bool {
         let told = self.story.as_ref().is_some_and(Telling::is_moving);
         let waits = told || self.run.player.playing || self.run.session.is_travelling();
-        waits || self.branches.is_comparing() || desk().is_some_and(|desk| desk.is_looking(self))
+        waits
+            || self.branches.is_comparing()
+            || lazy_ui().is_some_and(|lazy_ui| lazy_ui.is_looking(self))
     }
 }

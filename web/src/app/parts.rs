@@ -1,9 +1,9 @@
 //! Parts of the program that are loaded when they are needed.
 //!
 //! The first program plays the first run and draws it. All else comes in a few files more: the
-//! [desk](crate::app::desk) as soon as the page is drawn, and each lab when one of its runs is
+//! [desk](crate::app::lazy_ui) as soon as the page is drawn, and each lab when one of its runs is
 //! opened. A
-//! part is something with functions ([`Desk`], [`LabPage`] and the core's own
+//! part is something with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)), and whatever only these lead to lies in its file. Which
 //! functions hand them out is said in `main.rs`, and how the program is split in `web/split.mjs`.
 //!
@@ -20,7 +20,7 @@ use lockstep_core::lab::parts::{
     Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
 };
 
-use crate::app::desk::Desk;
+use crate::app::lazy_ui::LazyUi;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
 use crate::new_run;
@@ -34,7 +34,7 @@ use crate::words::{LabWords, WORDS};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
     /// What everybody needs, but not at once.
-    Desk,
+    LazyUi,
     /// What judges the histories of all labs: needed when a client has seen something.
     Judge,
     /// A lab besides Raft's.
@@ -51,9 +51,9 @@ pub struct LabParts {
 }
 
 /// What the desk brings along.
-pub struct DeskParts {
+pub struct LazyUiParts {
     /// The desk.
-    pub desk: &'static dyn Desk,
+    pub lazy_ui: &'static dyn LazyUi,
     /// The full test of what captions take for granted.
     pub confirms: truth::Confirms,
     /// The setups of the other labs: enough to read a link of theirs.
@@ -70,10 +70,10 @@ pub struct DeskParts {
 pub type Judges = &'static [&'static dyn Histories];
 
 static JUDGES: OnceLock<()> = OnceLock::new();
-static DESK: OnceLock<&'static dyn Desk> = OnceLock::new();
+static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 
 /// The desk has come.
-pub fn install_desk(parts: &'static DeskParts) {
+pub fn install_lazy_ui(parts: &'static LazyUiParts) {
     parts.setups.iter().copied().for_each(install_setup);
     for lab in Lab::ALL {
         WORDS.put(lab, parts.words[lab as usize]);
@@ -81,7 +81,7 @@ pub fn install_desk(parts: &'static DeskParts) {
         new_run::lab::LABS.put(lab, parts.forms[lab as usize]);
     }
     truth::install(parts.confirms);
-    let _ = DESK.set(parts.desk);
+    let _ = LAZY_UI.set(parts.lazy_ui);
 }
 
 /// The judges have come.
@@ -104,17 +104,17 @@ pub fn install_page(page: &'static dyn LabPage) {
 
 /// The desk, if it is there.
 #[must_use]
-pub fn desk() -> Option<&'static dyn Desk> {
+pub fn lazy_ui() -> Option<&'static dyn LazyUi> {
     #[cfg(not(target_family = "wasm"))]
-    DESK.get_or_init(|| &crate::app::desk::DESK);
-    DESK.get().copied()
+    LAZY_UI.get_or_init(|| &crate::app::lazy_ui::LAZY_UI);
+    LAZY_UI.get().copied()
 }
 
 /// Whether a part is there.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
-        Part::Desk => desk().is_some(),
+        Part::LazyUi => lazy_ui().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab),

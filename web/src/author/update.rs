@@ -6,7 +6,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::{Asking, Offer, Own};
 use crate::author::notes;
-use crate::author::notes::{ask, at, mend, only_answers, open, put, remove, say, write};
+use crate::author::notes::{ask, at, heal, only_answers, open, put, remove, say, write};
 use crate::author::view::title;
 use crate::author::{Action, Author, Draft, Dragged, Field, Request, Stage, Typing};
 use crate::playback::update as playback;
@@ -14,9 +14,9 @@ use crate::run::{Origin, Run};
 use crate::words::Language;
 
 /// How many changes can be taken back.
-const MOST_UNDONE: usize = 100;
+const MAX_UNDONE: usize = 100;
 /// How many steps are taken at most to see what lies ahead when the form opens.
-const MOST_AHEAD: u64 = 60_000;
+const MAX_AHEAD: u64 = 60_000;
 
 /// Carries an action out.
 pub(crate) fn update(
@@ -104,7 +104,7 @@ fn begin(author: &mut Author, run: &mut Run, language: Language) -> Vec<Request>
     if run.session.edge().time_us < run.until_us && !run.session.is_travelling() {
         let here = run.session.moment();
         run.session.seek(Goal::Moment(Moment::after(run.until_us)));
-        run.session.work(MOST_AHEAD);
+        run.session.work(MAX_AHEAD);
         run.session.go(Goal::Moment(here));
         run.refresh();
     }
@@ -129,7 +129,7 @@ fn change(
 ) {
     if typing.is_none() || author.typing != typing {
         author.undo.push(Draft { title: run.title.clone(), captions: run.captions.clone() });
-        let surplus = author.undo.len().saturating_sub(MOST_UNDONE);
+        let surplus = author.undo.len().saturating_sub(MAX_UNDONE);
         author.undo.drain(..surplus);
     }
     author.typing = typing;
@@ -244,7 +244,7 @@ fn choose(author: &mut Author, run: &mut Run, query: String) {
         } else if !notes[nth].says_something() && !only_answers(notes, nth) {
             notes.remove(nth);
         }
-        mend(notes);
+        heal(notes);
     });
     if let Some(asking) = &mut author.asking {
         asking.own = None;

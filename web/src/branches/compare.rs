@@ -23,7 +23,7 @@ pub(crate) fn input<'a>(
 ) -> Input<'a> {
     Input {
         branch: compared.other,
-        sheet: compared.reading.sheet(),
+        timeline_data: compared.reading.timeline_data(),
         selected_at: None,
         ..timeline.input(run, frame, None)
     }

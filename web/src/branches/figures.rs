@@ -1,7 +1,7 @@
 //! The figures of two branches beside each other, both at the cursor's moment.
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::raft::view::RaftView;
+use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::lab::times::Times;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -25,7 +25,7 @@ pub struct Follower {
     /// The moment that it has set out for.
     goal: Option<Moment>,
     /// What it saw where it last arrived.
-    view: Option<RaftView>,
+    view: Option<LabView>,
 }
 
 /// Takes the other branch towards the cursor's moment. `true`: it is not there yet.
@@ -70,7 +70,7 @@ pub(crate) fn table(
     compared: &Compared,
     run: &Run,
     language: Language,
-    figures: &dyn Fn(&RaftView) -> Vec<Figure>,
+    figures: &dyn Fn(&LabView) -> Vec<Figure>,
 ) -> Html {
     let own = figures(&run.scene.view);
     if own.is_empty() {

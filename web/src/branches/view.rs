@@ -115,7 +115,7 @@ fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &Br
     let start = percent(grown.map_or(0.0, |(_, time_us)| share(frame, time_us)));
     let choice = session.own_choices(place).next().map(|(_, choice)| choice);
     let origin = grown.map(|(parent, time_us)| page.language.origin(names[parent], time_us));
-    let short = choice.filter(|_| grown.is_some()).map(|choice| page.language.choice_mark(choice));
+    let short = choice.filter(|_| grown.is_some()).map(|choice| page.language.choice_icon(choice));
     let label = match short {
         Some(short) if !says(names[place], short) => format!("{}: {short}", names[place]),
         _ => names[place].to_owned(),

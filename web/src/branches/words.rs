@@ -137,7 +137,7 @@ impl Language {
             if told.is_empty() {
                 // What became of the message that matters on the other side?
                 let message = heads[1 - nth].iter().find_map(message_of);
-                told = self.fate(names, &sides[nth], message);
+                told = self.ending(names, &sides[nth], message);
             }
             // What was done here alone, and what came of it.
             let alone = did[nth].iter().filter(|done| !did[1 - nth].contains(done));
@@ -152,7 +152,7 @@ impl Language {
         told.join(" ")
     }
 
-    fn fate(self, names: Names, side: &Side, message: Option<MessageId>) -> String {
+    fn ending(self, names: Names, side: &Side, message: Option<MessageId>) -> String {
         let about = |event: &&Event| message.is_some() && message_of(event) == message;
         let all = || side.choices.iter().chain(&side.events);
         let ended = all().filter(about).find(|event| !matches!(event.what, What::Sent { .. }));

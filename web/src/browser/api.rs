@@ -21,7 +21,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lockstep_core::lab::raft::view::{OperationView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, OperationView};
 use serde::Serialize;
 use wasm_bindgen::prelude::{Closure, JsValue};
 use yew::Callback;
@@ -53,7 +53,7 @@ struct State<'a> {
     seed: String,
     checks: Vec<Check>,
     linearizability: Option<Linearizability>,
-    state: &'a RaftView,
+    state: &'a LabView,
 }
 
 #[derive(Debug, Serialize)]
@@ -75,12 +75,12 @@ struct Linearizability {
 impl Linearizability {
     fn of(judged: &Judged) -> Self {
         let name = |one: &OperationView| format!("{}#{}", one.client, one.request);
-        let conviction = judged.conviction();
+        let violation = judged.violation();
         Self {
             verdict: judged.verdict.name(),
             completed: judged.completed(),
-            from_us: conviction.map(|conviction| conviction.from),
-            to_us: conviction.map(|conviction| conviction.to),
+            from_us: violation.map(|violation| violation.from),
+            to_us: violation.map(|violation| violation.to),
             unorderable: judged.unorderable().map(name).collect(),
         }
     }

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
 
 use crate::app::action::Action;
-use crate::browser::clerk;
+use crate::browser::worker;
 use crate::film;
 use crate::film::Shot;
 
@@ -49,7 +49,7 @@ async fn camera() -> Result<Function, JsValue> {
     let document = window.document().ok_or(JsValue::NULL)?;
     let script = document.create_element("script")?;
     script.set_attribute("type", "module")?;
-    script.set_attribute("src", &format!("./clerk-{}/camera.js", clerk::build()))?;
+    script.set_attribute("src", &format!("./worker-{}/camera.js", worker::build()))?;
     let loaded = Promise::new(&mut |resolve, reject| {
         for (event, call) in [("onload", resolve), ("onerror", reject)] {
             let _ = Reflect::set(&script, &event.into(), &call);

@@ -16,7 +16,7 @@ use web_sys::Storage;
 
 use crate::app::model::{Preferences, Theme};
 use crate::labs::page;
-use crate::saved::trail::{Last, MOST_LAST, Place, Step};
+use crate::saved::trail::{Last, MAX_LAST, Place, Step};
 use crate::saved::{Kept, Memory};
 use crate::words::Language;
 
@@ -153,7 +153,7 @@ pub(crate) fn keep_last(step: &Step) -> Result<(), JsValue> {
     if let Some(before) = step.before.as_ref().map(Place::text).filter(|before| *before != text) {
         storage.remove_item(&key(&before))?;
     }
-    for (oldest, _) in entries(&storage, LAST)?.into_iter().skip(MOST_LAST) {
+    for (oldest, _) in entries(&storage, LAST)?.into_iter().skip(MAX_LAST) {
         storage.remove_item(&key(&oldest))?;
     }
     Ok(())

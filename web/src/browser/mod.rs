@@ -5,7 +5,6 @@
 pub mod api;
 pub(crate) mod calls;
 pub(crate) mod camera;
-pub mod clerk;
 pub(crate) mod embedder;
 pub mod files;
 pub(crate) mod finder;
@@ -15,6 +14,7 @@ pub mod runner;
 pub mod surroundings;
 pub mod timeline;
 pub mod visits;
+pub mod worker;
 
 use std::cell::RefCell;
 use std::fmt::Debug;

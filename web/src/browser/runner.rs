@@ -12,15 +12,15 @@ use crate::app::action::{Action, Page, Window};
 use crate::app::effect::Effect;
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Fetch;
-use crate::browser::clerk::Clerk;
 use crate::browser::measure::Measure;
-use crate::browser::{camera, chores, clerk, files, memory, surroundings, visits};
-use crate::clerk::Errand;
+use crate::browser::worker::WebWorker;
+use crate::browser::{camera, chores, files, memory, surroundings, visits, worker};
 use crate::new_run;
 use crate::quiz;
 use crate::saved;
 use crate::saved::trail;
 use crate::words::Language;
+use crate::worker::Errand;
 
 /// How long a notice stays, in milliseconds.
 const NOTICE_MS: u32 = 5_000;
@@ -44,9 +44,9 @@ pub struct Runner {
     focus: Vec<&'static str>,
     /// Where the tree of branches is scrolled to then.
     scroll: Option<i32>,
-    clerk: Option<Clerk>,
+    worker: Option<WebWorker>,
     /// The clerk who counts futures, so that nobody else waits for that.
-    counter: Option<Clerk>,
+    counter: Option<WebWorker>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -67,7 +67,7 @@ impl Runner {
             rest: None,
             focus: Vec::new(),
             scroll: None,
-            clerk: None,
+            worker: None,
             counter: None,
             measures,
             _listeners: listeners,
@@ -109,7 +109,7 @@ impl Runner {
                 });
             }
             effect => {
-                chores().expect("only the desk asks for more").perform(self, effect);
+                chores().expect("only the lazy UI asks for more").perform(self, effect);
             }
         }
     }
@@ -121,8 +121,8 @@ impl Runner {
             Effect::ShareLink(fragment, question) => self.share(&fragment, question),
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
-            Effect::DismissClerk => {
-                let left = self.clerk.take().map(Clerk::dismiss);
+            Effect::DismissWorker => {
+                let left = self.worker.take().map(WebWorker::dismiss);
                 for (language, errand) in left.unwrap_or_default() {
                     self.ask(errand, language);
                 }
@@ -202,15 +202,15 @@ impl Runner {
     /// Gives a clerk an errand; the first one brings the clerk.
     fn ask(&mut self, errand: Errand, language: Language) {
         let counts = matches!(errand, Errand::Futures { .. });
-        let clerk = if counts { &mut self.counter } else { &mut self.clerk };
+        let worker = if counts { &mut self.counter } else { &mut self.worker };
         // Of futures, only the last question is still asked.
-        let is_gone = |clerk: &Clerk| clerk.is_lost() || counts && clerk.is_busy();
-        if clerk.as_ref().is_none_or(is_gone) {
-            *clerk = Clerk::call(self.dispatch.clone()).ok();
+        let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
+        if worker.as_ref().is_none_or(is_gone) {
+            *worker = WebWorker::call(self.dispatch.clone()).ok();
         }
-        let sent = clerk.as_ref().map(|clerk| clerk.send(language, errand.clone()));
+        let sent = worker.as_ref().map(|worker| worker.send(language, errand.clone()));
         if !matches!(sent, Some(Ok(()))) {
-            clerk::deliver(errand, Err(String::new()), Array::new(), &self.dispatch);
+            worker::deliver(errand, Err(String::new()), Array::new(), &self.dispatch);
         }
     }
 

@@ -26,7 +26,7 @@ const UPRIGHT: &str = "(max-aspect-ratio: 1/1)";
 const LOW: &str = "(max-height: 50em)";
 /// Where a preview has room beside a list. The same width as in `web/style/find/hits.css`.
 const BROAD: &str = "(min-width: 1000px)";
-const CALM: &str = "(prefers-reduced-motion: reduce)";
+const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
 /// The element of index.html that holds the published address: see `xtask/src/address.rs`.
 const HOME: &str = "meta[name=lockstep-home]";
@@ -57,7 +57,7 @@ pub fn look() -> Surroundings {
         line_px: 0,
         low: matches(LOW),
         broad: matches(BROAD),
-        calm: matches(CALM),
+        reduced_motion: matches(REDUCED_MOTION),
         dark: matches(DARK),
         prints: false,
         projector: asks_for_projector(),
@@ -108,7 +108,7 @@ pub fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     listeners.extend(watch(narrow(), dispatch, |narrow| Window::Form(form(narrow))));
     listeners.extend(watch(LOW, dispatch, Window::Low));
     listeners.extend(watch(BROAD, dispatch, Window::Broad));
-    listeners.extend(watch(CALM, dispatch, Window::Calm));
+    listeners.extend(watch(REDUCED_MOTION, dispatch, Window::FaultFree));
     listeners.extend(watch(DARK, dispatch, Window::Dark));
     if let Some(window) = web_sys::window() {
         listeners.extend(keyboard(&window, dispatch));

@@ -7,7 +7,7 @@ use crate::find::query::{Words, is_filler};
 use crate::words::Language;
 
 /// How many searches are offered at most.
-const MOST_HINTS: usize = 4;
+const MAX_HINTS: usize = 4;
 /// A word may have one typing error for so many letters after its first.
 const LETTERS_PER_ERROR: usize = 4;
 
@@ -28,7 +28,7 @@ pub(super) fn hints(text: &str, language: Language) -> Vec<String> {
         return vec![words.join(" ")];
     }
     for word in words.into_iter().filter(|word| word.len() > 2).filter(finds) {
-        if !hints.contains(&word) && hints.len() < MOST_HINTS {
+        if !hints.contains(&word) && hints.len() < MAX_HINTS {
             hints.push(word);
         }
     }

@@ -15,7 +15,7 @@ use crate::find::words::FindWord;
 use crate::words::Language;
 
 /// How many questions are offered where a search finds none.
-const MOST_NEAREST: usize = 4;
+const MAX_NEAREST: usize = 4;
 /// What a story of the nearest topic scores there: more than words can.
 const OF_NEAREST_TOPIC: u32 = 1_000;
 
@@ -249,7 +249,7 @@ pub(super) fn nearest(text: &str) -> Vec<(Group, Story)> {
         }
         scored.retain(|(score, ..)| *score > 0);
         scored.sort_by_key(|(score, ..)| Reverse(*score));
-        let best = scored.into_iter().take(MOST_NEAREST);
+        let best = scored.into_iter().take(MAX_NEAREST);
         best.map(|(_, group, entry)| (group, entry.story)).collect()
     })
 }

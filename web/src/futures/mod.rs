@@ -1,6 +1,6 @@
 //! Futures: from when on was it to end so, what can happen from here, and what could go wrong?
 //!
-//! The clerk plays the futures ([`clerk::futures`]), in a worker of its own. Every answer leads to
+//! The clerk plays the futures ([`worker::futures`]), in a worker of its own. Every answer leads to
 //! one of them, which opens as a branch.
 //!
 //! - `update`: what an action does;
@@ -11,7 +11,7 @@
 //! - `told`: guess and answer in a story;
 //! - `sentences`: what an answer says, in words.
 //!
-//! [`clerk::futures`]: crate::clerk::futures
+//! [`worker::futures`]: crate::worker::futures
 
 pub(crate) mod curve;
 pub(crate) mod form;
@@ -25,15 +25,15 @@ pub(crate) mod update;
 pub(crate) mod words;
 
 use lockstep_core::lab::condition::Condition;
+use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::lab::odds::{Decision, Future, Kind, Outcome, Tally};
-use lockstep_core::lab::weather::{Families, Family};
 use lockstep_core::lab::{Event, Session, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
-use crate::clerk::futures::{Course, Finding, Question, Shape};
 use crate::run::{Origin, Run};
 use crate::search::compose::Edit;
+use crate::worker::futures::{Course, Finding, Question, Shape};
 
 /// What is asked about futures.
 #[derive(Clone, Debug, Default)]

@@ -4,13 +4,13 @@ use lockstep_core::lab::Timed;
 use lockstep_core::lab::odds::{Found, Kind};
 use yew::prelude::*;
 
-use crate::clerk::futures::Finding;
 use crate::futures::form::{button, form};
 use crate::futures::words::FutureWord;
 use crate::futures::{Action, Asked, Futures, Mode, Progress, shares};
 use crate::run::Run;
 use crate::search::events::toggle;
 use crate::ui::Page;
+use crate::worker::futures::Finding;
 
 /// The page of the side panel.
 pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {

@@ -9,7 +9,6 @@ use lockstep_core::lab::raft::electable::Support;
 use lockstep_core::lab::raft::view::{message_fields, message_kind};
 use lockstep_core::lab::{Choice, Event, Names, Session, What};
 
-use crate::clerk::futures::{Course, Finding, Question, Shape};
 use crate::futures::shares::{candidates, support};
 use crate::futures::words::FutureWord;
 use crate::futures::{Asked, Progress};
@@ -17,6 +16,7 @@ use crate::run::Run;
 use crate::stage::drawn::shortened;
 use crate::words::number::grouped;
 use crate::words::{Language, choose, say};
+use crate::worker::futures::{Course, Finding, Question, Shape};
 
 /// A guess is right if it is off by less than such a part of the run.
 const NEAR: u64 = 25;
@@ -158,7 +158,7 @@ impl Language {
         events: &[Event],
     ) -> String {
         let (what, time) = (self.chance(names, decider.chance, events), self.seconds(jump.time_us));
-        let fate = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
+        let ending = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
             (_, None) => {
                 say!(self, "left at {time} s and was lost", "dikirim pada {time} s dan hilang")
             }
@@ -182,8 +182,8 @@ impl Language {
         let (had, other) = (self.other_side(decider), self.share(other));
         say!(
             self,
-            "{what} {fate}. {had}, it would have ended otherwise: in {other} futures.{besides}",
-            "{what} {fate}. {had}, akhirnya lain: dalam {other} masa depan.{besides}",
+            "{what} {ending}. {had}, it would have ended otherwise: in {other} futures.{besides}",
+            "{what} {ending}. {had}, akhirnya lain: dalam {other} masa depan.{besides}",
         )
     }
 
@@ -330,7 +330,7 @@ impl Language {
         let differs = match asked.decision().and_then(|jump| jump.decider) {
             Some(decider) => {
                 let what = self.chance(names, decider.chance, &asked.events);
-                let fate = match (
+                let ending = match (
                     decider.limit_us.map(|time_us| precise(self, time_us)),
                     decider.was_shorter(),
                 ) {
@@ -341,7 +341,7 @@ impl Language {
                     (None, true) => say!(self, "is lost", "hilang"),
                     (None, false) => say!(self, "arrives", "sampai"),
                 };
-                say!(self, "This time {what} {fate}.", "{what} kali ini {fate}.")
+                say!(self, "This time {what} {ending}.", "{what} kali ini {ending}.")
             }
             None if let Some(choice) = left_out(session, asked) => {
                 let what = self.choice(names, choice);

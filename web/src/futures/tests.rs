@@ -1,8 +1,8 @@
 //! Futures without a browser: what a person asks, what the clerk finds, and where a press leads.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::faults::Family;
 use lockstep_core::lab::odds::{Kind, Outcome};
-use lockstep_core::lab::weather::Family;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -11,12 +11,12 @@ use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, fragment, page, seek, settle};
-use crate::clerk::carry_out;
-use crate::clerk::futures::{Finding, pack};
 use crate::futures::form::fears;
 use crate::futures::{Action, Asked, Mode};
 use crate::story::{Action as Tell, Detour, Telling};
 use crate::words::{Language, words};
+use crate::worker::carry_out;
+use crate::worker::futures::{Finding, pack};
 
 /// Does something, and has the clerk answer at once.
 fn does(model: &mut Model, action: PageAction) {
@@ -39,7 +39,7 @@ fn asks(model: &mut Model, actions: impl IntoIterator<Item = Action>) {
 fn told(name: &str) -> Model {
     let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
     let mut model = page();
-    (model.story, model.run.window.calm) = (Some(Telling::default()), true);
+    (model.story, model.run.window.reduced_motion) = (Some(Telling::default()), true);
     does(&mut model, PageAction::Open(Open::Story(story)));
     while !telling(&model).asks_futures(&model.run) {
         does(&mut model, PageAction::Story(Tell::Next));

@@ -5,11 +5,11 @@ use lockstep_core::lab::odds::{Future, Outcome};
 use lockstep_core::scenario::{Answer, Cursor, Scenario};
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
-use crate::clerk::futures::{Finding, Question, unpack};
 use crate::futures::form::fears;
 use crate::futures::{Action, Asked, Form, Futures, Mode, Progress, Request};
 use crate::run::Run;
 use crate::search::compose::fact;
+use crate::worker::futures::{Finding, Question, unpack};
 
 /// Carries an action out.
 pub(crate) fn update(futures: &mut Futures, run: &mut Run, action: Action) -> Vec<Request> {

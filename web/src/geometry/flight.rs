@@ -1,6 +1,6 @@
 //! Where messages are on their way.
 
-use lockstep_core::lab::raft::view::{MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageView};
 use lockstep_core::sim::network::MessageId;
 
 use crate::geometry::{Layout, Point};
@@ -25,13 +25,13 @@ pub fn place(message: &MessageView, layout: &Layout, now_us: u64) -> Point {
 
 /// Whether there are so many messages that they are drawn together.
 #[must_use]
-pub const fn is_crowd(view: &RaftView) -> bool {
+pub const fn is_crowd(view: &LabView) -> bool {
     view.messages.len() > CROWD
 }
 
 /// The message that is nearest to a place, within reach of it.
 #[must_use]
-pub fn nearest(view: &RaftView, layout: &Layout, at: Point) -> Option<MessageId> {
+pub fn nearest(view: &LabView, layout: &Layout, at: Point) -> Option<MessageId> {
     let far = |message: &MessageView| place(message, layout, view.time_us).distance(at);
     let near = view.messages.iter().map(|message| (far(message), message.id));
     let near = near.filter(|(distance, _)| *distance <= REACH);
@@ -48,7 +48,7 @@ pub(crate) mod tests {
     use crate::geometry::Form;
 
     /// Five servers and a client, while the first candidate's requests are on their way.
-    pub(crate) fn seen() -> (RaftView, Layout) {
+    pub(crate) fn seen() -> (LabView, Layout) {
         let mut session = Story::ALL[0].scenario().open();
         session.go(Goal::Moment(Moment::after(203_000)));
         let names = session.names();

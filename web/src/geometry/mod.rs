@@ -132,7 +132,7 @@ pub struct Layout {
     /// Where only some of the nodes begin to talk, how many: the first of all.
     pub(crate) speakers: Option<usize>,
     /// How many of the last cards are no nodes, but parts of nodes that have another card.
-    pub(crate) lodgers: usize,
+    pub(crate) colocated: usize,
     /// Whose stage it is.
     pub(crate) lab: Lab,
     /// What else stands on it.
@@ -158,7 +158,7 @@ pub(crate) const LOWEST: f64 = 246.0;
 /// The height of the lowest narrow drawing: it still fills a phone that lies on its side.
 pub(crate) const LOWEST_NARROW: f64 = 340.0;
 /// The most servers whose entries say what they are, in a story.
-const MOST_SAYING: u8 = 5;
+const MAX_SAYING: u8 = 5;
 /// How far the lanes of the two directions between two nodes lie from the middle.
 pub(crate) const LANE_OFFSET: f64 = 4.5;
 /// From a body's edge to where lanes begin.
@@ -188,7 +188,7 @@ impl Layout {
         let frame = Self::frame(servers, room.form);
         let mut frame = Self { told: true, card_width: 172.0, ..frame };
         let is_wide = room.form == Form::Wide;
-        if servers > MOST_SAYING {
+        if servers > MAX_SAYING {
             // Up to seven are seen without scrolling on a phone.
             frame.height = if servers <= 7 { 404.0 } else { frame.height };
             return frame.with_cluster(servers, clients, room, 0.0);
@@ -233,7 +233,7 @@ impl Layout {
             others: Vec::new(),
             cluster: usize::MAX,
             speakers: None,
-            lodgers: 0,
+            colocated: 0,
             lab: Lab::Raft,
             own: None,
         }
@@ -354,7 +354,7 @@ impl Layout {
     /// The node that stands at a place, with its ring.
     #[must_use]
     pub fn node_at(&self, place: Point) -> Option<usize> {
-        (0..self.bodies() - self.lodgers).find(|node| match self.body(*node) {
+        (0..self.bodies() - self.colocated).find(|node| match self.body(*node) {
             Body::Disc { centre, radius } => centre.distance(place) <= radius.max(22.0) + RING_GAP,
             Body::Card { centre, half_width, half_height } => {
                 (centre.x - place.x).abs() <= half_width

@@ -41,7 +41,7 @@ const fn verdict_word(verdict: &Verdict) -> Word {
 }
 
 /// A verdict as a shape: a tick, a cross, a dash, or an empty set.
-fn verdict_mark(verdict: &Verdict) -> Html {
+fn verdict_icon(verdict: &Verdict) -> Html {
     mark(match verdict {
         Verdict::Holds => "M-5 .5-1.5 4 5-3.5",
         Verdict::Fails(_) => CROSS,
@@ -92,7 +92,7 @@ fn Summary(props: &SummaryProps) -> Html {
     let line = |report: &CheckReport| {
         html! {
             <li key={report.check.name()} class={verdict_class(&report.verdict)}>
-                { verdict_mark(&report.verdict) }
+                { verdict_icon(&report.verdict) }
                 <span>{ page.language.check(report.check) }</span>
                 <span class="verdict">{ page.word(verdict_word(&report.verdict)) }</span>
             </li>
@@ -127,7 +127,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
             return Some((FAILS, mark(CROSS), word));
         }
     }
-    Some((verdict_class(&like), verdict_mark(&like), word))
+    Some((verdict_class(&like), verdict_icon(&like), word))
 }
 
 fn linearizability_line(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> {
@@ -155,7 +155,7 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<(bool, Html)
                     <span class="verdict">{ word }</span>
                 </p>
                 <p class="meaning">{ page.language.check_meaning(check) }</p>
-                if run.watch.last_judged(&run.session).and_then(Judged::conviction).is_some() {
+                if run.watch.last_judged(&run.session).and_then(Judged::violation).is_some() {
                     { from_when(Outcome::Fails(Some(check)), &page.of(Action::Futures)) }
                 }
                 if words(run.session.config().lab()).lists_history() {
@@ -180,7 +180,7 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
         });
         html! {
             <li key={report.check.name()} class={verdict_class(&report.verdict)}>
-                { verdict_mark(&report.verdict) }
+                { verdict_icon(&report.verdict) }
                 <div>
                     <p class="check-name">
                         { page.language.check(report.check) }

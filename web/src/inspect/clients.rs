@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::odds::Outcome;
-use lockstep_core::lab::raft::fate::{Fate, Milestone};
+use lockstep_core::lab::raft::operation_outcome::{Milestone, OperationOutcome};
 use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
 use lockstep_core::sim::time::Window;
 use yew::prelude::*;
@@ -58,7 +58,7 @@ impl PartialEq for Same {
 #[derive(Clone, Debug, PartialEq)]
 struct Marks {
     /// The operations that cannot be ordered.
-    convicted: Vec<Picked>,
+    detected: Vec<Picked>,
     /// The one that is looked at.
     picked: Option<Picked>,
     /// Whether the run is played, or follows a finger.
@@ -77,23 +77,27 @@ impl Marks {
     }
 }
 
-/// The page of the side panel. `fate`: what became of the operation that is looked at.
-pub(crate) fn list(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
+/// The page of the side panel. `operation_outcome`: what became of the operation that is looked at.
+pub(crate) fn list(
+    run: &Run,
+    operation_outcome: Option<&OperationOutcome>,
+    page: &Page<Action>,
+) -> Html {
     let listed = &run.scene.operations;
     if listed.rows.is_empty() {
         return html! { <p class="nothing">{ page.word(Word::NoOperations) }</p> };
     }
     let judged = run.watch.last_judged(&run.session);
-    let convicted: Vec<Picked> =
+    let detected: Vec<Picked> =
         judged.into_iter().flat_map(Judged::unorderable).map(name).collect();
     let marks = Marks {
-        convicted,
+        detected,
         picked: run.watch.picked,
         is_moving: run.player.playing || run.player.is_led,
         page: page.clone(),
     };
     let clients: Vec<_> = run.scene.view.clients.iter().map(|client| client.name).collect();
-    let conviction = judged.and_then(Judged::conviction);
+    let violation = judged.and_then(Judged::violation);
     html! {
         <div class="history">
             { finding(page, judged, run.session.completed_operations()) }
@@ -101,10 +105,10 @@ pub(crate) fn list(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html 
                 operations={Same(Rc::clone(&listed.bars))}
                 now_us={listed.bars_us}
                 {clients}
-                convicted={conviction.map(|conviction| Window::new(conviction.from, conviction.to))}
+                detected={violation.map(|violation| Window::new(violation.from, violation.to))}
                 marks={marks.clone()}
             />
-            { picked(run, fate, page) }
+            { picked(run, operation_outcome, page) }
             <p class="hint signs">{ page.language.signs() }</p>
             <Rows operations={Same(Rc::clone(&listed.rows))} {marks} />
         </div>
@@ -123,8 +127,8 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
         Verdict::NotLinearizable(_) => "finding bad",
         Verdict::Undecided => "finding",
     };
-    let show = judged.conviction().map(|conviction| {
-        let go = run::Action::Play(Play::Seek(conviction.to));
+    let show = judged.violation().map(|violation| {
+        let go = run::Action::Play(Play::Seek(violation.to));
         html! {
             <button class="button" onclick={page.act::<MouseEvent>(go)}>
                 { page.word(Word::ShowFailure) }
@@ -152,8 +156,8 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
 
 /// The time that the picture shows, in microseconds: where a window is convicted, that and a bit
 /// round it.
-fn span(operations: &[OperationView], now_us: u64, convicted: Option<Window>) -> Window {
-    if let Some(Window { from_us, to_us }) = convicted {
+fn span(operations: &[OperationView], now_us: u64, detected: Option<Window>) -> Window {
+    if let Some(Window { from_us, to_us }) = detected {
         let room = (to_us - from_us) / 2 + 1;
         return Window::new(from_us.saturating_sub(room), to_us + room);
     }
@@ -168,7 +172,7 @@ struct PictureProps {
     now_us: u64,
     clients: Vec<NodeName>,
     /// When the operations were that cannot be ordered.
-    convicted: Option<Window>,
+    detected: Option<Window>,
     marks: Marks,
 }
 
@@ -177,7 +181,7 @@ struct PictureProps {
 fn Picture(props: &PictureProps) -> Html {
     let PictureProps { operations: Same(operations), clients, marks, .. } = props;
     let (page, now_us) = (&marks.page, props.now_us);
-    let Window { from_us, to_us } = span(operations, now_us, props.convicted);
+    let Window { from_us, to_us } = span(operations, now_us, props.detected);
     let place = |time_us| NAMES + fraction(from_us, to_us, time_us) * (WIDTH - NAMES - 2.0);
     let lines = PITCH * f64::from(u8::try_from(clients.len()).unwrap_or(0));
     let [below, height] = [12.0, 18.0].map(|more| tenths(lines + more));
@@ -191,8 +195,8 @@ fn Picture(props: &PictureProps) -> Html {
             </g>
         }
     };
-    let window = props.convicted.map(|convicted| {
-        let (left, right) = (place(convicted.from_us), place(convicted.to_us));
+    let window = props.detected.map(|detected| {
+        let (left, right) = (place(detected.from_us), place(detected.to_us));
         let width = tenths((right - left).max(1.0));
         html! { <rect class="window" x={tenths(left)} y="0" {width} height={height.clone()} /> }
     });
@@ -236,10 +240,10 @@ fn bar(
     operation: &OperationView,
     (left, right, y): (f64, f64, f64),
 ) -> Html {
-    let Marks { convicted, page, .. } = marks;
+    let Marks { detected, page, .. } = marks;
     let id = name(operation);
     let pick = run::Action::Pick(Some(id));
-    let bad = convicted.contains(&id);
+    let bad = detected.contains(&id);
     let sign = if bad { "✗" } else { page.language.outcome_sign(operation.outcome) };
     let text = format!("{sign} {}", page.language.operated(operation));
     let room = (right - left - 8.0) / LETTER;
@@ -277,7 +281,7 @@ fn bar(
 }
 
 /// The operation that is looked at, and ways to its two ends.
-fn picked(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
+fn picked(run: &Run, operation_outcome: Option<&OperationOutcome>, page: &Page<Action>) -> Html {
     let mut operations = run.scene.operations.rows.iter();
     let Some(operation) = operations.find(|one| run.watch.picked == Some(name(one))) else {
         return html! { <div class="chosen-box" /> };
@@ -301,13 +305,18 @@ fn picked(run: &Run, fate: Option<&Fate>, page: &Page<Action>) -> Html {
             <code>{ page.language.operated(operation) }</code>
             { for [call].into_iter().chain(answer) }
             { from_when(Outcome::of(outcome, false), &page.of(Action::Futures)) }
-            { for fate.into_iter().map(|fate| became(run, page, operation, fate)) }
+            { for operation_outcome.into_iter().map(|operation_outcome| became(run, page, operation, operation_outcome)) }
         </div>
     }
 }
 
 /// What became of an operation, and ways to what decided it.
-fn became(run: &Run, page: &Page<Action>, operation: &OperationView, fate: &Fate) -> Html {
+fn became(
+    run: &Run,
+    page: &Page<Action>,
+    operation: &OperationView,
+    operation_outcome: &OperationOutcome,
+) -> Html {
     let names = run.session.names();
     let milestone = |(place, milestone): (usize, &Milestone)| {
         let go = run::Action::Play(Play::Seek(milestone.time_us));
@@ -322,8 +331,8 @@ fn became(run: &Run, page: &Page<Action>, operation: &OperationView, fate: &Fate
     };
     html! {
         <div class="fate">
-            <p role="status">{ page.language.became(fate, operation.outcome) }</p>
-            <ol>{ for fate.milestones.iter().enumerate().map(milestone) }</ol>
+            <p role="status">{ page.language.became(operation_outcome, operation.outcome) }</p>
+            <ol>{ for operation_outcome.milestones.iter().enumerate().map(milestone) }</ol>
         </div>
     }
 }
@@ -347,11 +356,11 @@ fn Rows(props: &RowsProps) -> Html {
 }
 
 fn row(marks: &Marks, place: usize, operation: &OperationView) -> Html {
-    let Marks { convicted, page, .. } = marks;
+    let Marks { detected, page, .. } = marks;
     let id = name(operation);
     let took =
         operation.completed_us.map(|at_us| page.language.duration(at_us - operation.invoked_us));
-    let bad = convicted.contains(&id);
+    let bad = detected.contains(&id);
     let sign = if bad { "✗" } else { page.language.outcome_sign(operation.outcome) };
     let picked = marks.picked == Some(id);
     let pick = run::Action::Pick((!picked).then_some(id));

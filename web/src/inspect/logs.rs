@@ -1,6 +1,6 @@
 //! All logs side by side: a row for each server, a column for each index.
 
-use lockstep_core::lab::raft::view::RaftView;
+use lockstep_core::lab::raft::view::LabView;
 use yew::prelude::*;
 
 use crate::inspect::Action;
@@ -12,7 +12,7 @@ use crate::words::Word;
 const COLUMNS: u64 = 12;
 
 /// The logs of a cluster.
-pub(crate) fn matrix(page: &Page<Action>, view: &RaftView) -> Html {
+pub(crate) fn matrix(page: &Page<Action>, view: &LabView) -> Html {
     if view.last_index == 0 {
         return html! { <p class="nothing">{ page.word(Word::NoEntries) }</p> };
     }

@@ -2,10 +2,10 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::raft::view::{
-    ClientView, Countdown, MessageView, PeerView, RaftView, ReadView, RoleView, ServerView,
+    ClientView, Countdown, LabView, MessageView, PeerView, ReadView, RoleView, ServerView,
     SessionView,
 };
-use lockstep_core::lab::sheet::Arrow;
+use lockstep_core::lab::timeline_data::Arrow;
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
@@ -20,7 +20,7 @@ use crate::search::{Search, why};
 use crate::stage::server;
 use crate::timeline::Timeline;
 use crate::ui::Page;
-use crate::ui::icons::{icon, message_mark, paths, state_mark};
+use crate::ui::icons::{icon, message_icon, paths, state_icon};
 use crate::words::{Language, Word, say};
 
 /// The selected thing, if there is one. `own`: what the lab adds, which is what a server carries,
@@ -134,7 +134,7 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
         <div class="inspect">
             { title(
                 page,
-                state_mark(server::state(server)),
+                state_icon(server::state(server)),
                 server.name.to_string(),
                 &standing(page.language, server),
             ) }
@@ -199,7 +199,7 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
         let left = page.language.duration(due_us.saturating_sub(now_us));
         let whole = page.language.duration(due_us.saturating_sub(set_us));
         let name = page.language.running_timer(timer);
-        let whose = page.language.lodger(timer.split().0);
+        let whose = page.language.layer(timer.split().0);
         let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));
         let fire = page.language.fire();
         html! {
@@ -222,8 +222,8 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
 }
 
 /// What a leader knows about the others: how much of the log each stores.
-fn peers(page: &Page<Action>, view: &RaftView, server: &ServerView) -> Html {
-    let RaftView { time_us: now_us, last_index, .. } = view;
+fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
+    let LabView { time_us: now_us, last_index, .. } = view;
     if server.peers.is_empty() {
         return html! { <div class="no-peers" /> };
     }
@@ -315,7 +315,7 @@ fn of_client(run: &Run, page: &Page<Action>, client: &ClientView) -> Html {
         <div class="inspect">
             { title(
                 page,
-                state_mark(state),
+                state_icon(state),
                 client.name.to_string(),
                 page.language.lane_state(state),
             ) }
@@ -331,7 +331,7 @@ fn of_gone(
     arrow: &Arrow,
     fields: &[(&'static str, String)],
 ) -> Html {
-    let mark = message_mark(arrow.kind, u64::from(arrow.entries));
+    let mark = message_icon(arrow.kind, u64::from(arrow.entries));
     let kind = page.language.message_kind(arrow.kind);
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {
@@ -350,8 +350,8 @@ fn of_message(
     fields: &[(&'static str, String)],
     now_us: u64,
 ) -> Html {
-    let mark = message_mark(message.kind, message.entries);
-    let fate = match (message.held, message.breaks_us) {
+    let mark = message_icon(message.kind, message.entries);
+    let operation_outcome = match (message.held, message.breaks_us) {
         (true, _) => page.word(Word::Held).to_owned(),
         (_, Some(_)) => page.word(Word::WillBreak).to_owned(),
         _ => page.language.duration(message.due_us.saturating_sub(now_us)),
@@ -359,7 +359,7 @@ fn of_message(
     let kind = page.language.message_kind(message.kind);
     let times = [
         line(page.word(Word::Sent), format!("{} s", page.language.seconds(message.sent_us)), ""),
-        line(page.word(Word::Due), fate, ""),
+        line(page.word(Word::Due), operation_outcome, ""),
     ];
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {

@@ -5,7 +5,7 @@
 //! core's own choice. The core would note and ignore a senseless one; the page says so beforehand.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::view::{OwnView, RaftView, RoleView, ServerView};
+use lockstep_core::lab::raft::view::{LabView, OwnView, RoleView, ServerView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
@@ -111,18 +111,18 @@ pub fn leads(server: &ServerView) -> bool {
     server.up && !server.paused && server.role == RoleView::Leader
 }
 
-fn node_count(view: &RaftView) -> usize {
+fn node_count(view: &LabView) -> usize {
     let others = view.own.as_ref().map_or(0, |own| own.nodes().len());
     view.servers.len() + view.clients.len() + others
 }
 
-fn server(view: &RaftView, node: NodeId) -> Option<&ServerView> {
+fn server(view: &LabView, node: NodeId) -> Option<&ServerView> {
     view.servers.get(node.index())
 }
 
 /// Whether a node is up, and whether it is paused.
 #[must_use]
-pub fn condition(view: &RaftView, node: NodeId) -> (bool, bool) {
+pub fn condition(view: &LabView, node: NodeId) -> (bool, bool) {
     if let Some(server) = server(view, node) {
         return (server.up, server.paused);
     }
@@ -132,7 +132,7 @@ pub fn condition(view: &RaftView, node: NodeId) -> (bool, bool) {
     all.find(|(other, ..)| *other == node).map_or((false, false), |(_, up, paused)| (up, paused))
 }
 
-fn on_node(view: &RaftView, node: NodeId, command: Command) -> Result<Choice, Reason> {
+fn on_node(view: &LabView, node: NodeId, command: Command) -> Result<Choice, Reason> {
     let (up, paused) = condition(view, node);
     match command {
         Command::Restart if up => Err(Reason::IsUp),
@@ -157,7 +157,7 @@ pub fn fire(run: &Run, node: NodeId, timer: Timer) -> Result<Choice, Reason> {
     }
 }
 
-fn time_out(view: &RaftView, node: NodeId) -> Result<Choice, Reason> {
+fn time_out(view: &LabView, node: NodeId) -> Result<Choice, Reason> {
     let server = server(view, node).ok_or(Reason::SelectServer)?;
     let timer = match (server.election, server.heartbeat) {
         _ if !server.up => return Err(Reason::IsDown),

@@ -3,7 +3,7 @@
 //! Pure: where a pointer is comes in as a place of the drawing, and what it means is decided from
 //! the layout and from what is drawn.
 
-use lockstep_core::lab::raft::view::RaftView;
+use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::LONGEST_RUN_US;
@@ -82,7 +82,7 @@ impl Aim {
 impl Drag {
     /// A pointer is pressed.
     #[must_use]
-    pub fn begin(view: &RaftView, layout: &Layout, start: Point) -> Self {
+    pub fn begin(view: &LabView, layout: &Layout, start: Point) -> Self {
         let node = layout.node_at(start).and_then(|node| u8::try_from(node).ok());
         let grip = match (nearest(view, layout, start), node) {
             (Some(message), _) => Grip::Message(message),
@@ -101,7 +101,7 @@ impl Drag {
 
     /// What letting go here would come to.
     #[must_use]
-    pub fn aim(&self, view: &RaftView, layout: &Layout) -> Aim {
+    pub fn aim(&self, view: &LabView, layout: &Layout) -> Aim {
         match self.grip {
             _ if !self.moved => Aim::Nothing,
             Grip::Node(from) => {
@@ -130,7 +130,7 @@ impl Drag {
 
     /// A message that is dragged to its receiver arrives; one that is dragged back takes so much
     /// longer that it is there only now.
-    fn aim_message(&self, view: &RaftView, layout: &Layout, id: MessageId) -> Aim {
+    fn aim_message(&self, view: &LabView, layout: &Layout, id: MessageId) -> Aim {
         let message = view.messages.iter().find(|message| message.id == id);
         let Some(message) = message else { return Aim::Nothing };
         let to = id.to.index();
@@ -184,7 +184,7 @@ mod tests {
     use crate::geometry::flight::share;
     use crate::geometry::flight::tests::seen;
 
-    fn dragged(view: &RaftView, layout: &Layout, from: Point, to: Point) -> Aim {
+    fn dragged(view: &LabView, layout: &Layout, from: Point, to: Point) -> Aim {
         let mut drag = Drag::begin(view, layout, from);
         drag.go(to, false);
         drag.aim(view, layout)

@@ -1,6 +1,6 @@
 //! Sweeps: a lab tries many settings, one run after the other, while one watches.
 //!
-//! The clerk does it ([`Errand::Sweep`](crate::clerk::Errand)), so that the page stays quick and it
+//! The clerk does it ([`Errand::Sweep`](crate::worker::Errand)), so that the page stays quick and it
 //! can be stopped. What the parts say only the lab's own page understands.
 
 use crate::labs::Request;

@@ -20,7 +20,7 @@ use crate::words::Language;
 use crate::words::number::{fraction, tenths};
 
 /// Of more lines than this, one for each node, all are drawn alike, and only their sum is said.
-const MOST_TOLD: usize = 3;
+const MAX_TOLD: usize = 3;
 
 /// The button that opens it.
 pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
@@ -134,7 +134,7 @@ fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) 
         (Split::Node, Some(Selection::Node(node))) => Some(node.index()),
         _ => None,
     };
-    let many = drawn.lines.len() > MOST_TOLD;
+    let many = drawn.lines.len() > MAX_TOLD;
     let is_named = is_told_apart(series);
     let line = |(nth, path): (usize, &String)| {
         let class = match picked {
@@ -214,7 +214,7 @@ fn values(
     if let Some(picked) = picked.filter(|picked| *picked < values.len()) {
         return vec![value(name(picked), "picked".to_owned(), values[picked])];
     }
-    let is_long = values.len() > MOST_TOLD;
+    let is_long = values.len() > MAX_TOLD;
     let is_nothing = values.iter().flatten().all(|value| *value == 0.0);
     if is_long && (is_nothing || !is_told_apart(series)) {
         let all = values.iter().flatten().sum();

@@ -1,6 +1,6 @@
 //! How a new run of one lab is set up.
 
-use lockstep_core::lab::raft::{Field, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig};
 use lockstep_core::lab::{Lab, Session};
 use yew::prelude::*;
 
@@ -23,15 +23,15 @@ pub struct Parts<'a> {
 /// What a lab adds to the form of a new run. Whatever is given is of this lab.
 pub trait LabForm: Sync {
     /// What a new run begins as.
-    fn usual(&self) -> RaftConfig;
+    fn usual(&self) -> LabConfig;
 
     /// What is of this lab alone, as it would be typed.
-    fn written(&self, _: &RaftConfig) -> Option<Own> {
+    fn written(&self, _: &LabConfig) -> Option<Own> {
         None
     }
 
     /// Puts what was typed into a configuration. `None`: something is wrong with it.
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()>;
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()>;
 
     /// Tells whether the lab's nodes write to disk, although it has no Raft.
     fn has_disks(&self) -> bool {

@@ -14,7 +14,7 @@ use std::fmt::Debug;
 
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::raft::advice::{Warning, warnings};
-use lockstep_core::lab::raft::{Field, Preset, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig, Preset};
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Lab, Session, Timed};
 use lockstep_core::raft::bug::Bug;
@@ -86,7 +86,7 @@ pub enum Request {
 impl NewRun {
     /// A run of this configuration.
     #[must_use]
-    pub fn of(config: &RaftConfig) -> Self {
+    pub fn of(config: &LabConfig) -> Self {
         let text = |field: Field| {
             let value = field.get(config).map(u64::cast_signed);
             value.map(|value| Blank::Field(field).write(value)).unwrap_or_default()
@@ -115,7 +115,7 @@ impl NewRun {
     /// A run of the lab of this kind as it usually is, or as the run that is shown is, if that is
     /// of this kind.
     #[must_use]
-    pub fn of_lab(lab: Lab, shown: &RaftConfig) -> Self {
+    pub fn of_lab(lab: Lab, shown: &LabConfig) -> Self {
         if shown.lab() == lab { Self::of(shown) } else { Self::of(&form(lab).usual()) }
     }
 
@@ -272,9 +272,9 @@ impl NewRun {
 
     /// The configuration; nothing while something is wrong with it.
     #[must_use]
-    pub fn config(&self) -> Option<RaftConfig> {
+    pub fn config(&self) -> Option<LabConfig> {
         let (lab, bugs, transport) = (self.lab, self.bugs.clone(), self.transport);
-        let mut config = RaftConfig { bugs, transport, ..RaftConfig::usual(lab) };
+        let mut config = LabConfig { bugs, transport, ..LabConfig::usual(lab) };
         for field in Field::ALL.into_iter().filter(|field| self.has(*field)) {
             if let Some(value) = self.value(field).ok()? {
                 field.set(&mut config, value.unsigned_abs());
@@ -316,7 +316,7 @@ impl NewRun {
     }
 
     /// The interventions of a run that make sense in this one.
-    fn kept(config: &RaftConfig, session: &Session) -> Vec<Timed> {
+    fn kept(config: &LabConfig, session: &Session) -> Vec<Timed> {
         let (from, to) = (session.names(), config.names());
         let kept = |(moment, choice): &Timed| Some((*moment, renamed(choice, from, to)?));
         let kept = session.choices().iter().filter_map(kept);
@@ -399,7 +399,7 @@ mod tests {
 
     #[test]
     fn what_is_wrong_is_said_where_it_is_and_nothing_begins() {
-        let mut new_run = NewRun::of(&RaftConfig::default());
+        let mut new_run = NewRun::of(&LabConfig::default());
         set(&mut new_run, Field::Servers, "12");
         assert_eq!(fault(&new_run, Field::Servers), Some(Fault::OutOfBounds(1, 9)));
         set(&mut new_run, Field::Servers, "3");
@@ -415,7 +415,7 @@ mod tests {
 
     #[test]
     fn everything_can_be_switched_on_and_spare_servers_left_out() {
-        let mut new_run = NewRun::of(&RaftConfig::default());
+        let mut new_run = NewRun::of(&LabConfig::default());
         new_run.set_features(&Features::full());
         new_run.voters = "3".to_owned();
         let config = new_run.config().expect("it is right");
@@ -431,7 +431,7 @@ mod tests {
 
     #[test]
     fn what_is_unwise_is_said_and_may_begin() {
-        let mut new_run = NewRun::of(&RaftConfig::default());
+        let mut new_run = NewRun::of(&LabConfig::default());
         assert_eq!(new_run.warnings(), []);
         set(&mut new_run, Field::Heartbeat, "400");
         assert!(matches!(new_run.warnings()[..], [Warning::RareHeartbeats { .. }]));
@@ -456,7 +456,7 @@ mod tests {
     }
     #[test]
     fn a_lock_lab_comes_back_from_its_form_and_has_room_for_eight_clients() {
-        let config = RaftConfig::of_locks();
+        let config = LabConfig::of_locks();
         let mut new_run = NewRun::of(&config);
         assert_eq!(new_run.config(), Some(config.clone()));
         set(&mut new_run, Field::Clients, "8");
@@ -500,7 +500,7 @@ mod tests {
 
     #[test]
     fn two_groups_need_servers_that_can_be_dealt_out() {
-        let mut new_run = NewRun::of(&RaftConfig::of_locks());
+        let mut new_run = NewRun::of(&LabConfig::of_locks());
         new_run.change_own(|locks: &mut LockForm| locks.groups = 2);
         assert_eq!(fault(&new_run, Field::Servers), Some(Fault::NotDealtOut(2)));
         assert_eq!(new_run.config(), None);

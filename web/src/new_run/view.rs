@@ -4,7 +4,7 @@
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::raft::advice::Warning;
 use lockstep_core::lab::raft::planted::Area;
-use lockstep_core::lab::raft::{Field, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Features;
@@ -96,7 +96,7 @@ impl Parts<'_> {
     pub(crate) fn which_lab(&self, shown: &Session) -> Html {
         let language = self.page.language;
         let dispatch = self.page.dispatch.clone();
-        let (config, seed): (RaftConfig, u64) = (shown.config().clone(), self.new_run.seed);
+        let (config, seed): (LabConfig, u64) = (shown.config().clone(), self.new_run.seed);
         let onchange = Callback::from(move |event: Event| {
             if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
                 let lab = Lab::named(&select.value()).unwrap_or_default();
@@ -159,7 +159,7 @@ impl Parts<'_> {
         let defaults = Action::Change(Box::new(self.new_run.defaults()));
         let cannot = self.new_run.config().is_none();
         let (class, said) = match (cannot, self.warnings.len()) {
-            (true, _) => ("wrong", page.language.mend_first().to_owned()),
+            (true, _) => ("wrong", page.language.heal_first().to_owned()),
             (false, 0) => ("effect unwise", String::new()),
             (false, count) => ("effect unwise", page.language.unwise(count)),
         };

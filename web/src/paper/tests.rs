@@ -7,11 +7,11 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::view::story::texts;
-use crate::clerk::carry_out;
 use crate::futures;
 use crate::paper::code;
 use crate::paper::handout::{Hands, Step, steps};
 use crate::words::Language;
+use crate::worker::carry_out;
 
 fn told(link: &str) -> Model {
     let mut model = page();

@@ -1,6 +1,6 @@
 //! Playing: how the cursor moves.
 
-use lockstep_core::lab::session::MOST_STEPS;
+use lockstep_core::lab::session::MAX_STEPS;
 use lockstep_core::scenario::Problem;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
@@ -19,7 +19,7 @@ const FIRST_STEPS: u64 = 500;
 /// A frame that comes later than this does not make the run jump.
 const LONGEST_FRAME_MS: f64 = 100.0;
 /// Where less motion is asked for, the stage changes so often, and does not glide in between.
-const CALM_FRAME_MS: f64 = 500.0;
+const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
 
 /// Something about playing.
 ///
@@ -76,8 +76,8 @@ pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u6
         run.session.work(PLAYED_STEPS);
     }
     stop_at_limit(run);
-    let calm = run.window.calm && run.player.playing;
-    let waits = calm && now_ms - run.player.drawn_ms < CALM_FRAME_MS;
+    let reduced_motion = run.window.reduced_motion && run.player.playing;
+    let waits = reduced_motion && now_ms - run.player.drawn_ms < REDUCED_MOTION_FRAME_MS;
     if !run.session.is_travelling() && !waits {
         run.player.drawn_ms = now_ms;
         run.refresh();
@@ -116,7 +116,7 @@ fn stop_at_limit(run: &mut Run) -> bool {
 }
 
 fn start(run: &mut Run) -> Result<(), Reason> {
-    if run.session.moment().time_us >= LONGEST_RUN_US || run.session.steps() >= MOST_STEPS {
+    if run.session.moment().time_us >= LONGEST_RUN_US || run.session.steps() >= MAX_STEPS {
         return Err(Reason::NothingAhead);
     }
     run.player.playing = true;
@@ -138,7 +138,7 @@ fn step(run: &mut Run, events: i64) -> Result<(), Reason> {
         return Err(Reason::AtStart);
     }
     let ended = run.session.next_time_us().is_none_or(|next_us| next_us > LONGEST_RUN_US);
-    if events > 0 && (ended || steps >= MOST_STEPS) {
+    if events > 0 && (ended || steps >= MAX_STEPS) {
         return Err(Reason::NothingAhead);
     }
     match steps.saturating_add_signed(events) {

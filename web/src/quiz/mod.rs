@@ -17,7 +17,7 @@ pub(crate) mod words;
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::planted::GUESSED;
 use lockstep_core::scenario::Scenario;
 
@@ -36,7 +36,7 @@ pub trait LabQuiz: Sync {
     }
 
     /// A run in which a bug is to be found: what it needs to show is there.
-    fn to_find(&self, bug: AnyBug, seed: u64) -> RaftConfig;
+    fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig;
 }
 
 /// What is to be found in each lab. It comes with the desk.

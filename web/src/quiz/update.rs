@@ -37,8 +37,8 @@ pub(crate) fn watch(quiz: &mut Option<Quiz>, run: &mut Run) -> Vec<Request> {
         Verdict::Fails(failure) => Some((Some(report.check), failure.moment.time_us)),
         _ => None,
     });
-    let judged = run.watch.last_judged(&run.session).and_then(Judged::conviction);
-    let judged = judged.map(|conviction| (None, conviction.to));
+    let judged = run.watch.last_judged(&run.session).and_then(Judged::violation);
+    let judged = judged.map(|violation| (None, violation.to));
     quiz.broken = failed.chain(judged).min_by_key(|(_, time_us)| *time_us);
     if quiz.broken.is_none() || quiz.end.is_some() {
         return Vec::new();

@@ -5,7 +5,7 @@
 //! paints the lanes of the timeline. A transaction can be followed: all that belongs to it stays
 //! lit, and the rest is dimmed.
 
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -25,5 +25,5 @@ pub struct Focus {
     /// Whether the second table is shown, where a lab has two, and not the first.
     pub second_table: bool,
     /// What is looked at in a table.
-    pub mark: Option<OwnMark>,
+    pub mark: Option<OwnLandmark>,
 }

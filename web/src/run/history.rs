@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::check::linearizability::{Conviction, Verdict};
+use lockstep_core::check::linearizability::{Verdict, Violation};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge};
 use lockstep_core::lab::raft::view::OperationView;
 use lockstep_core::lab::{NodeName, Session};
@@ -15,7 +15,7 @@ use lockstep_core::lab::{NodeName, Session};
 /// How many steps a slice of the judgement takes: a few milliseconds of work.
 const SLICE: u64 = 1_500;
 /// A history of more operations is not judged: copying it would take longer than a frame.
-const MOST_OPERATIONS: u64 = 20_000;
+const MAX_OPERATIONS: u64 = 20_000;
 
 /// Which history: its line, and how many operations are completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,16 +58,16 @@ impl Judged {
 
     /// What shows that the history is not linearizable, if it is not.
     #[must_use]
-    pub const fn conviction(&self) -> Option<&Conviction> {
+    pub const fn violation(&self) -> Option<&Violation> {
         match &self.verdict {
-            Verdict::NotLinearizable(conviction) => Some(conviction),
+            Verdict::NotLinearizable(violation) => Some(violation),
             Verdict::Linearizable | Verdict::Undecided => None,
         }
     }
 
     /// The operations that cannot be ordered.
     pub fn unorderable(&self) -> impl Iterator<Item = &OperationView> {
-        let places = self.conviction().map_or(&[][..], |conviction| &conviction.unorderable);
+        let places = self.violation().map_or(&[][..], |violation| &violation.unorderable);
         places.iter().filter_map(|place| self.operations.get(*place))
     }
 
@@ -143,7 +143,7 @@ impl Watch {
         let stale =
             |(place, ..): &(Place, _, _)| !place.same_line(now) || place.completed > now.completed;
         if self.running.as_ref().is_none_or(stale) {
-            if now.completed > MOST_OPERATIONS {
+            if now.completed > MAX_OPERATIONS {
                 let operations = Rc::default();
                 self.running = None;
                 self.judged = Some(Judged { place: now, operations, verdict: Verdict::Undecided });
@@ -167,7 +167,7 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::raft::RaftConfig;
+    use lockstep_core::lab::raft::LabConfig;
     use lockstep_core::lab::{Choice, Session};
     use lockstep_core::raft::store::Operation;
     use lockstep_core::scenario::gallery::Story;
@@ -176,7 +176,7 @@ mod tests {
     use lockstep_core::sim::time::Moment;
 
     fn under_load() -> Session {
-        let config = RaftConfig { clients: 2, load_us: Some(20_000), ..RaftConfig::default() };
+        let config = LabConfig { clients: 2, load_us: Some(20_000), ..LabConfig::default() };
         Session::open(&config, 4, Vec::new())
     }
 

@@ -20,7 +20,7 @@ pub struct Surroundings {
     /// Whether it is so broad that a preview has room beside a list.
     pub broad: bool,
     /// Whether its owner asks for less motion.
-    pub calm: bool,
+    pub reduced_motion: bool,
     /// Whether the system's theme is dark.
     pub dark: bool,
     /// Whether it is being printed.

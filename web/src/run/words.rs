@@ -2,7 +2,7 @@
 
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::fate::{Fate, Holders, State, Turn};
+use lockstep_core::lab::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
 use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
 
 use crate::run::Reason;
@@ -157,8 +157,8 @@ impl Language {
 
     /// What became of an operation, by the logs.
     #[must_use]
-    pub fn became(self, fate: &Fate, outcome: OutcomeView) -> String {
-        let text = match &fate.state {
+    pub fn became(self, operation_outcome: &OperationOutcome, outcome: OutcomeView) -> String {
+        let text = match &operation_outcome.state {
             State::Stored(Holders { servers, majority, voters }) => {
                 let servers = self.list(servers);
                 return say!(

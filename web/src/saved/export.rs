@@ -2,11 +2,11 @@
 
 use lockstep_core::scenario::export::Format;
 
-use crate::clerk::Errand;
 use crate::run::{Origin, Run};
 use crate::timeline::ruler::{Mark, MarkKind, label_length, marks};
 use crate::timeline::{Picture, file};
 use crate::words::{Language, Word};
+use crate::worker::Errand;
 
 /// What the timeline shows, as a picture: the file's name and its text.
 pub(crate) fn drawing(run: &Run, picture: &Picture, language: Language) -> (String, String) {

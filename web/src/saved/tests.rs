@@ -7,9 +7,9 @@ use crate::app::action::Action;
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model, Notice, Preferences};
 use crate::app::update::update;
-use crate::clerk::Errand;
 use crate::run::{Play, Surroundings};
 use crate::saved::{Action as Keep, Edit, Kept, LONGEST_NAME, Memory, Said, clean_name};
+use crate::worker::Errand;
 
 fn page_at(seconds: u64) -> Model {
     let mut model = Model::new(Preferences::default(), Surroundings::default());
@@ -88,7 +88,7 @@ fn a_full_memory_is_told() {
 }
 
 #[test]
-fn the_clerk_is_asked_to_write_this_very_moment_down() {
+fn the_worker_is_asked_to_write_this_very_moment_down() {
     let mut model = page_at(3);
     let steps = model.run.scene.steps();
     let effects = act(&mut model, [Keep::Write(Format::Ndjson)]);
@@ -117,10 +117,10 @@ fn what_the_timeline_shows_becomes_a_picture() {
 }
 
 #[test]
-fn a_file_that_is_not_wanted_any_more_stops_the_clerk() {
+fn a_file_that_is_not_wanted_any_more_stops_the_worker() {
     let mut model = page_at(1);
     act(&mut model, [Keep::Write(Format::Ndjson)]);
-    assert_eq!(act(&mut model, [Keep::StopWriting]), [Effect::DismissClerk]);
+    assert_eq!(act(&mut model, [Keep::StopWriting]), [Effect::DismissWorker]);
     act(&mut model, [Keep::Progress(70)]);
     assert_eq!(model.saved.writing, None, "what came late is passed over");
 }

@@ -16,7 +16,7 @@ use crate::run::Origin;
 use crate::saved::link::Inside;
 
 /// How many last runs the browser keeps.
-pub const MOST_LAST: usize = 12;
+pub const MAX_LAST: usize = 12;
 
 /// A run at a moment, as the browser holds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ pub enum View {
     /// The run in the laboratory.
     Laboratory,
     /// The same on a phone, with the side panel pulled up.
-    Sheet,
+    TimelineData,
     /// The labs with their topics.
     Questions,
     /// What a search has found.
@@ -93,7 +93,7 @@ impl View {
     const NAMES: [(Self, &'static str); 7] = [
         (Self::Story, "story"),
         (Self::Laboratory, "laboratory"),
-        (Self::Sheet, "sheet"),
+        (Self::TimelineData, "sheet"),
         (Self::Questions, "questions"),
         (Self::Search, "search"),
         (Self::Course, "course"),

@@ -2,7 +2,7 @@
 //! and how often. Whatever is chosen is a whole condition at any time, and is read aloud.
 
 use lockstep_core::lab::condition::scope::Scope;
-use lockstep_core::lab::condition::{Condition, Fact, MOST_TIMES, Occasion, Relation};
+use lockstep_core::lab::condition::{Condition, Fact, MAX_TIMES, Occasion, Relation};
 use lockstep_core::lab::query::{Subject, Subjects, Topic, topics};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US};
@@ -282,7 +282,7 @@ fn span(draft: &Condition, page: &Page<Edit>) -> Html {
     };
     let often = move |text: String| {
         let times = if text.trim().is_empty() { 0 } else { text.trim().parse::<u32>().ok()? };
-        (times <= MOST_TIMES).then(|| Condition { times, ..other.clone() })
+        (times <= MAX_TIMES).then(|| Condition { times, ..other.clone() })
     };
     html! {
         <div class="compose-row">

@@ -1,7 +1,7 @@
 //! A transaction that is followed: its messages up to the cursor, in order, each with when it was
 //! sent and when it arrived. They are those of the timeline, read off the run's events.
 
-use lockstep_core::lab::sheet::{Arrow, End, Sheet};
+use lockstep_core::lab::timeline_data::{Arrow, End, TimelineData};
 use lockstep_core::lab::trail::trail;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
@@ -12,8 +12,13 @@ use crate::ui::Page;
 
 /// The messages of a transaction up to the cursor, as far as they are on the sheet that the
 /// timeline has read.
-pub(crate) fn hops(sheet: Option<&Sheet>, run: &Run, transaction: Transaction) -> Vec<Arrow> {
-    sheet.map_or_else(Vec::new, |sheet| trail(sheet, transaction, run.scene.steps()))
+pub(crate) fn hops(
+    timeline_data: Option<&TimelineData>,
+    run: &Run,
+    transaction: Transaction,
+) -> Vec<Arrow> {
+    timeline_data
+        .map_or_else(Vec::new, |timeline_data| trail(timeline_data, transaction, run.scene.steps()))
 }
 
 /// These messages as a table.

@@ -11,7 +11,7 @@ use crate::search::Filter;
 use crate::words::Language;
 
 /// How many rows the list has at most.
-pub const MOST_ROWS: usize = 150;
+pub const MAX_ROWS: usize = 150;
 /// How many rows come at once where the list is browsed.
 const PAGE: usize = 75;
 /// A cursor that is further ahead than this many steps is jumped to.
@@ -83,7 +83,7 @@ impl Listing {
         self.rows.clear();
         self.stretch = None;
         self.version = (session.revision(), session.current_branch());
-        self.read_back(session, step, MOST_ROWS);
+        self.read_back(session, step, MAX_ROWS);
     }
 
     fn read_back(&mut self, session: &Session, step: u64, room: usize) {
@@ -132,7 +132,7 @@ impl Listing {
             self.rows.retain(|event| event.id.step() <= cursor);
             self.stretch = Some((first, cursor));
             if self.rows.len() < PAGE && first > 0 {
-                self.read_back(session, first - 1, MOST_ROWS - self.rows.len());
+                self.read_back(session, first - 1, MAX_ROWS - self.rows.len());
             } else {
                 self.reading = None;
             }
@@ -208,7 +208,7 @@ impl Listing {
             chunk.retain(|event| event.id.step() >= from);
         }
         *room = room.saturating_sub(chunk.len());
-        let is_done = surplus > 0 || *room < MOST_ROWS / 5 || pace == Pace::Ended;
+        let is_done = surplus > 0 || *room < MAX_ROWS / 5 || pace == Pace::Ended;
         let last = self.stretch.map_or(*until, |(_, last)| last);
         self.stretch = Some((from, last));
         self.rows.splice(0..0, chunk.drain(..));
@@ -217,7 +217,7 @@ impl Listing {
     }
 
     fn drop_oldest(&mut self) {
-        let surplus = self.rows.len().saturating_sub(MOST_ROWS);
+        let surplus = self.rows.len().saturating_sub(MAX_ROWS);
         if surplus > 0 {
             let cut = self.rows[surplus - 1].id.step();
             self.rows.retain(|event| event.id.step() > cut);
@@ -226,8 +226,8 @@ impl Listing {
     }
 
     fn drop_newest(&mut self) {
-        if self.rows.len() > MOST_ROWS {
-            let cut = self.rows[MOST_ROWS].id.step();
+        if self.rows.len() > MAX_ROWS {
+            let cut = self.rows[MAX_ROWS].id.step();
             self.rows.retain(|event| event.id.step() < cut);
             self.stretch = self.stretch.map(|(first, _)| (first, cut - 1));
         }
@@ -281,9 +281,9 @@ mod tests {
             let mut listing = Listing { filter: filter.clone(), ..Listing::default() };
             settle(&mut listing, &session);
             let (rows, all) = (names(&listing), expected(&session, &filter, 900));
-            assert!(rows.len() <= MOST_ROWS);
+            assert!(rows.len() <= MAX_ROWS);
             assert!(all.ends_with(&rows), "{filter:?}");
-            assert!(rows.len() * 2 > all.len().min(MOST_ROWS), "{} rows", rows.len());
+            assert!(rows.len() * 2 > all.len().min(MAX_ROWS), "{} rows", rows.len());
         }
     }
 
@@ -297,7 +297,7 @@ mod tests {
                 settle(&mut listing, &session);
                 let all = expected(&session, &filter, steps);
                 let rows = names(&listing);
-                assert!(all.ends_with(&rows) && rows.len() <= MOST_ROWS, "{steps}, {filter:?}");
+                assert!(all.ends_with(&rows) && rows.len() <= MAX_ROWS, "{steps}, {filter:?}");
                 assert_eq!(rows.is_empty(), all.is_empty());
             }
         }
@@ -317,7 +317,7 @@ mod tests {
             let rows = names(&listing);
             let place = all.iter().position(|id| rows.first() == Some(id)).expect("a row");
             assert_eq!(all[place..place + rows.len()], rows, "no gap");
-            assert!(rows.len() <= MOST_ROWS);
+            assert!(rows.len() <= MAX_ROWS);
             pages += 1;
         }
         assert!(pages > 5);

@@ -34,7 +34,7 @@ use std::rc::Rc;
 use lockstep_core::lab::causality::{Clocks, Cone};
 use lockstep_core::lab::condition::{self, Condition};
 use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::fate::{Fate, Trace};
+use lockstep_core::lab::raft::operation_outcome::{OperationOutcome, Trace};
 use lockstep_core::lab::why::{Inquiry, Reason};
 use lockstep_core::lab::{Event, Session};
 use lockstep_core::sim::event::EventId;
@@ -73,7 +73,7 @@ pub struct Search {
     /// Follows the operation that is looked at.
     pub trace: Option<Trace>,
     /// What has become of it, as far as was read.
-    pub fate: Option<Rc<Fate>>,
+    pub operation_outcome: Option<Rc<OperationOutcome>>,
     /// Whether the cone of the selected event is asked for.
     pub cone_wanted: bool,
     /// The cone of the selected event, in a stretch of the run around it.

@@ -73,13 +73,13 @@ const fn ordinal(count: u32) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::raft::RaftConfig;
+    use lockstep_core::lab::raft::LabConfig;
 
     use super::*;
 
     #[test]
     fn conditions_are_read_aloud_in_both_languages() {
-        let names = RaftConfig::default().names();
+        let names = LabConfig::default().names();
         for (text, english, indonesian) in [
             ("leader is n3", "n3 leads", "n3 memimpin"),
             ("commit 3 times", "commit, for the 3rd time", "commit, untuk ke-3 kalinya"),

@@ -1,7 +1,7 @@
 //! What can be gone to: by the step buttons, and by playing, which stops at breakpoints.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::landmark::{Landmark, OwnMark};
+use lockstep_core::lab::landmark::{Landmark, OwnLandmark};
 use lockstep_core::lab::{Lab, Names};
 use lockstep_core::sim::process::NodeId;
 
@@ -24,7 +24,7 @@ pub enum Target {
     /// The failure of a check.
     Failure,
     /// Something that only one lab has.
-    Own(OwnMark),
+    Own(OwnLandmark),
 }
 
 impl Target {
@@ -39,7 +39,7 @@ impl Target {
             Self::Fault,
             Self::Failure,
         ];
-        shared.into_iter().chain(OwnMark::all().map(Self::Own))
+        shared.into_iter().chain(OwnLandmark::all().map(Self::Own))
     }
 
     /// Whether there is such a thing in a lab.
@@ -82,7 +82,7 @@ pub fn breakpoints(lab: Lab, names: Names) -> Vec<Landmark> {
     let of_raft = [Landmark::Leader, Landmark::Commit, Landmark::RoleChange(None)];
     let mut all: Vec<_> = of_raft.into_iter().filter(|_| has_roles).collect();
     all.extend([Landmark::Fault, Landmark::Failure(None)]);
-    all.extend(OwnMark::all().filter(|mark| Target::Own(*mark).is_of(lab)).map(Landmark::Own));
+    all.extend(OwnLandmark::all().filter(|mark| Target::Own(*mark).is_of(lab)).map(Landmark::Own));
     let servers = names.nodes().filter(|(node, _)| has_roles && node.0 < names.servers);
     all.extend(servers.map(|(node, _)| Landmark::RoleChange(Some(node))));
     all.extend(names.nodes().map(|(node, _)| Landmark::MessageTo(node)));

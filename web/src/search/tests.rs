@@ -320,14 +320,14 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     let picked = Some((lost.client, lost.request));
     act(&mut model, [Action::Pick(picked)]);
     settle(&mut model);
-    let fate = model.search.fate.clone().expect("it was followed");
-    let told = Language::English.became(&fate, lost.outcome);
+    let operation_outcome = model.search.operation_outcome.clone().expect("it was followed");
+    let told = Language::English.became(&operation_outcome, lost.outcome);
     assert_eq!(told, "Lost: only n4 and n5 had stored it, and 3 of 5 were needed.");
     act(&mut model, [Action::Pick(Some((lost.client, 1)))]);
     settle(&mut model);
-    let fate = model.search.fate.clone().expect("another is followed");
+    let operation_outcome = model.search.operation_outcome.clone().expect("another is followed");
     assert_eq!(
-        Language::English.became(&fate, lost.outcome),
+        Language::English.became(&operation_outcome, lost.outcome),
         "Committed: a majority has stored it."
     );
     act(&mut model, [Action::Pick(None)]);

@@ -10,8 +10,8 @@ use lockstep_core::lab::causality::{Clocks, Cone};
 use lockstep_core::lab::condition::Condition;
 use lockstep_core::lab::condition::search::{self as seeker, Found, Progress};
 use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::fate::Trace;
-use lockstep_core::lab::sheet::Sheet;
+use lockstep_core::lab::raft::operation_outcome::Trace;
+use lockstep_core::lab::timeline_data::TimelineData;
 use lockstep_core::lab::why::Inquiry;
 use lockstep_core::lab::{Event, Session};
 use lockstep_core::sim::event::EventId;
@@ -33,7 +33,7 @@ const SCOUTED_STEPS: u64 = 6_000;
 /// How many steps around the selected event its cone is looked for.
 const CONE_STEPS: u64 = 400;
 /// A cone of more steps is not looked for.
-const MOST_CONE_STEPS: u64 = 12_000;
+const MAX_CONE_STEPS: u64 = 12_000;
 
 /// Carries an action out.
 pub(crate) fn update(search: &mut Search, run: &mut Run, action: Action) -> Vec<Request> {
@@ -259,7 +259,7 @@ fn find_reason(search: &mut Search, session: &Session) {
 fn trace(search: &mut Search, run: &Run, open: Option<List>) {
     let picked = run.watch.picked.filter(|_| open == Some(List::Operations));
     let Some((client, request)) = picked else {
-        (search.trace, search.fate) = (None, None);
+        (search.trace, search.operation_outcome) = (None, None);
         return;
     };
     let session = &run.session;
@@ -268,13 +268,13 @@ fn trace(search: &mut Search, run: &Run, open: Option<List>) {
         let mut operations = run.scene.operations.rows.iter();
         let picked = operations.find(|one| (one.client, one.request) == (client, request));
         search.trace = picked.and_then(|operation| Trace::begin(session, operation));
-        search.fate = None;
+        search.operation_outcome = None;
     }
     if let Some(trace) = &mut search.trace
-        && (search.fate.is_none() || !trace.is_done(session))
+        && (search.operation_outcome.is_none() || !trace.is_done(session))
     {
         trace.work(session, READ_STEPS);
-        search.fate = Some(Rc::new(trace.fate()));
+        search.operation_outcome = Some(Rc::new(trace.operation_outcome()));
     }
 }
 
@@ -314,9 +314,13 @@ pub(crate) fn keep_up(
 }
 
 /// Finds out which events can have led to the selected one, and which it can have led to: of those
-/// that the timeline has read (`sheet`), or else of those around it. While the run plays, what was
+/// that the timeline has read (`timeline_data`), or else of those around it. While the run plays, what was
 /// found stays. `true`: it came out otherwise than before.
-pub(crate) fn find_cone(search: &mut Search, run: &Run, sheet: Option<&Sheet>) -> bool {
+pub(crate) fn find_cone(
+    search: &mut Search,
+    run: &Run,
+    timeline_data: Option<&TimelineData>,
+) -> bool {
     let session = &run.session;
     let selected = match run.selection {
         // Of what has not been seen, there is no cone to read, however often.
@@ -330,14 +334,18 @@ pub(crate) fn find_cone(search: &mut Search, run: &Run, sheet: Option<&Sheet>) -
     };
     let step = selected.step();
     let around = (step.saturating_sub(CONE_STEPS), step + CONE_STEPS);
-    let shown = sheet.map(|sheet| {
+    let shown = timeline_data.map(|timeline_data| {
         // What arrives within the sheet may have been sent before it.
-        let sent = sheet.arrows().iter().chain(sheet.flying()).map(|arrow| arrow.sent.step());
-        let first = sent.min().unwrap_or(step).min(sheet.first()).min(step);
-        (first, sheet.last().max(step))
+        let sent = timeline_data
+            .arrows()
+            .iter()
+            .chain(timeline_data.flying())
+            .map(|arrow| arrow.sent.step());
+        let first = sent.min().unwrap_or(step).min(timeline_data.first()).min(step);
+        (first, timeline_data.last().max(step))
     });
     let (first, last) =
-        shown.filter(|(first, last)| last - first <= MOST_CONE_STEPS).unwrap_or(around);
+        shown.filter(|(first, last)| last - first <= MAX_CONE_STEPS).unwrap_or(around);
     if search.cone.is_some() && (search.cone_of == (first, last) || run.player.playing) {
         return false;
     }

@@ -1,6 +1,6 @@
 //! The selected event: what led to it, and what it can have led to.
 
-use lockstep_core::lab::causality::{MOST_NODES, Stamp};
+use lockstep_core::lab::causality::{MAX_NODES, Stamp};
 use lockstep_core::lab::raft::rules::section_of;
 use lockstep_core::lab::silence::Silence;
 use lockstep_core::lab::why::{Chain, Link};
@@ -188,7 +188,7 @@ fn clocks(search: &Search, run: &Run, page: &Page<Action>) -> Html {
 
 fn stamped(names: Names, stamp: &Stamp) -> String {
     let mut text = format!("Lamport {} · ", stamp.lamport);
-    for (node, name) in names.nodes().take(MOST_NODES) {
+    for (node, name) in names.nodes().take(MAX_NODES) {
         text.push_str(&format!("{name} {}  ", stamp.vector[node.index()]));
     }
     text.trim_end().to_owned()

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::raft::view::{ClientView, OutcomeView, RaftView, stored_by};
+use lockstep_core::lab::raft::view::{ClientView, LabView, OutcomeView, stored_by};
 use yew::prelude::*;
 
 use crate::geometry::{Layout, Point};
@@ -17,7 +17,7 @@ use crate::words::{Language, Word};
 /// What a card says below its name: the operation, and its answer or how far it has come.
 pub(crate) fn lines(
     language: Language,
-    view: &RaftView,
+    view: &LabView,
     client: &ClientView,
     told: bool,
 ) -> [String; 2] {

@@ -3,7 +3,7 @@
 //! An element for each of hundreds of messages costs the browser more than the run does. Together
 //! they are a few paths, and which of them is under a pointer is computed.
 
-use lockstep_core::lab::raft::view::{MessageKind, MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
 
 use crate::geometry::flight::share;
 use crate::geometry::{Lane, Layout};
@@ -31,11 +31,7 @@ pub struct Flock {
 
 /// The messages of each kind, without those that are `apart`: drawn by themselves.
 #[must_use]
-pub fn flocks(
-    view: &RaftView,
-    layout: &Layout,
-    apart: impl Fn(&MessageView) -> bool,
-) -> Vec<Flock> {
+pub fn flocks(view: &LabView, layout: &Layout, apart: impl Fn(&MessageView) -> bool) -> Vec<Flock> {
     let empty =
         |kind| Flock { kind, trails: String::new(), bodies: String::new(), signs: String::new() };
     let mut flocks: Vec<_> = KINDS.into_iter().map(empty).collect();
@@ -57,7 +53,7 @@ pub fn flocks(
 
 /// Where messages will break on their way, if any will.
 #[must_use]
-pub fn crosses(view: &RaftView, way: impl Fn(&MessageView) -> Lane) -> String {
+pub fn crosses(view: &LabView, way: impl Fn(&MessageView) -> Lane) -> String {
     let mut path = String::new();
     for message in &view.messages {
         let Some(breaks_us) = message.breaks_us else { continue };

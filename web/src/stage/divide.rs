@@ -5,7 +5,7 @@
 //! them, each link that is cut has a mark of its own instead.
 
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::view::RaftView;
+use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::geometry::{Area, Lane, Layout, Point, RING_GAP};
@@ -16,7 +16,7 @@ const DIRECTIONS: u8 = 16;
 const GRAZE: f64 = 16.0;
 
 /// The line across a story's stage, from its upper end.
-pub(crate) fn divide(view: &RaftView, names: Names, layout: &Layout) -> Option<Lane> {
+pub(crate) fn divide(view: &LabView, names: Names, layout: &Layout) -> Option<Lane> {
     if view.cuts.is_empty() || !layout.told {
         return None;
     }
@@ -24,13 +24,13 @@ pub(crate) fn divide(view: &RaftView, names: Names, layout: &Layout) -> Option<L
 }
 
 /// Which nodes are on the first one's side: `None` if all are, or if the others fall apart too.
-fn sides(view: &RaftView, names: Names, layout: &Layout) -> Option<Vec<bool>> {
+fn sides(view: &LabView, names: Names, layout: &Layout) -> Option<Vec<bool>> {
     let number = |name| names.id(name).map_or(usize::MAX, NodeId::index);
     let cuts: Vec<_> = view.cuts.iter().map(|(from, to)| (number(*from), number(*to))).collect();
     // Where only some begin to talk, the others may still pass things on among themselves.
     let may_talk = |from, to| layout.speakers.is_some() || layout.talk(from, to);
     let passes = |from, to| may_talk(from, to) && !cuts.contains(&(from, to));
-    let count = layout.bodies() - layout.lodgers;
+    let count = layout.bodies() - layout.colocated;
     let reached_from = |start: usize| {
         let mut reached: Vec<bool> = (0..count).map(|node| node == start).collect();
         let mut open = vec![start];
@@ -110,7 +110,7 @@ mod tests {
     use crate::geometry::{Logs, Room};
 
     /// Five servers and two clients: n4, n5 and c1 are cut off from the others.
-    fn parted() -> (RaftView, Names) {
+    fn parted() -> (LabView, Names) {
         let mut session = Story::MinorityLeader.scenario().open();
         session.go(Goal::Moment(Moment::after(900_000)));
         (session.view(1), session.names())

@@ -45,12 +45,12 @@ pub(crate) fn word(class: &'static str, at: Point, text: &str) -> Html {
 /// About how wide a letter of 12 units is.
 const LETTER: f64 = 6.9;
 /// How many times wider than its room a text may be, and still be pressed into it.
-const MOST_PRESSED: f64 = 1.15;
+const MAX_PRESSED: f64 = 1.15;
 
 /// A text that is to be read in full: one that is wider than its room is pressed into it, and only
 /// what would then be too narrow to read is cut off.
 pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    let text = cut(text, room * MOST_PRESSED);
+    let text = cut(text, room * MAX_PRESSED);
     let length = (width(&text) > room).then(|| tenths(room));
     html! {
         <text

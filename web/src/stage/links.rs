@@ -83,9 +83,9 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     let links = pairs
         .filter(|(from, to)| layout.talk(*from, *to) && whole(*from, *to))
         .map(|(from, to)| line("link", layout.link(from, to), format!("{from}-{to}")));
-    let marks = cuts.iter().map(|cut| cut_mark(page, layout, *names, *cut));
-    let clogs = clogged.iter().map(|link| clog_mark(page, layout, *names, *link));
-    let joint = |link: &CutLink, opens: bool| joint_mark(page, layout, *names, *link, opens);
+    let marks = cuts.iter().map(|cut| cut_icon(page, layout, *names, *cut));
+    let clogs = clogged.iter().map(|link| clog_icon(page, layout, *names, *link));
+    let joint = |link: &CutLink, opens: bool| joint_icon(page, layout, *names, *link, opens);
     // In a story it goes without saying that a cut link carries no connection.
     let is_news = |link: &&CutLink| !layout.told || !cuts.contains(link);
     let joints = broken.iter().filter(is_news).map(|link| joint(link, false));
@@ -137,7 +137,7 @@ pub(crate) fn line(class: &'static str, lane: Lane, key: String) -> Html {
 }
 
 /// A thick line with an hourglass on it.
-fn clog_mark(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) -> Html {
+fn clog_icon(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) -> Html {
     let CutLink { from, to, both_ways } = link;
     let lane = link.lane(layout);
     let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));
@@ -153,7 +153,7 @@ fn clog_mark(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) 
 
 /// A connection that is broken: a ring, struck out; one that is being opened anew: a dotted ring.
 /// Where the link is cut, too, it is beside that sign.
-fn joint_mark(
+fn joint_icon(
     page: &Page<Action>,
     layout: &Layout,
     names: Names,
@@ -181,7 +181,7 @@ fn joint_mark(
 
 /// A dotted line, broken by two strokes across it. One that is cut one way only ends at its
 /// strokes: nothing goes on from there. A click heals it.
-fn cut_mark(page: &Page<Action>, layout: &Layout, names: Names, cut: CutLink) -> Html {
+fn cut_icon(page: &Page<Action>, layout: &Layout, names: Names, cut: CutLink) -> Html {
     let CutLink { from, to, both_ways } = cut;
     let lane = cut.lane(layout);
     let middle = lane.at(CUT);

@@ -208,7 +208,7 @@ const FLEETING_MS: f64 = 34.0;
 /// read or touch it.
 pub(crate) fn is_fleeting(run: &Run, message: &MessageView) -> bool {
     let fleeting_us = FLEETING_MS * run.player.speed.microseconds_a_millisecond();
-    let is_played = run.player.playing && !run.is_told() && !run.window.calm;
+    let is_played = run.player.playing && !run.is_told() && !run.window.reduced_motion;
     let flight_us = real(message.due_us.saturating_sub(message.sent_us));
     run.player.is_led || is_played && flight_us < fleeting_us
 }

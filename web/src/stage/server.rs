@@ -1,7 +1,7 @@
 //! A server on the stage: its role, its term, its timer, its votes and its log.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::raft::view::{EntryContent, RaftView, RoleView, ServerView, Standing};
+use lockstep_core::lab::raft::view::{EntryContent, LabView, RoleView, ServerView, Standing};
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -62,7 +62,7 @@ const LONGEST_SAYING: usize = 7;
 
 /// What a story's entries say that needs explaining: that they show only their terms, or a value
 /// like `2@3`, by which an entry that a server begins with is told from others.
-pub(crate) fn entries_key(language: Language, view: &RaftView, layout: &Layout) -> Option<String> {
+pub(crate) fn entries_key(language: Language, view: &LabView, layout: &Layout) -> Option<String> {
     if layout.entry_height <= ENTRY_HEIGHT {
         return None;
     }
@@ -146,7 +146,7 @@ pub(crate) fn cell(server: &ServerView, index: u64) -> Cell {
 
 /// What a server is in the cluster, by the leader's latest configuration or, where nobody leads, by
 /// its own.
-pub(crate) fn standing(view: &RaftView, server: &ServerView) -> Standing {
+pub(crate) fn standing(view: &LabView, server: &ServerView) -> Standing {
     // Of two clusters, each has its own.
     let own = view.own.as_ref().and_then(|own| own.leader_of(server.name));
     let leads = own.unwrap_or(view.situation.leader);
@@ -155,7 +155,7 @@ pub(crate) fn standing(view: &RaftView, server: &ServerView) -> Standing {
 }
 
 /// What stands below a server: its role, and what else matters of it.
-pub(crate) fn role_word(language: Language, view: &RaftView, server: &ServerView) -> String {
+pub(crate) fn role_word(language: Language, view: &LabView, server: &ServerView) -> String {
     let state = state(server);
     let role = language.lane_state(state);
     let standing = match standing(view, server) {
@@ -232,7 +232,7 @@ pub(crate) fn votes(server: &ServerView) -> Votes {
 
 /// The places of a server's log that fit under it: the same indexes for every server, so that
 /// columns compare.
-pub(crate) fn strip(view: &RaftView, layout: &Layout, server: &ServerView) -> Vec<Cell> {
+pub(crate) fn strip(view: &LabView, layout: &Layout, server: &ServerView) -> Vec<Cell> {
     let room = layout.entries as u64;
     let first = (view.last_index + 1).saturating_sub(room).max(1);
     (first..=view.last_index).map(|index| cell(server, index)).collect()

@@ -12,7 +12,7 @@ use crate::ui::icons::{icon, paths};
 /// Three small buttons beside the way on. Each has its place, so that nothing moves when one of
 /// them is of no use. Where less motion is asked for there is no way to be watched.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
-    if telling.is_home || run.window.calm {
+    if telling.is_home || run.window.reduced_motion {
         return Html::default();
     }
     let tempo = run.player.tempo;

@@ -24,7 +24,7 @@ use crate::words::{Language, Word};
 /// From a node's line to the next, in pixels, where there are few.
 const PITCH: f64 = 7.0;
 /// How high all lines are at most, so that the picture keeps its size.
-const MOST_LINES: f64 = 42.0;
+const MAX_LINES: f64 = 42.0;
 /// How much of its pitch a line takes.
 const LINE: f64 = 0.72;
 /// The height of the words above.
@@ -139,7 +139,7 @@ pub(crate) fn line(
     let percent = |share: f64| format!("{}%", tenths(share));
     let lanes = run.session.lanes(run.focus.line);
     let count = real(lanes.len() as u64);
-    let pitch = pitch.unwrap_or(PITCH.min(MOST_LINES / count.max(1.0)));
+    let pitch = pitch.unwrap_or(PITCH.min(MAX_LINES / count.max(1.0)));
     let height = tenths(WORDS + pitch * count);
     let lane = |(nth, lane): (u64, &Lane<'_>)| {
         let y = tenths(WORDS + pitch * real(nth));

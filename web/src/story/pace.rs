@@ -19,7 +19,7 @@ const SHORTEST_WAY_MS: f64 = 900.0;
 /// The longest, in milliseconds: where more happens it goes faster.
 const LONGEST_WAY_MS: f64 = 5_000.0;
 /// How many steps of the run are looked at beforehand.
-const MOST_LOOKED_AT: u64 = 20_000;
+const MAX_LOOKED_AT: u64 = 20_000;
 /// How many at a time.
 const SLICE: u64 = 500;
 
@@ -66,7 +66,7 @@ impl Pace {
         let first = session.steps() + 1;
         let mut reader = session.reader(session.current_branch(), first);
         let (mut events_us, mut beats_us, mut flights_us) = (Vec::new(), Vec::new(), Vec::new());
-        while reader.steps() < first + MOST_LOOKED_AT && !reader.has_ended() {
+        while reader.steps() < first + MAX_LOOKED_AT && !reader.has_ended() {
             for event in session.read(&mut reader, u64::MAX, SLICE) {
                 match worth(&event) {
                     Worth::Seeing => {

@@ -227,7 +227,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         }
         return story.map(Request::OpenNext);
     };
-    if run.window.calm {
+    if run.window.reduced_motion {
         set_out(telling, run, to);
     } else {
         let pace = Pace::ahead(&run.session, moment.time_us);
@@ -259,7 +259,7 @@ fn halt(telling: &mut Telling, run: &mut Run) {
 /// What led to this step is played once more. Where less motion is asked for, there is no way to be
 /// seen.
 fn again(telling: &mut Telling, run: &mut Run) {
-    if run.window.calm || telling.is_home || run.session.is_travelling() {
+    if run.window.reduced_motion || telling.is_home || run.session.is_travelling() {
         return;
     }
     let Some((from, to_us, to)) = telling.way_behind(run) else { return };
@@ -288,7 +288,7 @@ pub(crate) fn play_through(telling: &mut Telling, run: &mut Run, from: Moment, t
 }
 
 fn play_to(telling: &mut Telling, run: &mut Run, to_us: u64) {
-    if run.window.calm {
+    if run.window.reduced_motion {
         playback::set_out(run, Goal::Moment(Moment::after(to_us)));
     } else {
         let pace = Pace::ahead(&run.session, to_us);
@@ -372,7 +372,7 @@ fn run_timers(telling: &mut Telling, run: &mut Run) {
     let now_us = run.session.moment().time_us;
     let next_us = run.session.next_time_us().unwrap_or(now_us);
     let to_us = next_us.saturating_sub(10 * MILLISECOND_US);
-    if !run.window.calm && to_us > now_us {
+    if !run.window.reduced_motion && to_us > now_us {
         set_way(telling, run, Pace::slow(now_us, to_us), None);
     }
 }

@@ -24,7 +24,7 @@ const SEEDS: u64 = 20;
 /// From one frame to the next, in milliseconds: on a slow machine.
 const FRAME_MS: f64 = 90.0;
 /// How many frames the page may take until it rests.
-const MOST_FRAMES: u32 = 10_000;
+const MAX_FRAMES: u32 = 10_000;
 
 /// Somebody who goes through a story.
 struct Walk {
@@ -78,7 +78,7 @@ impl Walk {
     }
 
     fn rest(&mut self) {
-        self.watch(MOST_FRAMES);
+        self.watch(MAX_FRAMES);
         assert!(!self.model.is_moving(), "{}: the page does not come to rest", self.story.name());
     }
 

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::sheet::Bar;
+use lockstep_core::lab::timeline_data::Bar;
 use lockstep_core::sim::time::Window;
 
 use crate::run::Selection;
@@ -82,7 +82,7 @@ impl Behind {
     /// columns, and the rest is little enough to be drawn with them.
     pub fn update(&mut self, input: &Input<'_>) {
         let place = (input.branch, input.session.revision(), input.frame);
-        let place = input.sheet.is_none().then_some(place);
+        let place = input.timeline_data.is_none().then_some(place);
         if self.place != place {
             *self = Self { place, ..Self::default() };
         }

@@ -10,7 +10,7 @@ use crate::timeline::hit::Hit;
 use crate::timeline::words::TimelineWord;
 use crate::timeline::{Action, Filter, Timeline};
 use crate::ui::Page;
-use crate::ui::icons::{icon_button, message_mark, paths};
+use crate::ui::icons::{icon_button, message_icon, paths};
 use crate::ui::kinds::Group;
 use crate::words::Language;
 
@@ -60,7 +60,7 @@ fn Groups(props: &GroupsProps) -> Html {
     let GroupsProps { page, filter, groups } = props;
     let group = |(group, word, kind): &Named| {
         let shown = filter.messages && filter.has(*group);
-        switch(page, shown, Action::Group(*group), message_mark(*kind, 1), word)
+        switch(page, shown, Action::Group(*group), message_icon(*kind, 1), word)
     };
     html! { <div class="groups">{ for groups.iter().map(group) }</div> }
 }
@@ -87,7 +87,8 @@ fn zoom(page: &Page<Action>, word: TimelineWord, path: &'static str, by: f64) ->
 /// What is pointed at, else what is selected, in words.
 fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
     let names = run.session.names();
-    let arrow = |id| timeline.reading.sheet().and_then(|sheet| sheet.arrow(id));
+    let arrow =
+        |id| timeline.reading.timeline_data().and_then(|timeline_data| timeline_data.arrow(id));
     let selected = match run.selection {
         Some(Selection::Message(id)) => Some(id),
         _ => None,
@@ -106,7 +107,7 @@ fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
     if let Some(arrow) = selected.and_then(arrow) {
         return language.arrow(names, arrow);
     }
-    if timeline.reading.sheet().is_none() && timeline.filter.messages {
+    if timeline.reading.timeline_data().is_none() && timeline.filter.messages {
         return language.timeline(TimelineWord::Dense).to_owned();
     }
     String::new()

@@ -178,7 +178,7 @@ mod tests {
             line: 0,
             branch: 0,
             frame: Frame::new(Window::new(0, 2_500_000), 900, 6, 0),
-            sheet: reading.sheet(),
+            timeline_data: reading.timeline_data(),
             filter: Filter::default(),
             selection: None,
             selected_at: None,
@@ -228,9 +228,9 @@ mod tests {
 
     #[test]
     fn colours_are_those_of_the_page() {
-        let sheet = include_str!("../../style/page.css");
+        let timeline_data = include_str!("../../style/page.css");
         for colour in [INK, QUIET, HAIRLINE, LEADER, CANDIDATE, FOLLOWER, FAULT, DOWN] {
-            assert!(sheet.contains(colour), "{colour}");
+            assert!(timeline_data.contains(colour), "{colour}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What is under the pointer.
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::sheet::Sheet;
+use lockstep_core::lab::timeline_data::TimelineData;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 
@@ -25,19 +25,19 @@ const ADVANTAGE: f64 = 3.0;
 #[must_use]
 pub fn hit(
     session: &Session,
-    sheet: &Sheet,
+    timeline_data: &TimelineData,
     (frame, filter): (&Frame, Filter),
     at: (f64, f64),
     reach: f64,
 ) -> Option<Hit> {
-    let until_us = known_until_us(session, sheet);
+    let until_us = known_until_us(session, timeline_data);
     let mut nearest = (reach, None);
     let mut offer = |distance: f64, hit: Hit| {
         if distance < nearest.0 {
             nearest = (distance, Some(hit));
         }
     };
-    for arrow in drawn(sheet, frame, filter) {
+    for arrow in drawn(timeline_data, frame, filter) {
         let [from, to] = ends(arrow, frame, until_us);
         let line = distance_to_line(at, from, to);
         if line >= reach + ADVANTAGE {
@@ -48,7 +48,7 @@ pub fn hit(
             offer(distance(at, to) - ADVANTAGE, Hit::Event(arrow.event, Some(arrow.id)));
         }
     }
-    for dot in dots(sheet, frame, filter) {
+    for dot in dots(timeline_data, frame, filter) {
         let place = (frame.x(dot.time_us), frame.y(dot.node));
         offer(distance(at, place) - ADVANTAGE, Hit::Event(dot.event, None));
     }

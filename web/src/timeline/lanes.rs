@@ -7,7 +7,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::lab::session::Lane;
-use lockstep_core::lab::sheet::Bar;
+use lockstep_core::lab::timeline_data::Bar;
 use lockstep_core::sim::density::Density;
 use lockstep_core::sim::history::Band;
 use lockstep_core::sim::process::NodeId;
@@ -186,7 +186,7 @@ impl Columns {
 }
 
 /// What became of an operation: its name in the style sheet, and a letter that says the same.
-const fn fate(bar: &Bar) -> (&'static str, char) {
+const fn ending(bar: &Bar) -> (&'static str, char) {
     match bar.outcome {
         OutcomeView::Ok if bar.in_vain => ("failed", '✕'),
         OutcomeView::Ok => ("ok", '✓'),
@@ -207,7 +207,7 @@ pub fn bars(bars: &[Bar], frame: &Frame, now_us: u64) -> (Vec<Stroke>, Vec<Label
         if !frame.touches(Window::new(bar.invoked_us, to_us)) {
             continue;
         }
-        let (name, letter) = fate(bar);
+        let (name, letter) = ending(bar);
         let class = format!("bar {name}");
         let y = frame.y(bar.client);
         let left = frame.x(bar.invoked_us).max(-4.0);

@@ -7,7 +7,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::causality::{Cone, Relation};
-use lockstep_core::lab::sheet::{Arrow, Dot, DotKind, End, Sheet};
+use lockstep_core::lab::timeline_data::{Arrow, Dot, DotKind, End, TimelineData};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
@@ -96,7 +96,7 @@ pub struct Input<'a> {
     pub frame: Frame,
     /// The messages of that branch and time, where they were read; see
     /// [`crate::timeline::reading`].
-    pub sheet: Option<&'a Sheet>,
+    pub timeline_data: Option<&'a TimelineData>,
     /// Which messages are drawn.
     pub filter: Filter,
     /// What is selected, and when and where it happened, where it is an event.
@@ -114,13 +114,17 @@ pub struct Input<'a> {
 #[cfg(test)]
 impl<'a> Input<'a> {
     /// The first branch in a frame, with all messages, and nothing that stands out.
-    pub fn plain(session: &'a Session, frame: Frame, sheet: Option<&'a Sheet>) -> Self {
+    pub fn plain(
+        session: &'a Session,
+        frame: Frame,
+        timeline_data: Option<&'a TimelineData>,
+    ) -> Self {
         Self {
             session,
             line: 0,
             branch: 0,
             frame,
-            sheet,
+            timeline_data,
             filter: Filter::ALL,
             selection: None,
             selected_at: None,
@@ -177,14 +181,15 @@ pub struct Picture {
 #[must_use]
 pub fn picture(input: &Input<'_>) -> Picture {
     let (mut strokes, labels) = backdrop(input);
-    if let Some(sheet) = input.sheet {
+    if let Some(timeline_data) = input.timeline_data {
         let Input { frame, filter, .. } = *input;
-        let arrows = drawn(sheet, &frame, filter);
-        let crowded = is_crowded(drawn(sheet, &frame, filter).count(), f64::from(frame.width));
-        strokes.extend(messages(input, arrows, dots(sheet, &frame, filter), crowded));
+        let arrows = drawn(timeline_data, &frame, filter);
+        let crowded =
+            is_crowded(drawn(timeline_data, &frame, filter).count(), f64::from(frame.width));
+        strokes.extend(messages(input, arrows, dots(timeline_data, &frame, filter), crowded));
     }
     strokes.extend(foreground(input));
-    Picture { frame: input.frame, strokes, labels, dense: input.sheet.is_none() }
+    Picture { frame: input.frame, strokes, labels, dense: input.timeline_data.is_none() }
 }
 
 /// Whether messages are too dense for separate marks at their ends: then the ends are dots, and
@@ -197,14 +202,14 @@ pub fn is_crowded(messages: usize, width: f64) -> bool {
 /// What lies behind the messages: lanes, columns, and the operations of clients.
 #[must_use]
 pub fn backdrop(input: &Input<'_>) -> (Vec<Stroke>, Vec<Label>) {
-    let Input { session, branch, frame, sheet, .. } = *input;
+    let Input { session, branch, frame, timeline_data, .. } = *input;
     let edge_us = session.branch_edge(branch).time_us;
     let mut strokes = states(input);
-    if sheet.is_none() {
+    if timeline_data.is_none() {
         strokes.extend(lanes::columns(session.density(branch), &frame));
     }
-    let (bars, labels) = match sheet {
-        Some(sheet) => lanes::bars(sheet.bars(), &frame, edge_us),
+    let (bars, labels) = match timeline_data {
+        Some(timeline_data) => lanes::bars(timeline_data.bars(), &frame, edge_us),
         None => {
             let bars = session.bars(branch, frame.window(), frame.stretch_us(lanes::SLOT));
             lanes::bars(&bars, &frame, session.bars_until_us(branch))
@@ -233,7 +238,8 @@ pub fn states(input: &Input<'_>) -> Vec<Stroke> {
 /// What lies over the messages: what is selected, and what is pointed at.
 #[must_use]
 pub fn foreground(input: &Input<'_>) -> Vec<Stroke> {
-    let mut strokes = input.sheet.map_or_else(Vec::new, |sheet| pointed_at(input, sheet));
+    let mut strokes =
+        input.timeline_data.map_or_else(Vec::new, |timeline_data| pointed_at(input, timeline_data));
     if let Some((time_us, node)) = input.selected_at {
         let mut path = String::new();
         let at = (input.frame.x(time_us), input.frame.y(node));
@@ -263,35 +269,35 @@ pub fn ends(arrow: &Arrow, frame: &Frame, edge_us: u64) -> [(f64, f64); 2] {
 /// Until when the messages on their way at the end of a sheet are known to be: up to the edge where
 /// nothing has happened since.
 #[must_use]
-pub fn known_until_us(session: &Session, sheet: &Sheet) -> u64 {
-    let branch = sheet.branch();
-    if sheet.last() >= session.edge_steps(branch) {
+pub fn known_until_us(session: &Session, timeline_data: &TimelineData) -> u64 {
+    let branch = timeline_data.branch();
+    if timeline_data.last() >= session.edge_steps(branch) {
         session.branch_edge(branch).time_us
     } else {
-        sheet.end_us()
+        timeline_data.end_us()
     }
 }
 
 /// Every message of a sheet that is drawn in a frame.
 pub fn drawn<'a>(
-    sheet: &'a Sheet,
+    timeline_data: &'a TimelineData,
     frame: &'a Frame,
     filter: Filter,
 ) -> impl Iterator<Item = &'a Arrow> {
     // Arrows lie in the order of their ends: those that ended before the frame are leapt over.
-    let first = sheet.arrows().partition_point(|arrow| arrow.end_us < frame.from_us);
-    let all = sheet.arrows()[first..].iter().chain(sheet.flying());
+    let first = timeline_data.arrows().partition_point(|arrow| arrow.end_us < frame.from_us);
+    let all = timeline_data.arrows()[first..].iter().chain(timeline_data.flying());
     all.filter(move |arrow| filter.shows(arrow) && arrow.sent_us <= frame.to_us)
 }
 
 /// Every dot of a sheet that is drawn in a frame.
 pub fn dots<'a>(
-    sheet: &'a Sheet,
+    timeline_data: &'a TimelineData,
     frame: &'a Frame,
     filter: Filter,
 ) -> impl Iterator<Item = &'a Dot> {
-    let first = sheet.dots().partition_point(|dot| dot.time_us < frame.from_us);
-    let within = sheet.dots()[first..].iter().take_while(|dot| dot.time_us <= frame.to_us);
+    let first = timeline_data.dots().partition_point(|dot| dot.time_us < frame.from_us);
+    let within = timeline_data.dots()[first..].iter().take_while(|dot| dot.time_us <= frame.to_us);
     within.filter(move |dot| dot.kind != DotKind::Beat || filter.has(Group::Beats))
 }
 
@@ -303,7 +309,8 @@ pub fn messages<'a>(
     dots: impl Iterator<Item = &'a Dot>,
     crowded: bool,
 ) -> Vec<Stroke> {
-    let until_us = input.sheet.map_or(0, |sheet| known_until_us(input.session, sheet));
+    let until_us =
+        input.timeline_data.map_or(0, |timeline_data| known_until_us(input.session, timeline_data));
     let mut drawing = Drawing::new();
     arrows.for_each(|arrow| drawing.arrow(input, arrow, until_us, crowded));
     dots.for_each(|dot| drawing.dot(input, dot));
@@ -395,15 +402,15 @@ impl Drawing {
 
 /// The message that is selected and the one that is pointed at, over all others: a copy of each has
 /// the same beginning, and is shown too.
-fn pointed_at(input: &Input<'_>, sheet: &Sheet) -> Vec<Stroke> {
-    let until_us = known_until_us(input.session, sheet);
+fn pointed_at(input: &Input<'_>, timeline_data: &TimelineData) -> Vec<Stroke> {
+    let until_us = known_until_us(input.session, timeline_data);
     let selected = match input.selection {
         Some(Selection::Message(id)) => Some(id),
         _ => None,
     };
     let mut strokes = Vec::new();
     for (class, id) in [("picked-message", selected), ("lit-message", input.lit)] {
-        let Some(arrow) = id.and_then(|id| sheet.arrow(id)) else { continue };
+        let Some(arrow) = id.and_then(|id| timeline_data.arrow(id)) else { continue };
         let mut path = String::new();
         let [from, to] = ends(arrow, &input.frame, until_us);
         strokes::line(&mut path, from, to);

@@ -1,7 +1,7 @@
 //! What a picture must be: every message a line, folded, broken and standing out as it should.
 
 use crate::timeline::picture::*;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::raft::view::MessageKind;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
@@ -11,7 +11,7 @@ const END_US: u64 = 1_000_000;
 
 /// A second of three servers on a network that loses and doubles a lot.
 fn run() -> Session {
-    let mut config = RaftConfig { servers: 3, clients: 1, ..RaftConfig::default() };
+    let mut config = LabConfig { servers: 3, clients: 1, ..LabConfig::default() };
     config.network.loss = Probability::from_parts(1 << 30).expect("a quarter");
     config.network.duplicate = Probability::from_parts(1 << 31).expect("a half");
     let mut session = Session::open(&config, 7, Vec::new());
@@ -19,14 +19,14 @@ fn run() -> Session {
     session
 }
 
-fn sheet(session: &Session) -> Sheet {
-    let mut sheet = Sheet::new(session, 0, 0);
-    assert!(sheet.read(session, session.steps(), u64::MAX));
-    sheet
+fn timeline_data(session: &Session) -> TimelineData {
+    let mut timeline_data = TimelineData::new(session, 0, 0);
+    assert!(timeline_data.read(session, session.steps(), u64::MAX));
+    timeline_data
 }
 
-fn input<'a>(session: &'a Session, sheet: Option<&'a Sheet>) -> Input<'a> {
-    Input::plain(session, Frame::new(Window::new(0, END_US), 1_000, 4, 0), sheet)
+fn input<'a>(session: &'a Session, timeline_data: Option<&'a TimelineData>) -> Input<'a> {
+    Input::plain(session, Frame::new(Window::new(0, END_US), 1_000, 4, 0), timeline_data)
 }
 
 /// How many pieces the paths have whose class begins so.
@@ -38,12 +38,12 @@ fn pieces(picture: &Picture, class: &str) -> usize {
 #[test]
 fn every_message_is_a_line_with_one_end() {
     let session = run();
-    let sheet = sheet(&session);
-    let picture = picture(&input(&session, Some(&sheet)));
-    let messages = sheet.arrows().len() + sheet.flying().len();
+    let timeline_data = timeline_data(&session);
+    let picture = picture(&input(&session, Some(&timeline_data)));
+    let messages = timeline_data.arrows().len() + timeline_data.flying().len();
     assert!(messages > 100, "{messages}");
     assert_eq!(pieces(&picture, "flight"), messages);
-    let lost = sheet.arrows().iter().filter(|arrow| matches!(arrow.end, End::Lost(_)));
+    let lost = timeline_data.arrows().iter().filter(|arrow| matches!(arrow.end, End::Lost(_)));
     let lost = lost.count();
     assert!(lost > 10);
     assert_eq!(pieces(&picture, "broken"), lost);
@@ -61,12 +61,12 @@ fn every_message_is_a_line_with_one_end() {
 #[test]
 fn a_copy_begins_where_the_original_does_and_ends_elsewhere() {
     let session = run();
-    let sheet = sheet(&session);
+    let timeline_data = timeline_data(&session);
     let frame = Frame::new(Window::new(0, END_US), 1_000, 4, 0);
     let mut copies = 0;
-    for copy in sheet.arrows().iter().filter(|arrow| arrow.id.copy > 0) {
+    for copy in timeline_data.arrows().iter().filter(|arrow| arrow.id.copy > 0) {
         let id = MessageId { copy: 0, ..copy.id };
-        let Some(original) = sheet.arrow(id) else { continue };
+        let Some(original) = timeline_data.arrow(id) else { continue };
         let [one, other] = [original, copy].map(|arrow| ends(arrow, &frame, END_US));
         assert_eq!(one[0], other[0]);
         assert_ne!(original.event, copy.event);
@@ -78,9 +78,9 @@ fn a_copy_begins_where_the_original_does_and_ends_elsewhere() {
 #[test]
 fn what_is_lost_breaks_between_the_lanes_and_what_flies_has_come_as_far_as_now() {
     let session = run();
-    let sheet = sheet(&session);
+    let timeline_data = timeline_data(&session);
     let frame = Frame::new(Window::new(0, END_US), 1_000, 4, 0);
-    for arrow in sheet.arrows().iter().chain(sheet.flying()) {
+    for arrow in timeline_data.arrows().iter().chain(timeline_data.flying()) {
         let [from, to] = ends(arrow, &frame, END_US);
         let (from_y, to_y) = (frame.y(arrow.id.from), frame.y(arrow.id.to));
         let share = (to.1 - from.1) / (to_y - from_y);
@@ -96,20 +96,20 @@ fn what_is_lost_breaks_between_the_lanes_and_what_flies_has_come_as_far_as_now()
             End::Held => panic!("nobody holds a message here"),
         }
     }
-    assert!(!sheet.flying().is_empty());
+    assert!(!timeline_data.flying().is_empty());
 }
 
 #[test]
 fn what_agrees_with_a_heartbeat_is_folded_with_it() {
     let session = run();
-    let sheet = sheet(&session);
+    let timeline_data = timeline_data(&session);
     let beats = |kind| {
-        let arrows = sheet.arrows().iter().filter(move |arrow| arrow.kind == kind);
+        let arrows = timeline_data.arrows().iter().filter(move |arrow| arrow.kind == kind);
         arrows.filter(|arrow| arrow.beat).count()
     };
     assert!(beats(MessageKind::Accepted) > 10);
     let filter = Filter::default();
-    let folded = picture(&Input { filter, ..input(&session, Some(&sheet)) });
+    let folded = picture(&Input { filter, ..input(&session, Some(&timeline_data)) });
     assert_eq!(pieces(&folded, "flight heartbeat"), 0);
     assert_eq!(pieces(&folded, "flight accepted"), 0, "nothing else is acknowledged here");
     assert!(pieces(&folded, "flight vote-request") > 0);
@@ -118,22 +118,22 @@ fn what_agrees_with_a_heartbeat_is_folded_with_it() {
 #[test]
 fn what_stands_out_lies_on_paths_of_its_own() {
     let session = run();
-    let sheet = sheet(&session);
+    let timeline_data = timeline_data(&session);
     let events = session.events(1, session.steps());
     let cone = Cone::of(&events, events[events.len() / 2].id).expect("the event is among them");
     let cone = Some(&cone);
-    let picture = picture(&Input { cone, ..input(&session, Some(&sheet)) });
+    let picture = picture(&Input { cone, ..input(&session, Some(&timeline_data)) });
     let with = |name: &str| {
         let classes = picture.strokes.iter().map(|stroke| &stroke.class);
         classes.filter(|class| class.ends_with(name)).count()
     };
     assert!(with(" past") > 2 && with(" future") > 2 && with(" concurrent") > 0);
-    let messages = sheet.arrows().len() + sheet.flying().len();
+    let messages = timeline_data.arrows().len() + timeline_data.flying().len();
     assert_eq!(pieces(&picture, "flight"), messages, "nothing is lost by that");
 }
 
 #[test]
-fn without_a_sheet_there_are_columns() {
+fn without_timeline_data_there_are_columns() {
     let session = run();
     let picture = picture(&input(&session, None));
     assert!(picture.dense);

@@ -6,64 +6,67 @@
 //! is read on, so that a window which follows the edge costs only what is new.
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::sheet::Sheet;
+use lockstep_core::lab::timeline_data::TimelineData;
 use lockstep_core::sim::time::Window;
 
 /// A window with more steps than this is not drawn message by message.
-pub const MOST_DRAWN: u64 = 6_000;
+pub const MAX_DRAWN: u64 = 6_000;
 /// How many steps before and after the window are read, at most.
 const MARGIN: u64 = 1_000;
 
 /// The messages of a window, as far as they have been read.
 #[derive(Clone, Debug, Default)]
 pub struct Reading {
-    shown: Option<Sheet>,
-    coming: Option<Sheet>,
+    shown: Option<TimelineData>,
+    coming: Option<TimelineData>,
 }
 
 impl Reading {
     /// What can be drawn.
     #[must_use]
-    pub const fn sheet(&self) -> Option<&Sheet> {
+    pub const fn timeline_data(&self) -> Option<&TimelineData> {
         self.shown.as_ref()
     }
 
     /// Brings what a window of a branch holds, by at most `most` steps of work. `true`: there is
     /// more to be brought.
     pub fn work(&mut self, session: &Session, branch: usize, window: Window, most: u64) -> bool {
-        let is_old =
-            |sheet: &mut Sheet| (sheet.branch(), sheet.revision()) != (branch, session.revision());
+        let is_old = |timeline_data: &mut TimelineData| {
+            (timeline_data.branch(), timeline_data.revision()) != (branch, session.revision())
+        };
         self.shown.take_if(is_old);
         self.coming.take_if(is_old);
         let density = session.density(branch);
         let edge = session.edge_steps(branch);
         let first = density.steps_before(window.from_us).min(edge) + 1;
         let last = density.steps_until(window.to_us).min(edge);
-        if last.saturating_sub(first) > MOST_DRAWN {
+        if last.saturating_sub(first) > MAX_DRAWN {
             *self = Self::default();
             return false;
         }
-        if let Some(sheet) = &mut self.shown
-            && sheet.first() <= first
-            && sheet.last() + 1 >= first
+        if let Some(timeline_data) = &mut self.shown
+            && timeline_data.first() <= first
+            && timeline_data.last() + 1 >= first
         {
             self.coming = None;
-            let done = sheet.last() >= last || sheet.read(session, last, most);
+            let done = timeline_data.last() >= last || timeline_data.read(session, last, most);
             // What was left far behind is let go of, now and then.
-            if sheet.first() + MOST_DRAWN < first {
-                sheet.forget_before(first.saturating_sub(MARGIN));
+            if timeline_data.first() + MAX_DRAWN < first {
+                timeline_data.forget_before(first.saturating_sub(MARGIN));
             }
             return !done;
         }
         // What is shown meanwhile must have something to do with the window.
-        self.shown.take_if(|sheet| sheet.first() > last || sheet.last() < first);
-        let is_off =
-            |sheet: &mut Sheet| sheet.first() > first || sheet.first() + MOST_DRAWN < first;
+        self.shown
+            .take_if(|timeline_data| timeline_data.first() > last || timeline_data.last() < first);
+        let is_off = |timeline_data: &mut TimelineData| {
+            timeline_data.first() > first || timeline_data.first() + MAX_DRAWN < first
+        };
         self.coming.take_if(is_off);
         let margin = (last.saturating_sub(first) / 2).min(MARGIN);
-        let coming = self
-            .coming
-            .get_or_insert_with(|| Sheet::new(session, branch, first.saturating_sub(margin)));
+        let coming = self.coming.get_or_insert_with(|| {
+            TimelineData::new(session, branch, first.saturating_sub(margin))
+        });
         let done = coming.read(session, (last + margin).min(edge), most);
         if done || coming.last() >= last {
             self.shown = self.coming.take();
@@ -76,7 +79,7 @@ impl Reading {
 mod tests {
     use super::*;
     use lockstep_core::bench;
-    use lockstep_core::lab::sheet::Arrow;
+    use lockstep_core::lab::timeline_data::Arrow;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
 
@@ -86,9 +89,9 @@ mod tests {
         session
     }
 
-    fn within(sheet: &Sheet, window: Window) -> Vec<Arrow> {
+    fn within(timeline_data: &TimelineData, window: Window) -> Vec<Arrow> {
         let ended = |arrow: &&Arrow| (window.from_us..=window.to_us).contains(&arrow.end_us);
-        sheet.arrows().iter().filter(ended).copied().collect()
+        timeline_data.arrows().iter().filter(ended).copied().collect()
     }
 
     fn settle(reading: &mut Reading, session: &Session, window: Window, most: u64) -> usize {
@@ -102,10 +105,10 @@ mod tests {
         let window = Window::new(end_us / 2, end_us / 2 + end_us / 10);
         let mut reading = Reading::default();
         assert!(settle(&mut reading, &session, window, 500) > 3, "it took several slices");
-        let mut whole = Sheet::new(&session, 0, 0);
+        let mut whole = TimelineData::new(&session, 0, 0);
         assert!(whole.read(&session, 20_000, u64::MAX));
-        let sheet = reading.sheet().expect("few enough to be drawn");
-        let (found, expected) = (within(sheet, window), within(&whole, window));
+        let timeline_data = reading.timeline_data().expect("few enough to be drawn");
+        let (found, expected) = (within(timeline_data, window), within(&whole, window));
         assert!(expected.len() > 100);
         assert_eq!(found.len(), expected.len());
         for (found, expected) in found.iter().zip(&expected) {
@@ -121,7 +124,7 @@ mod tests {
         let session = run(20_000);
         let mut reading = Reading::default();
         assert!(!reading.work(&session, 0, Window::new(0, session.moment().time_us), 500));
-        assert!(reading.sheet().is_none());
+        assert!(reading.timeline_data().is_none());
     }
 
     #[test]
@@ -140,8 +143,12 @@ mod tests {
             // Far less than the steps of a window, let alone those since the keyframe.
             assert!(!reading.work(&session, 0, window(&session), 200));
         }
-        let sheet = reading.sheet().expect("few enough to be drawn");
-        assert_eq!(sheet.last(), session.steps());
-        assert!(session.steps() - sheet.first() <= 2 * MOST_DRAWN + MARGIN, "{}", sheet.first());
+        let timeline_data = reading.timeline_data().expect("few enough to be drawn");
+        assert_eq!(timeline_data.last(), session.steps());
+        assert!(
+            session.steps() - timeline_data.first() <= 2 * MAX_DRAWN + MARGIN,
+            "{}",
+            timeline_data.first()
+        );
     }
 }

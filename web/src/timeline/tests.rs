@@ -3,7 +3,7 @@
 use lockstep_core::bench;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::raft::view::MessageKind;
-use lockstep_core::lab::sheet::{Arrow, End};
+use lockstep_core::lab::timeline_data::{Arrow, End};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Window;
 
@@ -60,10 +60,10 @@ fn press(model: &mut Model, touch: Touch) {
 
 /// A vote request that arrived, and the middle of its line.
 fn message(model: &Model) -> (Arrow, (f64, f64)) {
-    let sheet = model.timeline.reading.sheet().expect("few messages");
+    let timeline_data = model.timeline.reading.timeline_data().expect("few messages");
     let arrived =
         |arrow: &&Arrow| arrow.kind == MessageKind::VoteRequest && arrow.end == End::Arrived;
-    let arrow = *sheet.arrows().iter().find(arrived).expect("there was an election");
+    let arrow = *timeline_data.arrows().iter().find(arrived).expect("there was an election");
     let [from, to] = ends(&arrow, &frame(model), 0);
     (arrow, (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1)))
 }

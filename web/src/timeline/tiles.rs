@@ -9,7 +9,7 @@ use lockstep_core::sim::time::Window;
 use std::rc::Rc;
 
 use lockstep_core::lab::causality::Counts;
-use lockstep_core::lab::sheet::{Arrow, DotKind, Sheet};
+use lockstep_core::lab::timeline_data::{Arrow, DotKind, TimelineData};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -94,22 +94,22 @@ impl Tiles {
 
     /// Draws what has come, or everything anew where it would look otherwise.
     pub fn update(&mut self, input: &Input<'_>) {
-        let Some(sheet) = input.sheet.filter(|_| input.filter.messages) else {
+        let Some(timeline_data) = input.timeline_data.filter(|_| input.filter.messages) else {
             *self = Self::default();
             return;
         };
-        let look = self.look_of(input, sheet);
+        let look = self.look_of(input, timeline_data);
         if self.look != Some(look) {
             *self = Self { look: Some(look), tiles: Vec::new() };
         }
-        let all = sheet.forgotten() + sheet.arrows().len();
-        let first = sheet.forgotten().div_ceil(FULL);
+        let all = timeline_data.forgotten() + timeline_data.arrows().len();
+        let first = timeline_data.forgotten().div_ceil(FULL);
         self.tiles.retain(|tile| tile.number >= first);
         let full = |tile: &Tile| tile.holds.0 == FULL;
         if self.tiles.last().is_some_and(|tile| !full(tile)) {
             // Drawn again where something has been added: a dot, at least.
-            let last = sheet.arrows().last().map(|arrow| arrow.event);
-            let dot = sheet.dots().last().map(|dot| dot.event);
+            let last = timeline_data.arrows().last().map(|arrow| arrow.event);
+            let dot = timeline_data.dots().last().map(|dot| dot.event);
             if self.tiles.last().is_some_and(|tile| Some(tile.holds.1) >= last.max(dot)) {
                 return;
             }
@@ -118,24 +118,24 @@ impl Tiles {
         let next = self.tiles.last().map_or(first, |tile| tile.number + 1);
         for number in next..=all / FULL {
             let last = number == all / FULL;
-            let from = (number * FULL).max(sheet.forgotten()) - sheet.forgotten();
-            let to = ((number + 1) * FULL).min(all) - sheet.forgotten();
-            self.tiles.push(tile(input, sheet, (number, from, to), look.crowded, last));
+            let from = (number * FULL).max(timeline_data.forgotten()) - timeline_data.forgotten();
+            let to = ((number + 1) * FULL).min(all) - timeline_data.forgotten();
+            self.tiles.push(tile(input, timeline_data, (number, from, to), look.crowded, last));
         }
     }
 
-    fn look_of(&self, input: &Input<'_>, sheet: &Sheet) -> Look {
+    fn look_of(&self, input: &Input<'_>, timeline_data: &TimelineData) -> Look {
         let Input { filter, frame, .. } = *input;
-        let shown = sheet.arrows().iter().filter(|arrow| filter.shows(arrow)).count();
-        let from_us = sheet.arrows().first().map_or(0, |arrow| arrow.end_us);
-        let wide = frame.x(frame.from_us + sheet.end_us().saturating_sub(from_us));
+        let shown = timeline_data.arrows().iter().filter(|arrow| filter.shows(arrow)).count();
+        let from_us = timeline_data.arrows().first().map_or(0, |arrow| arrow.end_us);
+        let wide = frame.x(frame.from_us + timeline_data.end_us().saturating_sub(from_us));
         // What is crowded stays so until there is clearly more room: nothing flickers.
         let before = self.look.is_some_and(|look| look.crowded && look.span_us == frame.span_us());
         let crowded = is_crowded(if before { shown + shown / 2 } else { shown }, wide);
         Look {
-            branch: sheet.branch(),
-            revision: sheet.revision(),
-            origin: sheet.origin(),
+            branch: timeline_data.branch(),
+            revision: timeline_data.revision(),
+            origin: timeline_data.origin(),
             filter,
             span_us: frame.span_us(),
             width: frame.width,
@@ -150,16 +150,16 @@ impl Tiles {
 /// Draws one tile: the messages at these places of the sheet, and the dots since the tile before.
 fn tile(
     input: &Input<'_>,
-    sheet: &Sheet,
+    timeline_data: &TimelineData,
     (number, from, to): (usize, usize, usize),
     crowded: bool,
     last: bool,
 ) -> Tile {
-    let arrows = &sheet.arrows()[from..to];
+    let arrows = &timeline_data.arrows()[from..to];
     let event = |arrow: &Arrow| arrow.event;
-    let after = from.checked_sub(1).map(|before| event(&sheet.arrows()[before]));
+    let after = from.checked_sub(1).map(|before| event(&timeline_data.arrows()[before]));
     let until = arrows.last().map(event).filter(|_| !last);
-    let dots = sheet
+    let dots = timeline_data
         .dots()
         .iter()
         .filter(|dot| Some(dot.event) > after && until.is_none_or(|until| dot.event <= until));
@@ -199,11 +199,11 @@ mod tests {
         strokes.map(|stroke| stroke.path.matches('M').count()).sum()
     }
 
-    fn input<'a>(session: &'a Session, sheet: &'a Sheet, from_us: u64) -> Input<'a> {
+    fn input<'a>(session: &'a Session, timeline_data: &'a TimelineData, from_us: u64) -> Input<'a> {
         Input::plain(
             session,
             Frame::new(Window::new(from_us, from_us + 400_000), 1_000, 7, 0),
-            Some(sheet),
+            Some(timeline_data),
         )
     }
 
@@ -211,34 +211,34 @@ mod tests {
     fn following_draws_each_message_once_and_keeps_what_was_drawn() {
         let mut session = Session::open(&bench::config(), 1, Vec::new());
         session.go(Goal::Steps(2_000));
-        let mut sheet = Sheet::new(&session, 0, 1);
+        let mut timeline_data = TimelineData::new(&session, 0, 1);
         let mut tiles = Tiles::default();
         for _ in 0..100 {
             let next_us = session.moment().time_us + 5_000;
             session.go(Goal::Moment(Moment::after(next_us)));
-            assert!(sheet.read(&session, session.steps(), u64::MAX));
+            assert!(timeline_data.read(&session, session.steps(), u64::MAX));
             let before: Vec<Tile> = tiles.tiles.clone();
-            tiles.update(&input(&session, &sheet, next_us - 300_000));
-            assert_eq!(pieces(&tiles, "flight"), sheet.arrows().len());
+            tiles.update(&input(&session, &timeline_data, next_us - 300_000));
+            assert_eq!(pieces(&tiles, "flight"), timeline_data.arrows().len());
             // All but the last are the very same.
             let kept = before.iter().zip(&tiles.tiles);
             let kept = kept.filter(|(one, other)| Rc::ptr_eq(&one.strokes, &other.strokes));
             assert!(kept.count() + 1 >= before.len());
         }
         assert!(tiles.tiles.len() > 4, "{}", tiles.tiles.len());
-        let all: u32 = sheet.dots().len().try_into().expect("few");
+        let all: u32 = timeline_data.dots().len().try_into().expect("few");
         assert!(all > 10);
-        assert_eq!(pieces(&tiles, "dot"), sheet.dots().len());
+        assert_eq!(pieces(&tiles, "dot"), timeline_data.dots().len());
     }
 
     #[test]
     fn another_look_draws_everything_anew() {
         let mut session = Session::open(&bench::config(), 1, Vec::new());
         session.go(Goal::Steps(2_000));
-        let mut sheet = Sheet::new(&session, 0, 1);
-        assert!(sheet.read(&session, 2_000, u64::MAX));
+        let mut timeline_data = TimelineData::new(&session, 0, 1);
+        assert!(timeline_data.read(&session, 2_000, u64::MAX));
         let mut tiles = Tiles::default();
-        let whole = input(&session, &sheet, 0);
+        let whole = input(&session, &timeline_data, 0);
         tiles.update(&whole);
         let all = pieces(&tiles, "flight");
         tiles.update(&Input { filter: Filter::default(), ..whole });
@@ -254,13 +254,15 @@ mod tests {
     fn what_was_let_go_of_is_not_drawn() {
         let mut session = Session::open(&bench::config(), 1, Vec::new());
         session.go(Goal::Steps(6_000));
-        let mut sheet = Sheet::new(&session, 0, 1);
-        assert!(sheet.read(&session, 6_000, u64::MAX));
+        let mut timeline_data = TimelineData::new(&session, 0, 1);
+        assert!(timeline_data.read(&session, 6_000, u64::MAX));
         let mut tiles = Tiles::default();
-        tiles.update(&input(&session, &sheet, 0));
-        sheet.forget_before(3_000);
-        tiles.update(&input(&session, &sheet, 0));
+        tiles.update(&input(&session, &timeline_data, 0));
+        timeline_data.forget_before(3_000);
+        tiles.update(&input(&session, &timeline_data, 0));
         let drawn = pieces(&tiles, "flight");
-        assert!(drawn <= sheet.arrows().len() && drawn + FULL > sheet.arrows().len());
+        assert!(
+            drawn <= timeline_data.arrows().len() && drawn + FULL > timeline_data.arrows().len()
+        );
     }
 }

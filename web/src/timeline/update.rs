@@ -108,7 +108,8 @@ fn find_message(timeline: &mut Timeline, run: &Run) {
         timeline.gone = None;
         return;
     };
-    let arrow = timeline.reading.sheet().and_then(|sheet| sheet.arrow(id)).copied();
+    let arrow =
+        timeline.reading.timeline_data().and_then(|timeline_data| timeline_data.arrow(id)).copied();
     // It may have been found in a window that was left since.
     let Some(arrow) = arrow.filter(|arrow| arrow.event != arrow.sent) else { return };
     if timeline.gone.as_ref().is_some_and(|(gone, _)| *gone == arrow) {
@@ -168,8 +169,8 @@ fn pan(timeline: &mut Timeline, run: &Run, by_us: f64) {
 
 fn pointed(timeline: &Timeline, run: &Run, frame: &Frame, touch: Touch) -> Option<Hit> {
     let within = touch.y > f64::from(RULER) && touch.y < f64::from(frame.bottom());
-    let sheet = timeline.reading.sheet().filter(|_| within)?;
-    hit(&run.session, sheet, (frame, timeline.filter), (touch.x, touch.y), touch.reach)
+    let timeline_data = timeline.reading.timeline_data().filter(|_| within)?;
+    hit(&run.session, timeline_data, (frame, timeline.filter), (touch.x, touch.y), touch.reach)
 }
 
 fn point_at(timeline: &mut Timeline, run: &mut Run, hit: Option<Hit>) {
@@ -290,11 +291,11 @@ fn walk(timeline: &mut Timeline, run: &Run, by: i8) -> Option<Request> {
         (None, Some(Selection::Node(node))) => (None, Some(node)),
         _ => (None, None),
     };
-    let sheet = timeline.reading.sheet()?;
+    let timeline_data = timeline.reading.timeline_data()?;
     let filter = timeline.filter;
-    let ends = sheet.arrows().iter().filter(|arrow| filter.shows(arrow));
+    let ends = timeline_data.arrows().iter().filter(|arrow| filter.shows(arrow));
     let ends = ends.map(|arrow| (arrow.event, arrow.end_us, arrow.id.to));
-    let dots = sheet.dots().iter().map(|dot| (dot.event, dot.time_us, dot.node));
+    let dots = timeline_data.dots().iter().map(|dot| (dot.event, dot.time_us, dot.node));
     let on_lane = ends.chain(dots).filter(|(.., node)| lane.is_none_or(|lane| lane == *node));
     let next = if by > 0 {
         let later = on_lane.filter(|(event, time_us, _)| match current {
@@ -324,7 +325,8 @@ fn go_to(timeline: &Timeline, run: &mut Run) {
     let event = match run.selection {
         Some(Selection::Event(event)) => Some(event),
         Some(Selection::Message(id)) => {
-            let arrow = timeline.reading.sheet().and_then(|sheet| sheet.arrow(id));
+            let arrow =
+                timeline.reading.timeline_data().and_then(|timeline_data| timeline_data.arrow(id));
             arrow.map(|arrow| arrow.event)
         }
         _ => None,

@@ -222,7 +222,8 @@ fn shared(stroke: &Shared) -> Html {
 fn tiled(Kept { tiles, behind }: &Kept, input: &Input<'_>) -> Html {
     let frame = &input.frame;
     // What lies behind single messages is little, and drawn anew; else it is kept.
-    let (backdrop, labels) = input.sheet.map(|_| picture::backdrop(input)).unwrap_or_default();
+    let (backdrop, labels) =
+        input.timeline_data.map(|_| picture::backdrop(input)).unwrap_or_default();
     let still = |(nth, strokes): (usize, &Rc<[Shared]>)| {
         html! { <g key={nth}><Still strokes={Rc::clone(strokes)} /></g> }
     };
@@ -231,8 +232,8 @@ fn tiled(Kept { tiles, behind }: &Kept, input: &Input<'_>) -> Html {
         let strokes = Rc::clone(&tile.strokes);
         html! { <g key={tile.number} transform={shift}><Still {strokes} /></g> }
     };
-    let sheet = input.sheet.filter(|_| input.filter.messages);
-    let flying = sheet.iter().flat_map(|sheet| sheet.flying());
+    let timeline_data = input.timeline_data.filter(|_| input.filter.messages);
+    let flying = timeline_data.iter().flat_map(|timeline_data| timeline_data.flying());
     let flying = flying.filter(|arrow| input.filter.shows(arrow) && arrow.sent_us <= frame.to_us);
     let flying = picture::messages(input, flying, [].iter(), false);
     html! {

@@ -6,11 +6,11 @@ use web_sys::File;
 use yew::Callback;
 
 /// As much of a file is read as this, in bytes. The core allows less, and says so of a longer one.
-const MOST_READ: f64 = 5_000_000.0;
+const MAX_READ: f64 = 5_000_000.0;
 
 /// Reads a file. One that cannot be read is an empty one.
 pub(crate) fn read(file: &File, done: Callback<Vec<u8>>) {
-    let Ok(start) = file.slice_with_f64_and_f64(0.0, MOST_READ) else { return };
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, MAX_READ) else { return };
     spawn_local(async move {
         let buffer = JsFuture::from(start.array_buffer()).await;
         let bytes = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec());

@@ -6,7 +6,7 @@
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::raft::{Field, RaftConfig, Unit};
+use lockstep_core::lab::raft::{Field, LabConfig, Unit};
 use lockstep_core::scenario::text::{scaled, unscaled};
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::network::{LinkSettings, MessageId};
@@ -127,14 +127,14 @@ impl Measure {
 
 /// The shortest percentage that reads back as so many parts of 2³².
 fn percent(parts: u64) -> String {
-    let spelling = |decimals: u32| {
+    let json_codec = |decimals: u32| {
         let hundred = 100 * 10_u128.pow(decimals);
         let rounded = (u128::from(parts) * hundred + (1 << 31)) >> 32;
         unscaled(u64::try_from(rounded).unwrap_or(u64::MAX), decimals)
     };
     let reads_back = |text: &String| Measure::Chance.read(text) == i64::try_from(parts).ok();
-    let mut spellings = (0..PERCENT_DECIMALS).map(spelling);
-    spellings.find(reads_back).unwrap_or_else(|| spelling(PERCENT_DECIMALS))
+    let mut spellings = (0..PERCENT_DECIMALS).map(json_codec);
+    spellings.find(reads_back).unwrap_or_else(|| json_codec(PERCENT_DECIMALS))
 }
 
 impl Blank {
@@ -196,7 +196,7 @@ impl Blank {
 
 /// A number of a configuration exactly as it was set, with its unit; nothing where there is none.
 #[must_use]
-pub fn as_set(field: Field, config: &RaftConfig) -> String {
+pub fn as_set(field: Field, config: &LabConfig) -> String {
     let blank = Blank::Field(field);
     field.get(config).map_or_else(String::new, |value| {
         format!("{} {}", blank.write(value.cast_signed()), blank.measure().unit())
@@ -247,7 +247,7 @@ impl NumberForm {
     /// A form that asks how all links behave from now on.
     #[must_use]
     pub fn network(now: LinkSettings) -> Self {
-        let config = RaftConfig { network: now, ..RaftConfig::default() };
+        let config = LabConfig { network: now, ..LabConfig::default() };
         let text = |blank: &Blank| match blank {
             Blank::Field(field) => blank.write(field.get(&config).map_or(0, u64::cast_signed)),
             _ => String::new(),
@@ -299,7 +299,7 @@ impl NumberForm {
                 rate.into_iter().chain(jump).collect()
             }
             (asked @ (Asked::Network | Asked::Link { .. }), values) => {
-                let mut config = RaftConfig::default();
+                let mut config = LabConfig::default();
                 for (blank, value) in Asked::Network.blanks().iter().zip(values) {
                     if let Blank::Field(field) = blank {
                         field.set(&mut config, value.unsigned_abs());
@@ -384,7 +384,7 @@ mod tests {
 
     #[test]
     fn what_was_set_is_shown_as_it_was_typed() {
-        let mut config = RaftConfig::default();
+        let mut config = LabConfig::default();
         let mut shown = |field: Field, text: &str| {
             let value = Blank::Field(field).read(text).expect("a number").unsigned_abs();
             field.set(&mut config, value);

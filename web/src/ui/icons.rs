@@ -62,7 +62,7 @@ pub(crate) fn icon_button<A: Clone + 'static>(
 }
 
 /// A state as a small shape: told apart without colour.
-pub(crate) fn state_mark(state: LaneState) -> Html {
+pub(crate) fn state_icon(state: LaneState) -> Html {
     let shape = match state {
         LaneState::Leader => html! { <circle r="5.5" /> },
         LaneState::PreCandidate => html! { <path class="hollow" d="M0-6 4.5 0 0 6-4.5 0z" /> },
@@ -116,7 +116,7 @@ pub(crate) fn message_shape(kind: MessageKind, entries: u64) -> Html {
 }
 
 /// A kind of message as a small picture.
-pub(crate) fn message_mark(kind: MessageKind, entries: u64) -> Html {
+pub(crate) fn message_icon(kind: MessageKind, entries: u64) -> Html {
     html! {
         <svg
             class={classes!("mark", "message", look(kind).class)}

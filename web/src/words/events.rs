@@ -290,13 +290,13 @@ impl Language {
                 let first = operation.split(';').next().unwrap_or_default();
                 format!("{} {first}", names.name(*node))
             }
-            _ => self.choice_mark(choice).to_owned(),
+            _ => self.choice_icon(choice).to_owned(),
         }
     }
 
     /// The short mark of a choice in the tree of branches.
     #[must_use]
-    pub fn choice_mark(self, choice: &Choice) -> &'static str {
+    pub fn choice_icon(self, choice: &Choice) -> &'static str {
         match choice {
             Choice::Crash(_) => choose!(self, "crash", "mati"),
             Choice::DestroyDisk(_) => choose!(self, "disk lost", "disk hilang"),

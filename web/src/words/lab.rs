@@ -3,7 +3,7 @@
 use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Lab, Names, NodeName};
 use lockstep_core::scenario::gallery::Story;
 
@@ -70,7 +70,7 @@ pub trait LabWords: Sync {
     }
 
     /// Something that is worth going to.
-    fn mark(&self, _: Language, _: OwnMark) -> String {
+    fn mark(&self, _: Language, _: OwnLandmark) -> String {
         String::new()
     }
 

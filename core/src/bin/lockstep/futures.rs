@@ -17,15 +17,15 @@ use std::thread;
 
 use lexopt::{Parser, ValueExt};
 use lockstep_core::lab::Session;
+use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::lab::odds::{Future, Outcome};
-use lockstep_core::lab::weather::{Families, Family};
 use lockstep_core::scenario::Scenario;
 use serde_json::Value;
 
 use super::{Failure, refused, say};
 
 /// For how many steps there can be random faults.
-const MOST_TROUBLE: u64 = 100_000;
+const MAX_TROUBLE: u64 = 100_000;
 
 /// How results are printed.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -90,8 +90,8 @@ fn link(scenario: &Scenario, future: Future, name: &str) -> Option<String> {
 /// For how many steps there are random faults.
 pub(super) fn trouble(option: &str, parser: &mut Parser) -> Result<u64, Failure> {
     let steps = parser.value()?.parse()?;
-    let wrong = format!("{option}: random faults last for at most {MOST_TROUBLE} steps");
-    if steps <= MOST_TROUBLE { Ok(steps) } else { Err(Failure::Input(wrong)) }
+    let wrong = format!("{option}: random faults last for at most {MAX_TROUBLE} steps");
+    if steps <= MAX_TROUBLE { Ok(steps) } else { Err(Failure::Input(wrong)) }
 }
 
 /// The faults that `--faults` allows.

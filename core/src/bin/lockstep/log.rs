@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 use lexopt::{Arg, Parser, ValueExt};
-use lockstep_core::lab::spelling::node_of;
+use lockstep_core::lab::json_codec::node_of;
 use lockstep_core::scenario::{Problem, log_line};
 use regex::Regex;
 use regex_syntax::Error;

@@ -2,7 +2,7 @@
 
 use super::super::address::{Address, Line, Word};
 use super::super::bug::Bug;
-use super::super::event::{CacheEvent, CellMark};
+use super::super::event::{CacheEvent, CellLandmark};
 use super::super::message::Transaction;
 use super::super::note::Note;
 use super::super::operation::{Operation, Outcome};
@@ -72,7 +72,7 @@ impl CacheController {
             _ => CacheEvent::Store,
         };
         if state.is_given_up() && self.cell(state, event) == Cell::Stall {
-            let cell = Some(CellMark::Cache(state, event));
+            let cell = Some(CellLandmark::Cache(state, event));
             outlet.note(Note::Stalled { line, cell });
         }
     }

@@ -3,7 +3,7 @@
 use super::super::address::Line;
 use super::super::assignment::Seat;
 use super::super::bug::Bug;
-use super::super::event::{CacheEvent, CellMark};
+use super::super::event::{CacheEvent, CellLandmark};
 use super::super::message::{Message, Request, What};
 use super::super::note::Note;
 use super::super::outlet::Outlet;
@@ -41,7 +41,7 @@ impl CacheController {
             (_, Cell::Stall) => {
                 self.touched |= line.bit();
                 self.stalled.push((from, message));
-                let cell = event.map(|event| CellMark::Cache(state, event));
+                let cell = event.map(|event| CellLandmark::Cache(state, event));
                 outlet.note(Note::Stalled { line, cell });
             }
             (Some(event), Cell::Do { actions, next }) => {

@@ -5,7 +5,7 @@
 //! only the messages that may have changed since the one before, where those are fewer.
 
 use crate::broker::record::{Id, Turn};
-use crate::broker::ring::MOST_BROKERS;
+use crate::broker::ring::MAX_BROKERS;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::{SharedMap, SharedSet};
 
@@ -23,7 +23,7 @@ pub(super) struct Free {
 pub(super) struct Backlog {
     free: SharedMap<Id, Free>,
     /// The free messages of each owner, in the order of delivery.
-    by_turn: [SharedSet<(Turn, Id)>; MOST_BROKERS],
+    by_turn: [SharedSet<(Turn, Id)>; MAX_BROKERS],
     /// The messages that are not on exactly those brokers to which they belong.
     misplaced: SharedSet<Id>,
 }
@@ -55,7 +55,7 @@ impl Backlog {
         &self,
         before: &Self,
         idled: bool,
-        delivered: &[Option<Turn>; MOST_BROKERS],
+        delivered: &[Option<Turn>; MAX_BROKERS],
     ) -> Option<(Id, NodeId)> {
         let still_free = |id: &Id| {
             let (now, then) = (self.free.get(id)?, before.free.get(id)?);
@@ -82,5 +82,5 @@ pub(super) struct Tracked {
     /// The messages to review at the next look, besides those that brokers have written about.
     pub stale: Vec<Id>,
     /// How many entries of each broker's file the backlog accounts for.
-    pub written: [usize; MOST_BROKERS],
+    pub written: [usize; MAX_BROKERS],
 }

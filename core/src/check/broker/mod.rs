@@ -10,8 +10,8 @@
 //! or frozen while the others went on.
 
 mod backlog;
-mod calm;
 mod disks;
+mod fault_free;
 mod message;
 mod monitor;
 

@@ -7,7 +7,7 @@
 
 use super::monitor::CacheMonitor;
 use super::record::LineRecord;
-use crate::cache::address::{Address, Line, MOST_WORDS, Word, Words};
+use crate::cache::address::{Address, Line, MAX_WORDS, Word, Words};
 use crate::cache::state::{CacheState, DirectoryState};
 use crate::cache::table::Interconnect;
 use crate::check::Failure;
@@ -88,7 +88,7 @@ impl LineRecord {
         line: Line,
         words: &Words,
     ) -> Option<Evidence> {
-        let word = (0..MOST_WORDS).find(|word| words.get(*word) != self.words.get(*word))?;
+        let word = (0..MAX_WORDS).find(|word| words.get(*word) != self.words.get(*word))?;
         let (found, written) = (words.get(word), self.words.get(word));
         Some(Evidence::Value { seen, node, address: Address { line, word }, found, written })
     }

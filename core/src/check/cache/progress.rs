@@ -37,7 +37,7 @@ const GRACE_US: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Progress {
     /// Since when the network is whole, in microseconds; `None`: it is not.
-    calm_us: Option<u64>,
+    fault_free_us: Option<u64>,
     bound_us: u64,
     /// When to look again.
     look_us: u64,
@@ -52,13 +52,13 @@ impl Progress {
         now_us: u64,
         caches: usize,
     ) {
-        let is_calm = is_well && !now.hurries();
-        self.calm_us = is_calm.then_some(now_us.max(now.arrived_us));
+        let is_fault_free = is_well && !now.hurries();
+        self.fault_free_us = is_fault_free.then_some(now_us.max(now.arrived_us));
         self.bound_us = BOUND * caches as u64 * now.slowest_us
             + REPEATED * now.repeats_us
             + LEASES * now.lease_us
             + GRACE_US;
-        self.look_us = self.calm_us.unwrap_or(now_us);
+        self.look_us = self.fault_free_us.unwrap_or(now_us);
     }
 
     /// Whether to look who has waited too long.
@@ -67,13 +67,13 @@ impl Progress {
     }
 
     /// Whether the network is whole.
-    pub(super) const fn is_calm(&self) -> bool {
-        self.calm_us.is_some()
+    pub(super) const fn is_fault_free(&self) -> bool {
+        self.fault_free_us.is_some()
     }
 
     /// Whether who waits since then has waited since before the network was whole.
     pub(super) fn is_old(&self, since_us: u64) -> bool {
-        self.calm_us.is_some_and(|calm_us| since_us < calm_us)
+        self.fault_free_us.is_some_and(|fault_free_us| since_us < fault_free_us)
     }
 
     /// Whether everybody was answered at some time while the network was whole.
@@ -83,7 +83,7 @@ impl Progress {
 
     /// Something was answered.
     pub(super) const fn answered(&mut self) {
-        self.reached |= self.calm_us.is_some();
+        self.reached |= self.fault_free_us.is_some();
     }
 
     /// Looks who waits: since when each does, in microseconds. Who has waited too long?
@@ -92,12 +92,12 @@ impl Progress {
         now_us: u64,
         waits: impl Iterator<Item = Option<u64>>,
     ) -> Option<usize> {
-        let calm_us = self.calm_us.unwrap_or(0);
+        let fault_free_us = self.fault_free_us.unwrap_or(0);
         self.look_us = now_us + self.bound_us;
         let mut late = None;
         for (place, since_us) in waits.enumerate() {
             let Some(since_us) = since_us else { continue };
-            let until_us = since_us.max(calm_us) + self.bound_us;
+            let until_us = since_us.max(fault_free_us) + self.bound_us;
             if now_us > until_us {
                 late = late.or(Some(place));
             } else {

@@ -17,7 +17,7 @@ use super::verdict::Tie;
 use crate::sim::order::arrange;
 
 /// How many steps may go into making a cycle short, for one location.
-const MOST_STEPS: u64 = 20_000_000;
+const MAX_STEPS: u64 = 20_000_000;
 
 /// The chains in an order that fits.
 ///
@@ -145,7 +145,7 @@ fn shortest(blocks: &Blocks<'_>, cyclic: &BTreeSet<usize>) -> Contradiction {
     let mut steps = 0;
     let mut is_least = true;
     for start in cyclic.iter().copied() {
-        if found.is_some() && steps >= MOST_STEPS {
+        if found.is_some() && steps >= MAX_STEPS {
             is_least = false;
             break;
         }

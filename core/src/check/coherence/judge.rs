@@ -10,7 +10,7 @@ use super::blocks::{Answer, Contradiction, ask};
 use super::location::{Effect, Event, Location, locations};
 use super::memory::Memory;
 use super::search::{Outcome, Search};
-use super::verdict::{Conviction, Link, Shape, Tie, Verdict};
+use super::verdict::{Link, Shape, Tie, Verdict, Violation};
 use crate::check::linearizability::Operation;
 
 /// What is left of a location that has no order, while it is thinned out.
@@ -40,7 +40,7 @@ enum Stage {
 pub struct Judge {
     locations: Vec<Location>,
     ambiguous: Vec<usize>,
-    least: Option<Conviction>,
+    least: Option<Violation>,
     stage: Stage,
     search: Search,
     budget: u64,
@@ -109,7 +109,7 @@ impl Judge {
     fn ask(&mut self, number: usize) -> u64 {
         let Some(location) = self.locations.get(number) else {
             match self.least.take() {
-                Some(conviction) => self.verdict = Some(Verdict::NotCoherent(conviction)),
+                Some(violation) => self.verdict = Some(Verdict::NotCoherent(violation)),
                 None => self.begin(0),
             }
             return 1;
@@ -120,7 +120,7 @@ impl Judge {
             Answer::Contradiction(contradiction) => {
                 let most = self.least.as_ref().map_or(usize::MAX, |least| least.cycle.len());
                 if contradiction.cycle.len() < most {
-                    self.least = Some(convict(location, contradiction));
+                    self.least = Some(detect(location, contradiction));
                 }
             }
         }
@@ -206,7 +206,7 @@ impl Judge {
         let Stage::Thinning(number, thinning) = &self.stage else { return };
         let location = &self.locations[*number];
         let link = |at: &usize| Link { operation: location.events[*at].place, tie: Tie::Unordered };
-        self.verdict = Some(Verdict::NotCoherent(Conviction {
+        self.verdict = Some(Verdict::NotCoherent(Violation {
             address: location.address.clone(),
             shape: Shape::Unordered,
             cycle: thinning.asked.iter().map(link).collect(),
@@ -228,7 +228,7 @@ const fn excuse(event: Event, process: usize) -> Option<Event> {
 }
 
 /// Says of what shape a contradiction is.
-fn convict(location: &Location, contradiction: Contradiction) -> Conviction {
+fn detect(location: &Location, contradiction: Contradiction) -> Violation {
     let Contradiction { mut cycle, shape, sources, is_least } = contradiction;
     let first = (0..cycle.len()).min_by_key(|at| cycle[*at].0);
     cycle.rotate_left(first.unwrap_or(0));
@@ -248,7 +248,7 @@ fn convict(location: &Location, contradiction: Contradiction) -> Conviction {
         }
     });
     let link = |(at, tie): &(usize, Tie)| Link { operation: event(*at).place, tie: *tie };
-    Conviction {
+    Violation {
         address: location.address.clone(),
         shape,
         cycle: cycle.iter().map(link).collect(),

@@ -30,7 +30,7 @@
 //! answered may have been done at any time after what its process had done before, or never; if
 //! somebody saw its value, it was done.
 //!
-//! **A conviction** ([`Conviction`]) is the shortest cycle: operations each of which must come
+//! **A conviction** ([`Violation`]) is the shortest cycle: operations each of which must come
 //! before the next, and the last before the first. It has the name of its shape (Herding cats,
 //! fig. 6: CoWW, CoRW, CoWR, CoRR), after the two operations of one process that came last and do
 //! not fit to what had been seen before.
@@ -45,4 +45,4 @@ mod verdict;
 
 pub use judge::{Judge, judge};
 pub use memory::{Memory, MemoryAction, MemoryAnswer};
-pub use verdict::{Conviction, Link, Shape, Tie, Verdict};
+pub use verdict::{Link, Shape, Tie, Verdict, Violation};

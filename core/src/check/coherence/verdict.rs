@@ -8,7 +8,7 @@ pub enum Verdict {
     /// Each location has an order.
     Coherent,
     /// A location has none.
-    NotCoherent(Conviction),
+    NotCoherent(Violation),
     /// The budget was spent before either was known.
     Undecided,
 }
@@ -27,7 +27,7 @@ impl Verdict {
 
 /// What shows that a history is not coherent. Operations are named by their places in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conviction {
+pub struct Violation {
     /// The location that has no order.
     pub address: Text,
     /// What kind of contradiction it is.

@@ -8,7 +8,7 @@
 //! The record of these checks is their own. They see each message as it arrives, read the time from
 //! the clock of the node to which it comes, and work out by themselves what the node should think.
 //!
-//! - `calm`: what must have come about by the end of a calm;
+//! - `fault_free`: what must have come about by the end of a calm;
 //! - `disks`: when slow disks excuse a wrong opinion;
 //! - `beats`: what is made of heartbeats;
 //! - `intervals`: how long a silence may last, worked out a second time;
@@ -20,9 +20,9 @@
 //! - `look`: what these parts are shown, and how they report a failed check.
 
 mod beats;
-mod calm;
 mod conduct;
 mod disks;
+mod fault_free;
 mod intervals;
 mod look;
 mod monitor;
@@ -118,7 +118,7 @@ impl DetectorCheck {
     ];
 
     /// Those that are made at the end of a calm: the first ones.
-    const IN_CALM: [Self; 3] = [Self::DownFound, Self::LivingTrusted, Self::OneView];
+    const WHILE_FAULT_FREE: [Self; 3] = [Self::DownFound, Self::LivingTrusted, Self::OneView];
 
     /// Whether a detector promises it. φ does not promise to trust whoever runs, and a connection
     /// says nothing on datagrams.

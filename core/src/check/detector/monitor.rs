@@ -2,8 +2,8 @@
 
 use super::DetectorCheck;
 use super::beats::{SeenBeats, Trace};
-use super::calm::Calm;
 use super::conduct::{self, KeptNumbers, Pulse};
+use super::fault_free::FaultFree;
 use super::look::{Arrival, Look};
 use super::news;
 use super::record::Record;
@@ -58,9 +58,9 @@ pub struct DetectorMonitor {
     arrival: Option<Arrival>,
     /// By group and node: the highest incarnation that the node has used.
     used: [Vec<u32>; 2],
-    calm: Calm,
+    fault_free: FaultFree,
     was_judged: bool,
-    /// Which of [`DetectorCheck::IN_CALM`] somebody had promised at the end of a calm.
+    /// Which of [`DetectorCheck::WHILE_FAULT_FREE`] somebody had promised at the end of a calm.
     promised: [bool; 3],
     /// Whether a setting was changed in the run.
     was_set: bool,
@@ -128,7 +128,7 @@ impl DetectorMonitor {
     /// Whether there is a calm that has not lasted long enough to be judged.
     #[must_use]
     pub const fn is_settling(&self) -> bool {
-        self.calm.is_calm && !self.was_judged
+        self.fault_free.is_fault_free && !self.was_judged
     }
 
     /// A setting is changed in the next step.
@@ -162,7 +162,7 @@ impl DetectorMonitor {
                 if is_stuck(node) { self.stuck.with(node) } else { self.stuck.without(node) };
         }
         if stepped.meddled || turned.is_some() {
-            self.calm = Calm::after(self.calm, world, &of);
+            self.fault_free = FaultFree::after(self.fault_free, world, &of);
         }
         match stepped.node {
             Some(node) => self.look(node, stepped.meddled, world, &of, &packet),
@@ -171,10 +171,10 @@ impl DetectorMonitor {
                 nodes.for_each(|node| self.look(node, true, world, &of, &packet));
             }
         }
-        if self.calm.is_calm && world.now_us() >= self.calm.due_us {
+        if self.fault_free.is_fault_free && world.now_us() >= self.fault_free.due_us {
             self.judge(world, &of);
             // One look is enough as long as nobody meddles.
-            (self.calm.due_us, self.was_judged) = (u64::MAX, true);
+            (self.fault_free.due_us, self.was_judged) = (u64::MAX, true);
         }
     }
 
@@ -239,9 +239,9 @@ impl DetectorMonitor {
             self.has_groups = true;
             let seen = seen.get_or_insert_with(|| SeenGroup::new(group, &look));
             if look.features.kept_number && member.incarnation() > seen.incarnation() {
-                self.calm.stalls.raised_us = Some(world.now_us());
+                self.fault_free.stalls.raised_us = Some(world.now_us());
             }
-            let reachable = || reachable(&self.calm, world, node);
+            let reachable = || reachable(&self.fault_free, world, node);
             let changed = seen.look(&mut look, used, &reachable);
             // What waits for the disk cannot be seen to leave.
             if seat.disk.is_behind() {
@@ -260,7 +260,9 @@ impl DetectorMonitor {
             let features = &node.setup().features;
             let since_us = world.now_us().saturating_sub(AFTERMATH * features.period_us);
             let missing = match check {
-                DetectorCheck::DetourFound => self.calm.stalls.excuse_detour(features, since_us),
+                DetectorCheck::DetourFound => {
+                    self.fault_free.stalls.excuse_detour(features, since_us)
+                }
                 _ => None,
             };
             self.findings.fail_unless(missing, check, vec![at, about], (None, None), world);
@@ -282,7 +284,7 @@ impl DetectorMonitor {
                         let is_kept = opinion == Opinion::Alive;
                         (
                             DetectorCheck::LivingTrusted,
-                            promise_to_trust(by, other, &self.calm),
+                            promise_to_trust(by, other, &self.fault_free),
                             is_kept,
                         )
                     } else {
@@ -298,7 +300,7 @@ impl DetectorMonitor {
                         let known = node.group(group).member(*about).claim;
                         let is_kept = known.opinion != Opinion::Forgotten
                             && known.incarnation == other.group(group).incarnation();
-                        let promise = promise_to_trust(by, node, &self.calm);
+                        let promise = promise_to_trust(by, node, &self.fault_free);
                         self.compare(
                             DetectorCheck::OneView,
                             [*at, *about],
@@ -309,7 +311,7 @@ impl DetectorMonitor {
                 }
             }
         }
-        for check in DetectorCheck::IN_CALM {
+        for check in DetectorCheck::WHILE_FAULT_FREE {
             let is_promised =
                 |node: &Node| Detector::ALL.into_iter().any(|by| check.is_of(by) && node.runs(by));
             if nodes.iter().any(|(_, node, up)| *up && is_promised(node)) {
@@ -420,9 +422,9 @@ enum Promise {
 }
 
 /// Whether a detector promises that a node which runs counts as alive in a calm.
-fn promise_to_trust(by: Detector, about: &Node, calm: &Calm) -> Promise {
+fn promise_to_trust(by: Detector, about: &Node, fault_free: &FaultFree) -> Promise {
     let features = &about.setup().features;
-    let slow_disks = calm.stalls.excuse_silence(by, features, calm.since_us);
+    let slow_disks = fault_free.stalls.excuse_silence(by, features, fault_free.since_us);
     let unless_stalled = slow_disks.map_or(Promise::Made, Promise::Without);
     match by {
         _ if !DetectorCheck::LivingTrusted.is_of(by) => Promise::Nothing,
@@ -462,9 +464,9 @@ fn promise_to_find<P: Process>(
 }
 
 /// Whom a node has no reason to accuse: who runs, can be reached, and could be for a while.
-fn reachable<P: Process>(calm: &Calm, world: &World<P>, node: &Node) -> NodeSet {
+fn reachable<P: Process>(fault_free: &FaultFree, world: &World<P>, node: &Node) -> NodeSet {
     let aftermath_us = AFTERMATH * node.setup().features.period_us;
-    if !calm.is_passable || world.now_us() < calm.since_us + aftermath_us {
+    if !fault_free.is_passable || world.now_us() < fault_free.since_us + aftermath_us {
         return NodeSet::EMPTY;
     }
     node.setup().others().filter(|other| world.node(*other).runs()).collect()

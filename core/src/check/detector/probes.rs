@@ -2,7 +2,7 @@
 
 use super::DetectorCheck;
 use super::look::{Look, Said};
-use crate::detector::membership::{MOST_SCORE, Membership};
+use crate::detector::membership::{MAX_SCORE, Membership};
 use crate::detector::message::Speech;
 use crate::sim::process::NodeId;
 
@@ -86,13 +86,13 @@ impl SeenProbes {
         accused: u8,
     ) {
         let before = std::mem::replace(&mut self.score, group.score());
-        let raised = |by: u8| before.saturating_add(by).min(MOST_SCORE);
+        let raised = |by: u8| before.saturating_add(by).min(MAX_SCORE);
         let expected = match ended {
             _ if !group.is_lifeguard() => 0..=0,
             None => raised(accused)..=raised(accused),
             Some(probe) if probe.is_answered => before.saturating_sub(1)..=before.saturating_sub(1),
             // After a pause, helpers may have been asked in this very step.
-            Some(probe) if probe.helpers == 0 => raised(1)..=MOST_SCORE,
+            Some(probe) if probe.helpers == 0 => raised(1)..=MAX_SCORE,
             Some(probe) => {
                 let silent = probe.helpers.saturating_sub(probe.nacks);
                 raised(silent)..=raised(silent)
@@ -115,7 +115,7 @@ impl Probing {
         }
         if look.before.is_some() {
             let period_us = look.features.period_us;
-            let longest_us = period_us * (u64::from(MOST_SCORE) + 1);
+            let longest_us = period_us * (u64::from(MAX_SCORE) + 1);
             let (earliest_us, latest_us) = self.ends_us;
             self.ends_us =
                 (earliest_us.min(look.now_us + period_us), latest_us.min(look.now_us + longest_us));

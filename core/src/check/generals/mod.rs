@@ -8,7 +8,7 @@
 //! the two are is not looked at.
 
 use super::findings::Findings;
-use super::{Assumption, Failure, Kind, MOST_DRIFT_PPM, Verdict};
+use super::{Assumption, Failure, Kind, MAX_DRIFT_PPM, Verdict};
 use crate::generals::General;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::world::World;
@@ -119,7 +119,7 @@ impl GeneralsMonitor {
             Assumption::NodesFailed
         } else if !is_late {
             Assumption::LinksDisorderly
-        } else if world.nodes().iter().any(|node| node.clock.strays(MOST_DRIFT_PPM)) {
+        } else if world.nodes().iter().any(|node| node.clock.strays(MAX_DRIFT_PPM)) {
             Assumption::ClocksStray
         } else {
             Assumption::NetworkSlow

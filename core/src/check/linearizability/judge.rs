@@ -30,7 +30,7 @@ pub enum Verdict {
     /// There is an order.
     Linearizable,
     /// There is none.
-    NotLinearizable(Conviction),
+    NotLinearizable(Violation),
     /// The budget was spent before either was known.
     Undecided,
 }
@@ -49,7 +49,7 @@ impl Verdict {
 
 /// What shows that a history is not linearizable. Operations are named by their places in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conviction {
+pub struct Violation {
     /// The object that it is about, where there are several.
     pub key: Option<Text>,
     /// When the window begins, in the history's time.
@@ -65,7 +65,7 @@ pub struct Conviction {
     pub is_least: bool,
 }
 
-impl Conviction {
+impl Violation {
     /// Of one object, whose operations are given with their places. Where there is no time for the
     /// window to begin at, it begins with the first of them.
     pub(super) fn new<'a, M: Model + 'a>(
@@ -276,9 +276,9 @@ impl<M: Model> Judge<M> {
             Stage::Beginning { ends, high, .. } => {
                 let end = ends[*high];
                 self.known().end = end;
-                self.convict(false);
+                self.detect(false);
             }
-            Stage::Window(_) | Stage::Core(_) => self.convict(false),
+            Stage::Window(_) | Stage::Core(_) => self.detect(false),
         }
     }
 
@@ -419,7 +419,7 @@ impl<M: Model> Judge<M> {
         if let Some(excused) = self.known().asked.get(tried).copied() {
             self.search_window(start, end, Some(excused));
         } else {
-            self.convict(true);
+            self.detect(true);
         }
     }
 
@@ -450,7 +450,7 @@ impl<M: Model> Judge<M> {
         self.search = Search::new(seen.collect(), starts);
     }
 
-    fn convict(&mut self, is_least: bool) {
+    fn detect(&mut self, is_least: bool) {
         if !is_least && !matches!(self.stage, Stage::Core(_)) {
             let asked = self.returned();
             self.known().asked = asked;
@@ -460,7 +460,7 @@ impl<M: Model> Judge<M> {
         let asked = self.case.as_ref().map_or(&[][..], |case| &case.asked);
         let unorderable = asked.iter().map(|place| places[*place]).collect();
         let placed = places.iter().copied().zip(operations);
-        let found = Conviction::new(key.clone(), placed, (start, end), unorderable, is_least);
+        let found = Violation::new(key.clone(), placed, (start, end), unorderable, is_least);
         self.verdict = Some(Verdict::NotLinearizable(found));
     }
 }

@@ -26,7 +26,7 @@
 //! **Time.** Two events of the same instant are taken to be concurrent, since the history does not
 //! order them; but what one client does, it does in order.
 //!
-//! **A conviction** ([`Conviction`]) shows as little as suffices: the shortest beginning of the
+//! **A conviction** ([`Violation`]) shows as little as suffices: the shortest beginning of the
 //! history that has no order; the shortest window at its end that has none either, whatever the
 //! object held before, of all that it ever could have held; and, within that window, the operations
 //! that cannot be ordered even if nothing is asked of all the others. [`mod@judge`] says how they
@@ -45,6 +45,6 @@ mod whole;
 mod zones;
 
 pub use history::Operation;
-pub use judge::{Conviction, Judge, Verdict};
+pub use judge::{Judge, Verdict, Violation};
 pub use model::{Bag, Keyed, Kv, Model, Mutex, Queue, Register};
 pub use whole::{judge, judge_beginning_with};

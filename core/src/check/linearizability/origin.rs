@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::format::Failed;
 use super::history::Operation;
-use super::judge::Conviction;
+use super::judge::Violation;
 use super::model::Model;
 use crate::raft::store::Text;
 
@@ -62,7 +62,7 @@ pub fn unwritten<M: Written>(
     history: &[Operation<M>],
     failed: &[Failed<M>],
     initial: &M::State,
-    found: &Conviction,
+    found: &Violation,
 ) -> Vec<Unwritten> {
     let explain = |place: &usize| {
         let seen = &history[*place];

@@ -1,7 +1,7 @@
 //! Judging a history at once: by zones where they suffice, else by search.
 
 use super::history::{Operation, partition};
-use super::judge::{Conviction, Judge, Verdict};
+use super::judge::{Judge, Verdict, Violation};
 use super::model::Model;
 use super::zones::Zones;
 
@@ -24,7 +24,7 @@ pub fn judge_beginning_with<M: Model>(
         return search(initial, history, budget);
     }
     let mut hard = Vec::new();
-    let mut convicted: Option<(u64, _, _, Zones)> = None;
+    let mut detected: Option<(u64, _, _, Zones)> = None;
     for (key, places) in partition(history) {
         let zones = Zones::new(initial, places.iter().map(|place| (*place, &history[*place])));
         match zones.as_ref().and_then(Zones::is_ordered) {
@@ -33,18 +33,18 @@ pub fn judge_beginning_with<M: Model>(
             Some(false) => {
                 let zones = zones.expect("it was judged by its zones");
                 let end = zones.end();
-                if convicted.as_ref().is_none_or(|(earliest, ..)| end < *earliest) {
-                    convicted = Some((end, key, places, zones));
+                if detected.as_ref().is_none_or(|(earliest, ..)| end < *earliest) {
+                    detected = Some((end, key, places, zones));
                 }
             }
         }
     }
-    if let Some((end, key, places, zones)) = convicted {
+    if let Some((end, key, places, zones)) = detected {
         let found = zones.contradiction(end);
         let operations = places.iter().map(|place| (*place, &history[*place]));
         let span = (found.start, found.end);
-        let conviction = Conviction::new(key, operations, span, found.unorderable, found.is_least);
-        return Verdict::NotLinearizable(conviction);
+        let violation = Violation::new(key, operations, span, found.unorderable, found.is_least);
+        return Verdict::NotLinearizable(violation);
     }
     if hard.len() == history.len() {
         return search(initial, history, budget);
@@ -53,7 +53,7 @@ pub fn judge_beginning_with<M: Model>(
     let rest: Vec<Operation<M>> = hard.iter().map(|place| history[*place].clone()).collect();
     let named = |places: Vec<usize>| places.into_iter().map(|place| hard[place]).collect();
     match search(initial, &rest, budget) {
-        Verdict::NotLinearizable(found) => Verdict::NotLinearizable(Conviction {
+        Verdict::NotLinearizable(found) => Verdict::NotLinearizable(Violation {
             operations: named(found.operations),
             unorderable: named(found.unorderable),
             ..found

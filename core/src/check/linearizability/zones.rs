@@ -42,7 +42,7 @@ struct Step {
 /// Later than every time.
 const NEVER: u64 = u64::MAX;
 /// How many steps may be looked at to find the shortest window.
-const MOST_EFFORT: usize = 20_000_000;
+const MAX_EFFORT: usize = 20_000_000;
 
 /// A part of a history, as somebody sees it who watches for a while.
 #[derive(Clone, Copy, Debug)]
@@ -194,7 +194,7 @@ impl Zones {
             }
             effort += seen.len();
             // Where windows are very long, not every one is tried.
-            back *= if effort > MOST_EFFORT { 2 } else { 1 };
+            back *= if effort > MAX_EFFORT { 2 } else { 1 };
             starts.truncate(starts.len().saturating_sub(back));
         }
         (None, back == 1)

@@ -24,7 +24,7 @@ use crate::sim::shared::SharedList;
 /// How often somebody who waits may be overtaken to break a deadlock. Nothing keeps it from
 /// happening again, to somebody who always waits where others deadlock; but each time takes another
 /// cycle, through it.
-pub const MOST_OVERTAKEN: u32 = 16;
+pub const MAX_OVERTAKEN: u32 = 16;
 
 /// The circumstances of an audit.
 #[derive(Clone, Copy, Debug)]
@@ -292,7 +292,7 @@ impl<'a> Audit<'a> {
         let passed = lock.queue[to + 1..=from].iter_mut();
         for other in passed.filter(|other| !other.mode.is_compatible(mode)) {
             other.overtaken += 1;
-            if other.overtaken > MOST_OVERTAKEN {
+            if other.overtaken > MAX_OVERTAKEN {
                 over = Some(other.owner);
             }
         }

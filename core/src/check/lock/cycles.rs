@@ -162,7 +162,7 @@ impl Deadlocks {
     ) {
         let Some(term) = look.leads else { return };
         let now_us = look.now.moment.time_us;
-        let features = look.steward.features();
+        let features = look.leader_task.features();
         if features.policy == Policy::TimeOut {
             self.excuse();
             return;

@@ -12,16 +12,16 @@
 //! - `times`: whether leases and waits last as long as they should.
 //! - `clients`: whether a client goes by what it is told.
 //! - `cycles`: whether each deadlock is broken.
-//! - `calm`: what is due between clients and tables, once all is left in peace.
+//! - `fault_free`: what is due between clients and tables, once all is left in peace.
 //! - `vault`: mutual exclusion and lost updates, as what the locks protect sees them.
 //! - [`history`]: whether what the clients were told could have come from fenced locks.
 //! - `monitor`: what shows every line to them, and compares the servers.
 
 mod audit;
 mod calls;
-mod calm;
 mod clients;
 mod cycles;
+mod fault_free;
 pub mod history;
 mod monitor;
 mod reasons;
@@ -29,9 +29,9 @@ mod shadow;
 mod times;
 mod vault;
 
-pub use audit::MOST_OVERTAKEN;
-pub use calm::{Asker, Leader, Peace};
+pub use audit::MAX_OVERTAKEN;
 pub use cycles::{Broken, ROUNDS};
+pub use fault_free::{Asker, Leader, Peace};
 pub use monitor::{Circumstances, Entry, LockMonitor, Look, Move, Moved};
 
 use super::Kind;
@@ -62,7 +62,7 @@ pub enum LockCheck {
     /// Nobody waits for a lock that could be granted to it.
     NoLostWakeUp,
     /// Nobody who waits is overtaken by somebody who asked later, but to break a deadlock, and so
-    /// at most [`MOST_OVERTAKEN`] times.
+    /// at most [`MAX_OVERTAKEN`] times.
     Fairness,
     /// A transaction that is tried again after it was aborted is as old as it was.
     AgeKept,

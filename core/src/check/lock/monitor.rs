@@ -12,9 +12,9 @@
 
 use super::audit::{Audit, Setting};
 use super::calls::Meant;
-use super::calm::{Asker, Calm, Leader, Peace};
 use super::clients::Clients;
 use super::cycles::{Broken, Deadlocks, do_span};
+use super::fault_free::{Asker, FaultFree, Leader, Peace};
 use super::shadow::Shadow;
 use super::vault::Guard;
 use super::{Findings, LockCheck};
@@ -22,15 +22,15 @@ use crate::check::{Assumption, Failure, Now, Verdict, Void};
 use crate::lock::client::Client;
 use crate::lock::command::{Action, Answer, Command};
 use crate::lock::journal::{Happening, What};
+use crate::lock::leader_task::LeaderTask;
 use crate::lock::mode::Mode;
-use crate::lock::parcel::{self, Parcel};
+use crate::lock::payload::{self, Payload};
 use crate::lock::policy::{Policy, Victim};
 use crate::lock::setting::Features;
-use crate::lock::steward::Steward;
 use crate::lock::table::LockTable;
 use crate::lock::vault::Vault;
 use crate::lock::{Owner, Place, Token};
-use crate::raft::server::{MOST_SERVERS, PerServer};
+use crate::raft::server::{MAX_SERVERS, PerServer};
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -64,7 +64,7 @@ pub struct Look<'a> {
     /// Its table.
     pub table: &'a LockTable,
     /// Its steward.
-    pub steward: &'a Steward,
+    pub leader_task: &'a LeaderTask,
     /// The entries of its log, as far as it still has them.
     pub entry: &'a dyn Fn(u64) -> Option<Entry<'a>>,
     /// Where the run is.
@@ -217,7 +217,7 @@ pub struct LockMonitor {
     strayed: bool,
     /// Whether somebody else than the youngest ever had to give way.
     ignored_age: bool,
-    calm: Calm,
+    fault_free: FaultFree,
     /// Whether something may have changed since the last step that was no choice.
     changed: bool,
     findings: Findings,
@@ -240,7 +240,7 @@ impl LockMonitor {
             kept: false,
             strayed: false,
             ignored_age: false,
-            calm: Calm::default(),
+            fault_free: FaultFree::default(),
             changed: true,
             findings: Findings::default(),
         }
@@ -252,7 +252,7 @@ impl LockMonitor {
         if check != LockCheck::DeadlockBroken {
             let is_reached = match check {
                 LockCheck::ClientsAgree | LockCheck::DeadFreed | LockCheck::SessionKept => {
-                    self.calm.was_judged()
+                    self.fault_free.was_judged()
                 }
                 _ => true,
             };
@@ -326,7 +326,7 @@ impl LockMonitor {
         self.guard.excuse();
         self.strayed |= circumstances.strays;
         self.ignored_age |= circumstances.ignores_age;
-        self.calm.survey(circumstances.peace.filter(|_| !self.strayed));
+        self.fault_free.survey(circumstances.peace.filter(|_| !self.strayed));
         if circumstances.disks_destroyed {
             self.findings.lose_ground(Assumption::DisksDestroyed);
         }
@@ -367,7 +367,7 @@ impl LockMonitor {
     /// Whether [`Self::look`] should be called now.
     #[must_use]
     pub const fn is_due(&self, now_us: u64) -> bool {
-        self.calm.is_due(now_us)
+        self.fault_free.is_due(now_us)
     }
 
     /// Looks whether clients and tables agree. `leader`: who leads these servers, if anybody does.
@@ -382,7 +382,7 @@ impl LockMonitor {
         let leaders: Option<Vec<Leader>> = leaders.collect();
         let tables = self.groups.iter().map(|group| (&group.shadow, group.applied));
         let tables: Vec<(&Shadow, u64)> = tables.collect();
-        self.calm.look(&tables, leaders, askers, now, &mut self.findings);
+        self.fault_free.look(&tables, leaders, askers, now, &mut self.findings);
     }
 
     fn stray(&self) -> Option<Assumption> {
@@ -405,16 +405,21 @@ impl LockMonitor {
     }
 
     /// Something is about to come to the vault, or from it. It was sent in this step.
-    pub fn foresee_parcel(&mut self, (id, sent_step): (MessageId, u64), parcel: &Parcel, now: Now) {
-        match parcel {
-            Parcel::Issued { resource, token } => self.guard.foresee_token(resource, *token),
-            Parcel::Access { access, .. } => {
+    pub fn foresee_payload(
+        &mut self,
+        (id, sent_step): (MessageId, u64),
+        payload: &Payload,
+        now: Now,
+    ) {
+        match payload {
+            Payload::Issued { resource, token } => self.guard.foresee_token(resource, *token),
+            Payload::Access { access, .. } => {
                 self.guard.foresee_access(id.from, access, now.step + 1)
             }
-            Parcel::Judged { verdict: parcel::Verdict::Unheard { .. }, .. } => {
+            Payload::Judged { verdict: payload::Verdict::Unheard { .. }, .. } => {
                 self.guard.foresee_unheard(id.to, sent_step, now, &mut self.findings);
             }
-            Parcel::Judged { .. } => {}
+            Payload::Judged { .. } => {}
         }
     }
 
@@ -450,7 +455,7 @@ impl LockMonitor {
     /// Looks at a server after a step of it.
     pub fn observe_server(&mut self, look: &Look<'_>) {
         let place = look.server.index();
-        assert!(place < MOST_SERVERS);
+        assert!(place < MAX_SERVERS);
         let mut all = self.groups.iter();
         let Some(at) = all.position(|group| group.servers.contains(look.server)) else { return };
         let group = &mut self.groups[at];

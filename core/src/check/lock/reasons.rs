@@ -20,7 +20,7 @@ use crate::lock::policy::{Policy, Victim};
 use crate::lock::{Owner, Place};
 
 /// A transaction that is not the youngest in its deadlocks must not give way so often.
-const MOST_WRONGED: u32 = 2;
+const MAX_WRONGED: u32 = 2;
 
 /// A lock that somebody has asked for, in the entry that is audited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,7 +102,7 @@ impl Audit<'_> {
                 self.shadow.person(owner).was_cheapest || self.shadow.is_cheapest(owner, victim);
             let person = self.shadow.person(owner);
             person.misjudged += u32::from(!is_right && self.others.is_empty());
-            if person.misjudged >= MOST_WRONGED {
+            if person.misjudged >= MAX_WRONGED {
                 self.fail(LockCheck::PolicyKept, &[owner]);
             }
         }
@@ -113,7 +113,7 @@ impl Audit<'_> {
         }
         let person = self.shadow.person(owner);
         person.wronged += 1;
-        if person.wronged < MOST_WRONGED {
+        if person.wronged < MAX_WRONGED {
             return;
         }
         let missing = self.setting.ignores_age.then_some(Assumption::AgeIgnored);

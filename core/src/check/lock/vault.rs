@@ -17,7 +17,7 @@ use litemap::LiteMap;
 use super::{Findings, LockCheck};
 use crate::check::{Assumption, Now};
 use crate::lock::mode::Mode;
-use crate::lock::parcel::{Access, Verdict};
+use crate::lock::payload::{Access, Verdict};
 use crate::lock::vault::{Accessed, Vault};
 use crate::lock::{Owner, Resource, Token};
 use crate::sim::process::NodeId;

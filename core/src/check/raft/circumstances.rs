@@ -14,7 +14,7 @@
 use super::Findings;
 use super::RaftCheck;
 use super::seen::Look;
-use crate::check::{Assumption, MOST_DRIFT_PPM};
+use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::raft::Participant;
 use crate::raft::server::{Role, Settings};
 use crate::raft::setting::{Features, Reads};
@@ -50,7 +50,7 @@ impl Circumstances {
         } else if self.guarded_since_us.is_none() {
             self.guarded_since_us = Some(world.now_us());
         }
-        self.strayed |= nodes.iter().any(|node| node.clock.strays(MOST_DRIFT_PPM));
+        self.strayed |= nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
         self.changed = true;
     }
 

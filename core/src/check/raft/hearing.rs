@@ -7,11 +7,11 @@
 //! storage before responding to RPCs").
 
 use super::liveness::agree;
-use crate::check::MOST_DRIFT_PPM;
+use crate::check::MAX_DRIFT_PPM;
 use crate::raft::Participant;
 use crate::raft::log::{Index, Term};
 use crate::raft::message::{AppendResult, Message};
-use crate::raft::server::{Durable, MOST_SERVERS, PerServer, Server};
+use crate::raft::server::{Durable, MAX_SERVERS, PerServer, Server};
 use crate::raft::state_machine::StateMachine;
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::node_set::NodeSet;
@@ -69,9 +69,9 @@ pub(super) struct Hearing {
 impl Hearing {
     /// Of these servers.
     pub(super) fn of(servers: NodeSet) -> Self {
-        let count = servers.iter().take(MOST_SERVERS).last().map_or(0, |last| last.index() + 1);
+        let count = servers.iter().take(MAX_SERVERS).last().map_or(0, |last| last.index() + 1);
         Self {
-            heard: vec![PerServer::default(); count.min(MOST_SERVERS)],
+            heard: vec![PerServer::default(); count.min(MAX_SERVERS)],
             leader_us: PerServer::default(),
         }
     }
@@ -102,7 +102,7 @@ impl Hearing {
     /// that runs a little fast.
     pub(super) fn hears_leader<S: StateMachine>(&self, server: &Server<S>, now_us: u64) -> bool {
         let stick_us = server.settings().election_min_us.saturating_sub(1);
-        let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MOST_DRIFT_PPM);
+        let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MAX_DRIFT_PPM);
         self.leader_us[server.id().index()].is_some_and(|heard_us| now_us - heard_us < stick_us)
     }
 

@@ -52,7 +52,7 @@ const RARELY: u64 = 10;
 
 /// A calm that has not led to what it should yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Calm {
+struct FaultFree {
     /// By when it should, in microseconds.
     until_us: u64,
     /// What is missing, so that it need not.
@@ -66,7 +66,7 @@ struct Calm {
     absent: NodeSet,
 }
 
-impl Calm {
+impl FaultFree {
     /// The check that it is for.
     const fn check(&self) -> RaftCheck {
         if self.absent.is_empty() { RaftCheck::Liveness } else { RaftCheck::MajoritySuffices }
@@ -78,10 +78,10 @@ impl Calm {
 pub(super) struct Liveness {
     /// The servers of the cluster: several may share a world.
     watched: NodeSet,
-    calm: Option<Calm>,
+    fault_free: Option<FaultFree>,
     reached: bool,
     /// A calm that has led to what it should, and what is due in it.
-    settled: Option<(Calm, Settled)>,
+    settled: Option<(FaultFree, Settled)>,
     kept: Kept,
     /// Whether it has settled while members were down.
     suffices: bool,
@@ -93,7 +93,7 @@ impl Liveness {
     pub(super) fn of(watched: NodeSet) -> Self {
         Self {
             watched,
-            calm: None,
+            fault_free: None,
             reached: false,
             settled: None,
             kept: Kept::default(),
@@ -120,13 +120,14 @@ impl Liveness {
     /// Whether a step of this node can change anything. Once a cluster has settled, it is nearly
     /// always the leader's steps alone.
     pub(super) fn concerns(&self, node: NodeId, now_us: u64) -> bool {
-        let is_open = |(_, settled): &(Calm, Settled)| settled.concerns(node, now_us);
-        self.calm.is_some() || self.settled.as_ref().is_some_and(is_open)
+        let is_open = |(_, settled): &(FaultFree, Settled)| settled.concerns(node, now_us);
+        self.fault_free.is_some() || self.settled.as_ref().is_some_and(is_open)
     }
 
     /// Whether something must come to be, within a bound, that has not yet.
     pub(super) fn is_settling(&self) -> bool {
-        self.calm.is_some() || self.settled.as_ref().is_some_and(|(_, settled)| settled.is_busy())
+        self.fault_free.is_some()
+            || self.settled.as_ref().is_some_and(|(_, settled)| settled.is_busy())
     }
 
     /// Looks at the world as it begins, after somebody meddled with it, or after its members have
@@ -141,10 +142,10 @@ impl Liveness {
             configuration.members().iter().filter(|member| !world.node(*member).up).collect();
         let members = configuration.members().minus(absent);
         self.settled = None;
-        let is_calm = !world.is_stream_held()
+        let is_fault_free = !world.is_stream_held()
             && (absent.is_empty() || configuration.reached(members))
             && is_in_peace(world, (self.watched, absent), (members, committed), circumstances);
-        self.calm = is_calm.then(|| {
+        self.fault_free = is_fault_free.then(|| {
             let settings = settings(world);
             let bound_us = settings.map_or(0, |settings| BOUND * settings.election_max_us);
             // What was sent before may yet disturb.
@@ -155,7 +156,7 @@ impl Liveness {
             let quiet_us = since_us.max(world.now_us()).max(world.connections_settle_us());
             let network = settings.map(|settings| Network::of(world, (members, absent), settings));
             let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
-            Calm { until_us, missing, target: None, quiet_us, network, absent }
+            FaultFree { until_us, missing, target: None, quiet_us, network, absent }
         });
     }
 
@@ -167,37 +168,41 @@ impl Liveness {
         circumstances: &Circumstances,
         findings: &mut Findings,
     ) {
-        let calm = self.calm.as_ref().or(self.settled.as_ref().map(|(calm, _)| calm));
-        let absent = calm.map_or(NodeSet::EMPTY, |calm| calm.absent);
+        let fault_free =
+            self.fault_free.as_ref().or(self.settled.as_ref().map(|(fault_free, _)| fault_free));
+        let absent = fault_free.map_or(NodeSet::EMPTY, |fault_free| fault_free.absent);
         let members = configuration.members().minus(absent);
         self.observe_settled(world, (members, committed), circumstances, findings);
-        let Some(calm) = &mut self.calm else { return };
-        if has_settled(calm, world, (self.watched, members)) {
-            let calm = *calm;
-            self.reached |= calm.missing.is_none() && absent.is_empty();
-            self.suffices |= calm.missing.is_none() && !absent.is_empty();
-            self.calm = None;
-            let goes_on = calm.missing.is_none() && calm.network.is_regular;
+        let Some(fault_free) = &mut self.fault_free else { return };
+        if has_settled(fault_free, world, (self.watched, members)) {
+            let fault_free = *fault_free;
+            self.reached |= fault_free.missing.is_none() && absent.is_empty();
+            self.suffices |= fault_free.missing.is_none() && !absent.is_empty();
+            self.fault_free = None;
+            let goes_on = fault_free.missing.is_none() && fault_free.network.is_regular;
             self.settled = leader_of(world, self.watched).filter(|_| goes_on).map(|leader| {
-                let times = (world.now_us(), calm.quiet_us);
-                (calm, Settled::under(leader, configuration, (calm.network, absent), times))
+                let times = (world.now_us(), fault_free.quiet_us);
+                (
+                    fault_free,
+                    Settled::under(leader, configuration, (fault_free.network, absent), times),
+                )
             });
-        } else if world.now_us() <= calm.until_us {
+        } else if world.now_us() <= fault_free.until_us {
             // It has time left.
         } else if !is_in_peace(world, (self.watched, absent), (members, committed), circumstances)
             || leaves_somebody_out(world, self.watched, members)
         {
             // A leader began a change meanwhile, and whom it removes disturbs the others, or hears
             // nothing more.
-            self.calm = None;
+            self.fault_free = None;
         } else {
             let leader = leader_of(world, self.watched);
-            let (term, place) = (leader.map(Server::current_term), calm.missing);
+            let (term, place) = (leader.map(Server::current_term), fault_free.missing);
             let stray = |member: &NodeId| leader.is_none_or(|of| !follows(world, *member, of));
             let nodes: Vec<NodeId> = members.iter().filter(stray).collect();
             let nodes = if nodes.is_empty() { members.iter().collect() } else { nodes };
-            findings.fail_unless(place, calm.check(), nodes, (term, None), world);
-            self.calm = None;
+            findings.fail_unless(place, fault_free.check(), nodes, (term, None), world);
+            self.fault_free = None;
         }
     }
 
@@ -208,12 +213,12 @@ impl Liveness {
         circumstances: &Circumstances,
         findings: &mut Findings,
     ) {
-        let Some((calm, settled)) = &mut self.settled else { return };
+        let Some((fault_free, settled)) = &mut self.settled else { return };
         let whom = (self.watched, in_force.0);
         let is_in_peace =
-            || is_in_peace(world, (self.watched, calm.absent), in_force, circumstances);
+            || is_in_peace(world, (self.watched, fault_free.absent), in_force, circumstances);
         // The other checks speak of a cluster in which every member runs.
-        let kept = if calm.absent.is_empty() {
+        let kept = if fault_free.absent.is_empty() {
             &mut self.kept
         } else {
             &mut Kept { leader_stays: true, ..Kept::default() }
@@ -223,8 +228,8 @@ impl Liveness {
             Course::Unsettled => {
                 // It may take as long again, once what was sent before the calm has arrived.
                 let timeout_us = settings(world).map_or(0, |settings| settings.election_max_us);
-                let until_us = world.now_us().max(calm.quiet_us) + BOUND * timeout_us;
-                self.calm = Some(Calm { until_us, target: None, ..*calm });
+                let until_us = world.now_us().max(fault_free.quiet_us) + BOUND * timeout_us;
+                self.fault_free = Some(FaultFree { until_us, target: None, ..*fault_free });
             }
             Course::Broken => {}
         }
@@ -252,10 +257,10 @@ impl Liveness {
 
     /// Notes that a calm has nothing to promise.
     pub(super) fn settle(&self, findings: &mut Findings) {
-        if let Some(calm) = &self.calm
-            && let Some(missing) = calm.missing
+        if let Some(fault_free) = &self.fault_free
+            && let Some(missing) = fault_free.missing
         {
-            findings.void(calm.check(), missing);
+            findings.void(fault_free.check(), missing);
         }
     }
 }
@@ -272,7 +277,7 @@ fn is_in_peace<S: StateMachine>(
     }
     let needed = members.union(coming(world, members, committed));
     let staying = members.minus(leaving(world, members, committed));
-    is_calm(world, (watched.minus(staying), needed), circumstances)
+    is_fault_free(world, (watched.minus(staying), needed), circumstances)
 }
 
 /// Whether a leader goes by a change that removes a member, and cannot commit it: it has no entry
@@ -330,7 +335,7 @@ fn changing<S: StateMachine>(
 /// Whether everybody runs who should, and can reach each other. A server that is no member any
 /// more, or will not be, and does not know it disturbs the others, unless they stick to their
 /// leader.
-fn is_calm<S: StateMachine>(
+fn is_fault_free<S: StateMachine>(
     world: &World<Participant<S>>,
     (others, needed): (NodeSet, NodeSet),
     circumstances: &Circumstances,
@@ -407,7 +412,7 @@ fn follows<S: StateMachine>(
 }
 
 fn has_settled<S: StateMachine>(
-    calm: &mut Calm,
+    fault_free: &mut FaultFree,
     world: &World<Participant<S>>,
     (watched, members): (NodeSet, NodeSet),
 ) -> bool {
@@ -416,16 +421,16 @@ fn has_settled<S: StateMachine>(
         return false;
     }
     let (id, term, log) = (leader.id(), leader.current_term(), leader.log());
-    let target = match calm.target {
+    let target = match fault_free.target {
         Some((of, in_term, index)) if (of, in_term) == (id, term) => index,
         _ => {
             let own = log.last_term() == term;
             let index = if own { log.last_index() } else { leader.commit_index() };
-            calm.target = Some((id, term, index));
+            fault_free.target = Some((id, term, index));
             // Whom a change under way makes a voter must store it, too, before it is committed.
             let needed = members.union(coming(world, members, leader.commit_index()));
             let catching_up_us = catching_up_us(world, needed, leader, index);
-            calm.until_us = calm.until_us.max(world.now_us() + catching_up_us);
+            fault_free.until_us = fault_free.until_us.max(world.now_us() + catching_up_us);
             index
         }
     };

@@ -10,7 +10,7 @@ mod orders;
 mod prices;
 
 pub use deadline::DEADLINE_US;
-pub use monitor::{Fate, ShopMonitor};
+pub use monitor::{OrderOutcome, ShopMonitor};
 
 use super::Kind;
 

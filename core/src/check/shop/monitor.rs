@@ -11,7 +11,7 @@ use crate::check::broker::{BrokerCheck, BrokerMonitor};
 use crate::check::cache::{CacheCheck, CacheMonitor};
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Failure, Now, Verdict};
-use crate::lock::parcel;
+use crate::lock::payload;
 use crate::lock::vault::Vault;
 use crate::shop::order::OrderId;
 use crate::shop::post::Post;
@@ -22,7 +22,7 @@ use crate::sim::shared_map::{SharedMap, SharedSet};
 
 /// What has become of an order outside its shop.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Fate {
+pub struct OrderOutcome {
     /// How many writes the vault has accepted for it.
     pub sales: u32,
     /// How many parcels the post has shipped for it.
@@ -45,7 +45,7 @@ pub struct ShopMonitor {
     /// The number of the node before that of the first shop.
     before_shops: u8,
     pub(super) items: Vec<Item>,
-    fates: SharedMap<OrderId, Fate>,
+    outcomes: SharedMap<OrderId, OrderOutcome>,
     /// Orders that are sold and not shipped, and since when, in microseconds.
     owed: SharedMap<OrderId, u64>,
     /// How much was read of the vault's record, of the post's, and of each till's quotes.
@@ -58,9 +58,9 @@ pub struct ShopMonitor {
     /// By check: the first thing that it rests on and that was taken away.
     pub(super) missing: [Option<Assumption>; ShopCheck::ALL.len()],
     /// When the stretch of calm began that is judged next, and when it ends, in microseconds.
-    calm_since_us: u64,
-    calm_due_us: Option<u64>,
-    was_calm: bool,
+    fault_free_since_us: u64,
+    fault_free_due_us: Option<u64>,
+    was_fault_free: bool,
     pub(super) findings: Findings<ShopCheck>,
 }
 
@@ -77,7 +77,7 @@ impl ShopMonitor {
     #[must_use]
     pub fn verdict(&self, check: ShopCheck) -> Verdict {
         let is_reached = match check {
-            ShopCheck::SoldIsShipped => self.was_calm,
+            ShopCheck::SoldIsShipped => self.was_fault_free,
             ShopCheck::ShippedInTime => self.deadlines.was_met,
             _ => true,
         };
@@ -91,8 +91,8 @@ impl ShopMonitor {
 
     /// What has become of an order.
     #[must_use]
-    pub fn fate(&self, order: OrderId) -> Fate {
-        self.fates.get(&order).copied().unwrap_or_default()
+    pub fn order_outcome(&self, order: OrderId) -> OrderOutcome {
+        self.outcomes.get(&order).copied().unwrap_or_default()
     }
 
     /// Of each item: how many pieces there were, how many are sold, and what it costs now.
@@ -123,7 +123,7 @@ impl ShopMonitor {
     /// Looks at the sales that are new.
     pub fn observe_vault(&mut self, store: NodeId, vault: &Vault, now: Now) {
         for accessed in unread(vault.record(), &mut self.accesses) {
-            let (access, parcel::Verdict::Wrote) = (&accessed.access, accessed.verdict) else {
+            let (access, payload::Verdict::Wrote) = (&accessed.access, accessed.verdict) else {
                 continue;
             };
             let place = vault.shelves().position(|(name, _)| *name == access.resource);
@@ -135,8 +135,8 @@ impl ShopMonitor {
             };
             *count = count.saturating_add(1);
             let order = OrderId { shop: shop.0 - self.before_shops, number: sale.order };
-            let before = self.fate(order);
-            self.fates.insert(order, Fate { sales: before.sales + 1, ..before });
+            let before = self.order_outcome(order);
+            self.outcomes.insert(order, OrderOutcome { sales: before.sales + 1, ..before });
             if before.sales > 0 {
                 self.fail(ShopCheck::SoldOnce, vec![shop, store], now);
             } else if before.parcels == 0 {
@@ -157,8 +157,8 @@ impl ShopMonitor {
     /// Looks at the parcels that are new.
     pub fn observe_post(&mut self, node: NodeId, post: &Post, now: Now) {
         for order in unread(post.parcels(), &mut self.parcels) {
-            let before = self.fate(*order);
-            self.fates.insert(*order, Fate { parcels: before.parcels + 1, ..before });
+            let before = self.order_outcome(*order);
+            self.outcomes.insert(*order, OrderOutcome { parcels: before.parcels + 1, ..before });
             self.owed.remove(order);
             self.deadlines.ship(*order);
             if before.sales == 0 {
@@ -197,30 +197,31 @@ impl ShopMonitor {
     }
 
     /// Follows the calms of the queue, and judges each stretch of one when it is over.
-    pub fn observe_calm<'a>(
+    pub fn observe_fault_free<'a>(
         &mut self,
         queue: &BrokerMonitor,
         till: impl Fn(NodeId) -> &'a Till,
         now: Now,
     ) {
-        if queue.calm_due_us() == self.calm_due_us {
+        if queue.fault_free_due_us() == self.fault_free_due_us {
             return;
         }
-        if self.calm_due_us.is_some_and(|due_us| due_us <= now.moment.time_us) {
-            self.judge_calm(queue, till, now);
+        if self.fault_free_due_us.is_some_and(|due_us| due_us <= now.moment.time_us) {
+            self.judge_fault_free(queue, till, now);
         }
-        (self.calm_since_us, self.calm_due_us) = (now.moment.time_us, queue.calm_due_us());
+        (self.fault_free_since_us, self.fault_free_due_us) =
+            (now.moment.time_us, queue.fault_free_due_us());
     }
 
     /// Looks for orders that were sold before the calm, and that nobody is going to ship. One that
     /// waits in the queue is left to the queue's own checks: it may be behind many others.
-    fn judge_calm<'a>(
+    fn judge_fault_free<'a>(
         &mut self,
         queue: &BrokerMonitor,
         till: impl Fn(NodeId) -> &'a Till,
         now: Now,
     ) {
-        self.was_calm = true;
+        self.was_fault_free = true;
         let mut waiting = SharedSet::default();
         for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
             waiting.insert(OrderId::of_message(&message.content.draft.body));
@@ -230,14 +231,14 @@ impl ShopMonitor {
             .or_else(|| queue.verdict(BrokerCheck::Kept).assumption())
             .or((queue.totals().dead > 0).then_some(Assumption::DeadLetter));
         for (id, sold_us) in self.owed.clone().iter() {
-            if *sold_us > self.calm_since_us || waiting.contains(&Some(*id)) {
+            if *sold_us > self.fault_free_since_us || waiting.contains(&Some(*id)) {
                 continue;
             }
             let shop = self.node_of(*id);
             let order = till(shop).orders().find(|order| order.id == *id);
             let order = order.expect("a till has each order of its shop");
             let missing = match order.sent_us {
-                Some(sent_us) if sent_us <= self.calm_since_us => of_queue,
+                Some(sent_us) if sent_us <= self.fault_free_since_us => of_queue,
                 None if order.end.is_some() => Some(Assumption::OrderAbandoned),
                 _ => continue,
             };

@@ -56,7 +56,7 @@ impl ShopMonitor {
         let limit = self.counters[self.place_of(shop)].limit;
         if limit.is_some_and(|(item, below)| self.items[item].highest_count < below) {
             self.findings.fail(check, vec![shop], (None, None), now);
-        } else if self.fate(order.id).sales > 0 {
+        } else if self.order_outcome(order.id).sales > 0 {
             // The order took the last piece itself, and a later attempt did not find that out.
             self.fail(check, vec![shop], now);
         }

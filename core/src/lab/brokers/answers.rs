@@ -6,9 +6,9 @@ use crate::broker::record::Id;
 use crate::check::broker::BrokerMonitor;
 use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness, one_of};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::answers::listed;
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 
 static TOPICS: [Topic; 14] = [
     Topic::new(
@@ -38,7 +38,7 @@ pub(super) fn topics() -> Vec<&'static Topic> {
 }
 
 /// The messages, first those that are not done.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let messages = view.queue().into_iter().flat_map(|queue| &queue.messages);
     let mut messages: Vec<&MessageItem> = messages.collect();
     messages.sort_by_key(|message| !message.state.is_undone());
@@ -46,7 +46,7 @@ pub(super) fn named(view: &RaftView) -> Vec<String> {
 }
 
 /// What there is to see says to this.
-pub(super) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let queue = view.queue()?;
     let metrics = &queue.metrics;
     Some(match word {
@@ -93,7 +93,7 @@ pub(super) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
 
 /// Checks that a query names a message that a producer can put, or a consumer.
 pub(super) fn check_subject(
-    config: &RaftConfig,
+    config: &LabConfig,
     subject: Subject,
     name: &str,
 ) -> Result<(), Vec<String>> {

@@ -5,18 +5,18 @@ use crate::broker::message::Order;
 use crate::broker::node::{Node, NodeSettings};
 use crate::broker::producer::Pace;
 use crate::broker::record::Draft;
-use crate::broker::ring::MOST_BROKERS;
+use crate::broker::ring::MAX_BROKERS;
 use crate::broker::setting::{Features, Setting};
 use crate::broker::setup::Layout;
 use crate::lab::Names;
 use crate::lab::raft::config::{ConfigProblem, LONGEST_TEXT, Must};
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
 /// The most consumers, and the most producers.
-pub const MOST_CLIENTS: u8 = 8;
+pub const MAX_CLIENTS: u8 = 8;
 /// How long work can be set to take, in microseconds.
 pub const WORK_US: Bounds = Bounds::new(MILLISECOND_US / 10, 600 * SECOND_US);
 /// How many messages can be put at once.
@@ -72,10 +72,10 @@ impl BrokerConfig {
         let few = |field, value: u8, low: u8, high: u8| {
             between(field, value.into(), Bounds::new(low.into(), high.into()), Must::LieBetween)
         };
-        few("brokers", self.brokers, 1, u8::try_from(MOST_BROKERS).unwrap_or(u8::MAX))?;
+        few("brokers", self.brokers, 1, u8::try_from(MAX_BROKERS).unwrap_or(u8::MAX))?;
         few("members", self.members, 0, self.brokers)?;
-        few("consumers", self.consumers, 0, MOST_CLIENTS)?;
-        few("producers", self.producers, 0, MOST_CLIENTS)?;
+        few("consumers", self.consumers, 0, MAX_CLIENTS)?;
+        few("producers", self.producers, 0, MAX_CLIENTS)?;
         between("work", self.work_us.0, WORK_US, Must::LastBetween)?;
         between("work", self.work_us.1, WORK_US, Must::LastBetween)?;
         if self.work_us.0 > self.work_us.1 {
@@ -129,7 +129,7 @@ impl BrokerConfig {
     }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What a queue lab is where nothing else is said: close nodes, which talk over streams. Never
     /// changes: links leave out what is as here.
     #[must_use]

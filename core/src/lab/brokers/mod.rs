@@ -2,7 +2,9 @@
 
 mod answers;
 pub mod config;
+mod faults;
 pub mod fields;
+mod json_codec;
 mod link;
 pub mod messages;
 mod meter;
@@ -11,13 +13,11 @@ mod monitor;
 mod part;
 mod party;
 pub mod situation;
-mod spelling;
 pub mod stories;
 pub mod view;
-mod weather;
 
 pub use config::BrokerConfig;
+pub(in crate::lab) use faults::FAULT_MODEL;
+pub(crate) use json_codec::JSON_CODEC;
 pub use part::{PART, SETUP};
-pub(crate) use spelling::SPELLING;
 pub use view::QueueView;
-pub(in crate::lab) use weather::WEATHER;

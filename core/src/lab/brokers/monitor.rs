@@ -6,15 +6,15 @@ use crate::broker::node::Node;
 use crate::check::broker::BrokerMonitor;
 use crate::check::{Check, Failure, Verdict};
 use crate::lab::Names;
-use crate::lab::machine::{Machine, Parcel};
+use crate::lab::machine::{Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::raft::view::{OwnView, RaftView};
+use crate::lab::raft::view::{LabView, OwnView};
 use crate::raft::Participant;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
 use crate::sim::world::{Stepped, World};
 
-impl RaftView {
+impl LabView {
     /// The queue, if that is what runs.
     #[must_use]
     pub const fn queue(&self) -> Option<&QueueView> {
@@ -37,7 +37,7 @@ impl OwnMonitor for BrokerMonitor {
         world: &World<Participant<Machine>>,
     ) {
         if let Coming::Message(flight) = coming
-            && let Message::Parcel(Parcel::Broker(packet)) = &flight.message
+            && let Message::Parcel(Payload::Broker(packet)) = &flight.message
             && let Some(node) = world.node(flight.id.to).process.own::<Node>()
         {
             let now_us = world.node(flight.id.to).clock.steady_us(world.now_us());
@@ -68,7 +68,7 @@ impl OwnMonitor for BrokerMonitor {
         &self,
         world: &World<Participant<Machine>>,
         names: Names,
-        _: &RaftView,
+        _: &LabView,
     ) -> Option<OwnView> {
         queue_view(world, names, self).map(OwnView::Queue)
     }

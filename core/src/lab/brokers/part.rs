@@ -8,15 +8,15 @@ use super::meter::BrokerMeter;
 use crate::check::Check;
 use crate::check::broker::{BrokerCheck, BrokerMonitor};
 use crate::lab::about::{About, Field};
-use crate::lab::machine::{Ask, Parcel, Party};
+use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 use crate::lab::registry::messages::OwnMessageView;
 use crate::lab::{Lab, Names};
 
@@ -34,7 +34,7 @@ pub struct BrokerSetup;
 /// What can be said of this lab's configurations.
 pub static SETUP: BrokerSetup = BrokerSetup;
 
-pub(super) fn own(config: &RaftConfig) -> &BrokerConfig {
+pub(super) fn own(config: &LabConfig) -> &BrokerConfig {
     config.brokers().expect("it is a queue lab")
 }
 
@@ -43,17 +43,17 @@ impl Setup for BrokerSetup {
         Lab::Brokers
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_brokers()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_brokers()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         own(config).names()
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         // What has no meaning here is not said: every run has one configuration.
-        let plain = RaftConfig {
+        let plain = LabConfig {
             rules: config.rules,
             network: config.network,
             transport: config.transport,
@@ -62,7 +62,7 @@ impl Setup for BrokerSetup {
             request_timeout_us: config.request_timeout_us,
             load_us: config.load_us,
             own: config.own.clone(),
-            ..RaftConfig::of_brokers()
+            ..LabConfig::of_brokers()
         };
         if *config != plain {
             return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
@@ -76,7 +76,7 @@ impl Setup for BrokerSetup {
 
     fn check_subject(
         &self,
-        config: &RaftConfig,
+        config: &LabConfig,
         _: &str,
         subject: Subject,
         name: &str,
@@ -84,26 +84,26 @@ impl Setup for BrokerSetup {
         check_subject(config, subject, name)
     }
 
-    fn has(&self, config: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         matches!(ask, Ask::Broker(order) if own(config).has(order))
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         let AnySetting::Broker(setting) = setting else { return None };
         Some(own(config).features.get(setting))
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let (AnySetting::Broker(setting), Some(brokers)) = (setting, config.brokers_mut()) {
             brokers.features.set(setting, value);
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         own(config).bugs.iter().copied().map(AnyBug::Broker).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let (AnyBug::Broker(bug), Some(brokers)) = (bug, config.brokers_mut()) else {
             return Err(Must::BelongToLab);
         };
@@ -111,7 +111,7 @@ impl Setup for BrokerSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         config.brokers_mut().into_iter().for_each(|brokers| brokers.bugs.sort_unstable());
     }
 }
@@ -121,12 +121,12 @@ impl Part for BrokerPart {
         Lab::Brokers
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let nodes = config.broker_nodes().into_iter();
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, _: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(BrokerMonitor::default()))
     }
 
@@ -138,7 +138,7 @@ impl Part for BrokerPart {
         BrokerCheck::ALL.map(Check::Broker).into()
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
@@ -146,20 +146,24 @@ impl Part for BrokerPart {
         answer_in_run(run, word, about)
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
-    fn fields(&self, parcel: &Parcel, names: Names) -> Vec<Field> {
-        if let Parcel::Broker(packet) = parcel { packet_fields(packet, names) } else { Vec::new() }
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        if let Payload::Broker(packet) = payload {
+            packet_fields(packet, names)
+        } else {
+            Vec::new()
+        }
     }
 
-    fn message(&self, parcel: &Parcel, names: Names) -> Option<OwnMessageView> {
-        let Parcel::Broker(packet) = parcel else { return None };
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let Payload::Broker(packet) = payload else { return None };
         Some(OwnMessageView::Packet(packet_view(packet, names)))
     }
 
-    fn about(&self, parcel: &Parcel) -> Option<About> {
-        if let Parcel::Broker(packet) = parcel { about(packet) } else { None }
+    fn about(&self, payload: &Payload) -> Option<About> {
+        if let Payload::Broker(packet) = payload { about(packet) } else { None }
     }
 }

@@ -23,9 +23,9 @@ use crate::sim::process::NodeId;
 use crate::sim::world::{self, World};
 
 /// The most messages that are listed: the oldest that are not done, and the last that are.
-const MOST_LISTED: usize = 100;
+const MAX_LISTED: usize = 100;
 /// The most points of the ring that are shown one by one.
-const MOST_POINTS: usize = 512;
+const MAX_POINTS: usize = 512;
 
 /// The queue.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -308,7 +308,7 @@ pub(super) fn queue_view(
         metrics: metrics(world, monitor),
     };
     let stores: Vec<&Broker> = nodes().filter_map(|(_, node)| node.broker()).collect();
-    let listed = monitor.undone().take(MOST_LISTED).chain(monitor.finished());
+    let listed = monitor.undone().take(MAX_LISTED).chain(monitor.finished());
     view.messages = listed
         .map(|(id, message)| message_item((id, message), (table, names), &view.consumers, &stores))
         .collect();
@@ -340,8 +340,8 @@ fn named(nodes: NodeSet, names: Names) -> Vec<NodeName> {
 }
 
 fn ring_view(table: &Table, names: Names) -> RingView {
-    let points: Vec<_> = table.points().take(MOST_POINTS + 1).collect();
-    let points = if points.len() > MOST_POINTS { Vec::new() } else { points };
+    let points: Vec<_> = table.points().take(MAX_POINTS + 1).collect();
+    let points = if points.len() > MAX_POINTS { Vec::new() } else { points };
     RingView {
         epoch: table.ring().epoch,
         placement: table.ring().placement.name(),

@@ -3,8 +3,8 @@
 use crate::cache::address::{Line, Word};
 use crate::cache::state::CacheState;
 use crate::lab::query::{Answers, Subject, Topic, Values, one_of};
-use crate::lab::raft::RaftConfig;
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::LabConfig;
+use crate::lab::raft::view::LabView;
 
 /// The names of all states of a copy, the transient ones included.
 pub(in crate::lab) const STATES: Values = Values::Words(&{
@@ -31,13 +31,13 @@ pub(super) fn topics() -> Vec<&'static Topic> {
 }
 
 /// The lines of memory.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let lines = view.cache().into_iter().flat_map(|cache| &cache.lines);
     lines.map(|line| line.name.clone()).collect()
 }
 
 /// What there is to see says to this.
-pub(super) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let cache = view.cache()?;
     let copy = || {
         let name = about.first()?.parse().ok()?;
@@ -63,7 +63,7 @@ fn words(words: &[Word]) -> String {
 
 /// Checks that a name in a query is that of a line.
 pub(super) fn check_subject(
-    config: &RaftConfig,
+    config: &LabConfig,
     subject: Subject,
     name: &str,
 ) -> Result<(), Vec<String>> {
@@ -72,7 +72,7 @@ pub(super) fn check_subject(
 }
 
 /// Checks that an answer has a number for each word of a line.
-pub(super) fn check_answer(config: &RaftConfig, answer: &str) -> Result<(), Vec<String>> {
+pub(super) fn check_answer(config: &LabConfig, answer: &str) -> Result<(), Vec<String>> {
     let mut line: Vec<Word> = answer.split(' ').map(|word| word.parse().unwrap_or(0)).collect();
     line.resize(config.cache().map_or(0, |cache| cache.words.into()), 0);
     one_of(answer, [words(&line)])

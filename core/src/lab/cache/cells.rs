@@ -13,7 +13,7 @@
 //! which the very same is done in the cell; where variants differ, each has its own.
 
 use super::stories::CacheStory;
-use crate::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use crate::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use crate::cache::state::{CacheState, DirectoryState};
 use crate::cache::table::{Variant, is_same_cell};
 use crate::sim::process::NodeId;
@@ -30,7 +30,7 @@ const OF_DIRECTORY: u8 = 0x80;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CellExample {
     /// Which cell.
-    pub mark: CellMark,
+    pub mark: CellLandmark,
     /// Of which variant's table, at that moment.
     pub variant: Variant,
     /// In which story.
@@ -53,7 +53,7 @@ impl CellExample {
     #[must_use]
     pub fn bytes(&self) -> [u8; LENGTH] {
         let (state, event) = self.mark.numbers();
-        let table = if matches!(self.mark, CellMark::Directory(..)) { OF_DIRECTORY } else { 0 };
+        let table = if matches!(self.mark, CellLandmark::Directory(..)) { OF_DIRECTORY } else { 0 };
         let story = CacheStory::ALL.iter().position(|story| *story == self.story);
         let story = story.and_then(|place| u8::try_from(place).ok()).expect("it is listed");
         let taken = u8::try_from(self.at.taken).expect("few steps at a time");
@@ -81,10 +81,10 @@ impl CellExample {
         let [row, column, story, branch, variant, node, line, taken, time_us @ ..] = bytes;
         let (state, event) = ((row & !OF_DIRECTORY).into(), column.into());
         let mark = if row & OF_DIRECTORY == 0 {
-            CellMark::Cache(*CacheState::ALL.get::<usize>(state)?, *CacheEvent::ALL.get(event)?)
+            CellLandmark::Cache(*CacheState::ALL.get::<usize>(state)?, *CacheEvent::ALL.get(event)?)
         } else {
             let state = *DirectoryState::ALL.get::<usize>(state)?;
-            CellMark::Directory(state, *DirectoryEvent::ALL.get::<usize>(event)?)
+            CellLandmark::Directory(state, *DirectoryEvent::ALL.get::<usize>(event)?)
         };
         let at = Moment { time_us: u32::from_le_bytes(time_us).into(), taken: taken.into() };
         let (variant, story) =
@@ -99,7 +99,7 @@ impl CellExample {
 
     /// Where the gallery shows what a variant does in a cell, if it does.
     #[must_use]
-    pub fn of(variant: Variant, mark: CellMark) -> Option<Self> {
+    pub fn of(variant: Variant, mark: CellLandmark) -> Option<Self> {
         let mut all = Self::all();
         all.find(|one| one.mark == mark && is_same_cell(mark, one.variant, variant))
     }

@@ -1,7 +1,7 @@
 //! What notes and messages of the cache say, field by field.
 
 use crate::cache::address::{Line, Words};
-use crate::cache::event::CellMark;
+use crate::cache::event::CellLandmark;
 use crate::cache::message::{Message, What};
 use crate::cache::node::Packet;
 use crate::cache::note::Note;
@@ -13,7 +13,7 @@ use crate::lab::about::Field;
 /// What a line holds, up to its last word that is not 0.
 #[must_use]
 pub fn words_text(words: Words) -> String {
-    let all = words.first(crate::cache::address::MOST_WORDS);
+    let all = words.first(crate::cache::address::MAX_WORDS);
     let last = all.iter().rposition(|word| *word != 0).unwrap_or(0);
     all[..=last].iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
 }
@@ -55,8 +55,8 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
         }
         Note::Stalled { line, cell } => {
             let cell = cell.map(|cell| match cell {
-                CellMark::Cache(state, event) => (state.name(), event.name()),
-                CellMark::Directory(state, event) => (state.name(), event.name()),
+                CellLandmark::Cache(state, event) => (state.name(), event.name()),
+                CellLandmark::Directory(state, event) => (state.name(), event.name()),
             });
             let cell = cell.map(|(state, event)| [text("in", &state), text("on", &event)]);
             [text("line", line)].into_iter().chain(cell.into_iter().flatten()).collect()

@@ -13,7 +13,7 @@ use crate::cache::operation::{Operated, Operation as Asked, Outcome};
 use crate::check::Assumption;
 use crate::check::cache::CacheCheck;
 use crate::check::coherence::{self, Memory, MemoryAction, MemoryAnswer};
-use crate::check::linearizability::{Conviction, Operation, Verdict};
+use crate::check::linearizability::{Operation, Verdict, Violation};
 use crate::lab::linearizability::{BUDGET, Charge, Histories, Judging, Seen};
 use crate::lab::machine::Machine;
 use crate::lab::{Lab, Names, NodeName, Session};
@@ -73,32 +73,32 @@ fn is_of(lines: &BTreeSet<String>, address: &Text) -> bool {
 /// shows it: what is lost of one line is no excuse for another.
 fn unexplained(
     history: Vec<Operation<Memory>>,
-    conviction: &Conviction,
+    violation: &Violation,
     lost: &BTreeSet<String>,
     budget: u64,
-) -> Option<(Vec<Operation<Memory>>, Conviction)> {
-    let is_explained = conviction.key.as_ref().is_some_and(|address| is_of(lost, address));
+) -> Option<(Vec<Operation<Memory>>, Violation)> {
+    let is_explained = violation.key.as_ref().is_some_and(|address| is_of(lost, address));
     if !is_explained {
-        return Some((history, conviction.clone()));
+        return Some((history, violation.clone()));
     }
     let mut rest = history;
     rest.retain(|operation| !is_of(lost, operation.action.address()));
     match as_verdict(&coherence::judge(&rest, budget), &rest) {
-        Verdict::NotLinearizable(conviction) => Some((rest, conviction)),
+        Verdict::NotLinearizable(violation) => Some((rest, violation)),
         Verdict::Linearizable | Verdict::Undecided => None,
     }
 }
 
 /// Converts a verdict on coherence to one on linearizability, for whoever shows only those.
 fn as_verdict(verdict: &coherence::Verdict, history: &[Operation<Memory>]) -> Verdict {
-    let conviction = match verdict {
+    let violation = match verdict {
         coherence::Verdict::Coherent => return Verdict::Linearizable,
         coherence::Verdict::Undecided => return Verdict::Undecided,
-        coherence::Verdict::NotCoherent(conviction) => conviction,
+        coherence::Verdict::NotCoherent(violation) => violation,
     };
-    let unorderable: Vec<usize> = conviction.cycle.iter().map(|link| link.operation).collect();
+    let unorderable: Vec<usize> = violation.cycle.iter().map(|link| link.operation).collect();
     let mut operations: Vec<usize> =
-        unorderable.iter().chain(&conviction.sources).copied().collect();
+        unorderable.iter().chain(&violation.sources).copied().collect();
     arrange(&mut operations, |place| (*place as u64, 0));
     operations.dedup();
     let begun = operations.iter().map(|place| history[*place].called);
@@ -106,13 +106,13 @@ fn as_verdict(verdict: &coherence::Verdict, history: &[Operation<Memory>]) -> Ve
         let operation = &history[*place];
         operation.returned.unwrap_or(operation.called)
     });
-    Verdict::NotLinearizable(Conviction {
-        key: Some(conviction.address.clone()),
+    Verdict::NotLinearizable(Violation {
+        key: Some(violation.address.clone()),
         from: begun.min().unwrap_or(0),
         to: ended.max().unwrap_or(0),
         operations,
         unorderable,
-        is_least: conviction.is_least,
+        is_least: violation.is_least,
     })
 }
 
@@ -170,17 +170,17 @@ impl Histories for MemoryHistories {
     }
 
     /// Nobody is convicted of a line of which a home has said that what was written may be lost.
-    fn charge(&self, seen: Seen<'_>, conviction: &Conviction) -> Charge {
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
         let names = seen.config.names();
         let history = history(names, seen.world);
         let homes = seen.world.nodes().iter().filter_map(|node| node.process.home_node()?.home());
         let lost = homes.flat_map(Home::losses).map(|loss| loss.line.to_string()).collect();
-        let found = unexplained(history.clone(), conviction, &lost, BUDGET);
+        let found = unexplained(history.clone(), violation, &lost, BUDGET);
         let explained = found.is_none().then_some(Assumption::LinesLost);
-        let (history, conviction) = found.unwrap_or_else(|| (history, conviction.clone()));
+        let (history, violation) = found.unwrap_or_else(|| (history, violation.clone()));
         let of = |place: &usize| names.id(history.get(*place)?.client.parse::<NodeName>().ok()?);
-        let nodes = conviction.unorderable.iter().filter_map(of).collect();
-        Charge { conviction, nodes, explained }
+        let nodes = violation.unorderable.iter().filter_map(of).collect();
+        Charge { violation, nodes, explained }
     }
 }
 
@@ -211,17 +211,17 @@ mod tests {
 
     #[test]
     fn what_is_lost_of_one_line_is_no_excuse_for_another() {
-        let convicted = |lost: &[&str]| {
+        let detected = |lost: &[&str]| {
             let history = history();
             let verdict = as_verdict(&coherence::judge(&history, 1_000), &history);
-            let Verdict::NotLinearizable(conviction) = verdict else { panic!("it contradicts") };
+            let Verdict::NotLinearizable(violation) = verdict else { panic!("it contradicts") };
             let lost = lost.iter().map(|line| (*line).to_owned()).collect();
-            let (_, conviction) = unexplained(history, &conviction, &lost, 1_000)?;
-            conviction.key.map(|address| address.to_string())
+            let (_, violation) = unexplained(history, &violation, &lost, 1_000)?;
+            violation.key.map(|address| address.to_string())
         };
-        assert_eq!(convicted(&[]).as_deref(), Some("x.1"));
-        assert_eq!(convicted(&["y"]).as_deref(), Some("x.1"));
-        assert_eq!(convicted(&["x"]).as_deref(), Some("y"));
-        assert_eq!(convicted(&["x", "y"]), None);
+        assert_eq!(detected(&[]).as_deref(), Some("x.1"));
+        assert_eq!(detected(&["y"]).as_deref(), Some("x.1"));
+        assert_eq!(detected(&["x"]).as_deref(), Some("y"));
+        assert_eq!(detected(&["x", "y"]), None);
     }
 }

@@ -9,15 +9,15 @@ use super::monitor::CacheWatch;
 use crate::check::Check;
 use crate::check::cache::CacheCheck;
 use crate::lab::about::{About, Field};
-use crate::lab::machine::{Ask, Parcel, Party};
+use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic};
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::view::LabView;
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::lab::registry::messages::OwnMessageView;
 use crate::lab::{Lab, Names};
 use crate::sim::network::{LinkSettings, Transport};
@@ -37,7 +37,7 @@ pub struct CacheSetup;
 /// What can be said of this lab's configurations.
 pub static SETUP: CacheSetup = CacheSetup;
 
-impl RaftConfig {
+impl LabConfig {
     /// What a cache lab is where nothing else is said: close nodes, and a network that keeps what
     /// is sent between two in order. Never changes: links leave out what is as here.
     #[must_use]
@@ -55,7 +55,7 @@ impl RaftConfig {
     }
 }
 
-pub(super) fn own(config: &RaftConfig) -> &CacheConfig {
+pub(super) fn own(config: &LabConfig) -> &CacheConfig {
     config.cache().expect("it is a cache lab")
 }
 
@@ -64,20 +64,19 @@ impl Setup for CacheSetup {
         Lab::Cache
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_cache()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_cache()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         own(config).names()
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         // What has no meaning is not said: every run has one configuration.
         let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
         let rules = config.rules;
-        let plain =
-            RaftConfig { network, transport, rules, own: own_too, ..RaftConfig::of_cache() };
+        let plain = LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_cache() };
         if *config != plain {
             return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
         }
@@ -90,7 +89,7 @@ impl Setup for CacheSetup {
 
     fn check_subject(
         &self,
-        config: &RaftConfig,
+        config: &LabConfig,
         _: &str,
         subject: Subject,
         name: &str,
@@ -98,30 +97,30 @@ impl Setup for CacheSetup {
         check_subject(config, subject, name)
     }
 
-    fn check_answer(&self, config: &RaftConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
+    fn check_answer(&self, config: &LabConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
         check_answer(config, answer)
     }
 
-    fn has(&self, config: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         matches!(ask, Ask::Cache(operation) if own(config).has(*operation))
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         let AnySetting::Cache(setting) = setting else { return None };
         Some(own(config).features.get(setting))
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let (AnySetting::Cache(setting), Some(cache)) = (setting, config.cache_mut()) {
             cache.features.set(setting, value);
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         own(config).bugs.iter().copied().map(AnyBug::Cache).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let (AnyBug::Cache(bug), Some(cache)) = (bug, config.cache_mut()) else {
             return Err(Must::BelongToLab);
         };
@@ -129,7 +128,7 @@ impl Setup for CacheSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         config.cache_mut().into_iter().for_each(|cache| cache.bugs.sort_unstable());
     }
 }
@@ -143,12 +142,12 @@ impl Part for CachePart {
         Some(CacheCheck::CacheHistory.into())
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let nodes = own(config).nodes(config.transport).into_iter();
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, config: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(CacheWatch::new(own(config), config.transport)))
     }
 
@@ -160,27 +159,27 @@ impl Part for CachePart {
         CacheCheck::watched().map(Check::Cache).collect()
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
-    fn fields(&self, parcel: &Parcel, names: Names) -> Vec<Field> {
-        parcel.cache_packet().map_or_else(Vec::new, |packet| packet_fields(packet, names))
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        payload.cache_packet().map_or_else(Vec::new, |packet| packet_fields(packet, names))
     }
 
-    fn message(&self, parcel: &Parcel, names: Names) -> Option<OwnMessageView> {
-        let mut view = coherence_view(parcel.cache_packet()?, names)?;
-        if let Parcel::Seated(seated) = parcel {
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let mut view = coherence_view(payload.cache_packet()?, names)?;
+        if let Payload::Seated(seated) = payload {
             view.homes = (seated.from_home, seated.to_home);
         }
         Some(OwnMessageView::Coherence(view))
     }
 
-    fn about(&self, parcel: &Parcel) -> Option<About> {
-        about(parcel.cache_packet()?)
+    fn about(&self, payload: &Payload) -> Option<About> {
+        about(payload.cache_packet()?)
     }
 }

@@ -6,7 +6,7 @@ use crate::cache::note::Note;
 use crate::cache::operation::Operation;
 use crate::cache::setting::Setting;
 use crate::check::{First, LaneState};
-use crate::lab::machine::{Ask, Guest, Machine, Own, Parcel};
+use crate::lab::machine::{Ask, Machine, Own, Payload, ProtocolAdapter};
 use crate::raft::Participant;
 use crate::raft::participant::Timer;
 use crate::sim::numbers::picked;
@@ -25,19 +25,19 @@ impl Participant<Machine> {
     }
 }
 
-impl Guest for Node {
+impl ProtocolAdapter for Node {
     const TIMERS: &'static [Timer] =
         &[Timer::Load, Timer::Renewal, Timer::Duty, Timer::Retransmission];
     const FIRST: u16 = First::CACHE;
 
     #[inline]
-    fn parcel(packet: Packet) -> Parcel {
-        Parcel::Cache(packet)
+    fn parcel(packet: Packet) -> Payload {
+        Payload::Cache(packet)
     }
 
     #[inline]
-    fn message(parcel: Parcel) -> Option<Packet> {
-        if let Parcel::Cache(packet) = parcel { Some(packet) } else { None }
+    fn message(payload: Payload) -> Option<Packet> {
+        if let Payload::Cache(packet) = payload { Some(packet) } else { None }
     }
 
     fn own_note(note: Note) -> Own {

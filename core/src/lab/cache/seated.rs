@@ -3,7 +3,7 @@
 //! The kernel knows only the node. So such a message says at each end which of the two is meant.
 
 use crate::cache::node::Packet;
-use crate::lab::machine::Parcel;
+use crate::lab::machine::Payload;
 use crate::sim::digest::{Digest, Encode};
 
 /// A message from or to a home that shares its node.
@@ -24,7 +24,7 @@ impl Encode for Seated {
     }
 }
 
-impl Parcel {
+impl Payload {
     /// What it says, if it is of the cache.
     #[must_use]
     pub const fn cache_packet(&self) -> Option<&Packet> {

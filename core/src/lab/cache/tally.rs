@@ -16,7 +16,7 @@
 //! copy of a line. What it remembers is part of a keyframe, as what checks remember is.
 
 use super::metrics::Misses;
-use crate::cache::address::{Address, Line, MOST_LINES};
+use crate::cache::address::{Address, Line, MAX_LINES};
 use crate::cache::node::{CacheNode, Node};
 use crate::cache::operation::{Operation, Outcome};
 use crate::cache::state::CacheState;
@@ -51,7 +51,7 @@ struct Known {
 /// What is known of a node.
 #[derive(Clone, Debug)]
 struct Watched {
-    lines: Box<[Known; MOST_LINES as usize]>,
+    lines: Box<[Known; MAX_LINES as usize]>,
     /// How many sessions with homes it has begun: with each, it drops all it had from that home.
     sessions: u64,
     /// How many operations it has begun.
@@ -64,7 +64,7 @@ struct Watched {
 
 impl Default for Watched {
     fn default() -> Self {
-        let lines = Box::new([Known::default(); MOST_LINES as usize]);
+        let lines = Box::new([Known::default(); MAX_LINES as usize]);
         Self { lines, sessions: 0, begun: 0, done: 0, last: None }
     }
 }
@@ -127,7 +127,7 @@ impl Tally {
         if !node.up {
             // It will come back with nothing, and what was under way will never be done.
             let watched = &mut self.nodes[id.index()];
-            *watched.lines = [Known::default(); MOST_LINES as usize];
+            *watched.lines = [Known::default(); MAX_LINES as usize];
             watched.done = watched.begun;
             return;
         }

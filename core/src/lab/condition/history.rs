@@ -8,10 +8,10 @@
 use crate::check::Check;
 use crate::check::linearizability::Verdict;
 use crate::lab::Timed;
+use crate::lab::faults::LabRun;
 use crate::lab::linearizability::{BUDGET, Histories, HistoryJudge, Seen};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::session::excess;
-use crate::lab::weather::Directed;
 use crate::sim::run::Goal;
 
 /// The fewest steps of a stride.
@@ -23,7 +23,7 @@ const STRIDE_DIVISOR: u64 = 8;
 #[derive(Clone, Debug)]
 pub(in crate::lab) enum HistoryScout {
     /// The history is sound up to where this copy of the run is.
-    Sound(Box<Directed>),
+    Sound(Box<LabRun>),
     /// The check first fails in this step.
     FailsAt(u64),
     /// The history had a contradiction before the first step that is looked at.
@@ -35,7 +35,7 @@ pub(in crate::lab) enum HistoryScout {
 impl HistoryScout {
     /// Starts after the last step of a run. Returns `None` if the lab has no history check, or if
     /// the page has not loaded it yet.
-    pub(in crate::lab) fn after(config: &RaftConfig, run: &Directed) -> Option<Self> {
+    pub(in crate::lab) fn after(config: &LabConfig, run: &LabRun) -> Option<Self> {
         if is_contradictory(config, config.lab().loaded_histories()?, run) {
             return Some(Self::Failed);
         }
@@ -47,7 +47,7 @@ impl HistoryScout {
     /// Returns the history check if it first fails in `step`.
     pub(in crate::lab) fn failure_in(
         &mut self,
-        config: &RaftConfig,
+        config: &LabConfig,
         choices: &[Timed],
         step: u64,
     ) -> Option<Check> {
@@ -63,10 +63,10 @@ impl HistoryScout {
 
 /// Takes one stride from a run whose history is sound.
 fn stride(
-    config: &RaftConfig,
+    config: &LabConfig,
     histories: &dyn Histories,
     choices: &[Timed],
-    sound: &Directed,
+    sound: &LabRun,
 ) -> HistoryScout {
     let steps = sound.world.steps();
     let mut failed = advanced(sound, choices, steps + (steps / STRIDE_DIVISOR).max(MIN_STRIDE));
@@ -91,14 +91,14 @@ fn stride(
 }
 
 /// Returns a copy of a run that has taken `steps` steps in all, or as many as it can.
-fn advanced(run: &Directed, choices: &[Timed], steps: u64) -> Box<Directed> {
+fn advanced(run: &LabRun, choices: &[Timed], steps: u64) -> Box<LabRun> {
     let mut run = Box::new(run.clone());
     while excess(&run).is_none() && run.step(choices, Goal::Steps(steps)).is_some() {}
     run
 }
 
 /// Tells whether the history has a contradiction that the lab does not explain.
-fn is_contradictory(config: &RaftConfig, histories: &dyn Histories, run: &Directed) -> bool {
+fn is_contradictory(config: &LabConfig, histories: &dyn Histories, run: &LabRun) -> bool {
     let seen = Seen::of(config, run);
     match HistoryJudge::of(histories, seen, BUDGET).finished() {
         Verdict::NotLinearizable(found) => histories.charge(seen, &found).explained.is_none(),

@@ -12,7 +12,7 @@ use crate::format::{Must, Problem, Wrong};
 use crate::lab::landmark::Landmark;
 use crate::lab::odds::Outcome;
 use crate::lab::query::{LONGEST_QUERY, Subject, Topic, one_of, topics};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::texts::Texts;
 use crate::lab::session::watched;
 use crate::lab::{Lab, NodeName, Session, Timed};
@@ -27,7 +27,7 @@ const CONNECTIVES: [&str; 13] = [
 /// [`Problem::within`].
 #[derive(Clone, Debug)]
 pub struct Scope<'a> {
-    pub(super) config: &'a RaftConfig,
+    pub(super) config: &'a LabConfig,
     pub(super) texts: Texts,
     /// Whether no choice will be added, so that no new key or value can appear.
     pub(super) is_closed: bool,
@@ -44,7 +44,7 @@ pub(super) fn refusal(wrong: Wrong, typed: &str, possible: &[String]) -> Problem
 
 impl<'a> Scope<'a> {
     /// Creates the scope of a run in which a person may still act.
-    pub fn new<'b>(config: &'a RaftConfig, choices: impl IntoIterator<Item = &'b Timed>) -> Self {
+    pub fn new<'b>(config: &'a LabConfig, choices: impl IntoIterator<Item = &'b Timed>) -> Self {
         Self { config, texts: Texts::of(config, choices.into_iter()), is_closed: false }
     }
 
@@ -90,8 +90,8 @@ impl<'a> Scope<'a> {
         match self.condition(&text)? {
             same if same == *condition => Ok(()),
             other => {
-                let spelling = vec![other.text(self.config.names())];
-                Err(Problem::new("", Wrong::NoSuchName(shortened(&text))).instead(spelling))
+                let json_codec = vec![other.text(self.config.names())];
+                Err(Problem::new("", Wrong::NoSuchName(shortened(&text))).instead(json_codec))
             }
         }
     }

@@ -9,7 +9,7 @@ use crate::sim::run::Goal;
 use crate::sim::time::{LONGEST_RUN_US, Moment};
 
 /// How many steps beyond the cursor a search goes where nobody has been yet.
-pub const MOST_AHEAD: u64 = 1_000_000;
+pub const MAX_AHEAD: u64 = 1_000_000;
 
 /// A condition that was found to come true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub struct Search {
 }
 
 impl Search {
-    /// A search from the cursor on. It goes [`MOST_AHEAD`] steps, and further only where the run
+    /// A search from the cursor on. It goes [`MAX_AHEAD`] steps, and further only where the run
     /// has been seen.
     #[must_use]
     pub fn forwards(session: &Session, wanted: Vec<impl Into<Condition>>) -> Self {
@@ -84,7 +84,7 @@ impl Search {
         };
         let first = wanted.iter().map(first).min().unwrap_or(from.0 + 1);
         let walk = Walk::forwards(session, first, u64::MAX).watching(session, &wanted);
-        let furthest = from.0.saturating_add(MOST_AHEAD);
+        let furthest = from.0.saturating_add(MAX_AHEAD);
         Self { furthest, ..Self::of(wanted, walk, false, from) }
     }
 

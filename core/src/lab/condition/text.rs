@@ -5,12 +5,12 @@
 
 use std::fmt::Write;
 
-use super::{Condition, Fact, MOST_TIMES, Occasion, Relation, amount};
+use super::{Condition, Fact, MAX_TIMES, Occasion, Relation, amount};
 use crate::check::Check;
 use crate::format::text::{duration, parse_duration};
 use crate::format::word::{meant, plain, shortened};
 use crate::format::{Kind, Must, Unit, Wrong};
-use crate::lab::landmark::{Landmark, OwnMark};
+use crate::lab::landmark::{Landmark, OwnLandmark};
 use crate::lab::query::{
     Answers, LONGEST_QUERY, MORE, NOBODY, NOTHING, Subject, Topic, VERDICTS, topics,
 };
@@ -69,7 +69,7 @@ impl Landmark {
         let nodes = || names.nodes().map(|(node, _)| node);
         let general = [Self::Leader, Self::Commit, Self::Fault];
         let general = general.into_iter().chain([Self::RoleChange(None), Self::Failure(None)]);
-        let own = OwnMark::all().map(Self::Own);
+        let own = OwnLandmark::all().map(Self::Own);
         let roles = nodes().map(|node| Self::RoleChange(Some(node)));
         let messages = nodes().map(Self::MessageTo);
         let failures = Check::all().map(|check| Self::Failure(Some(check)));
@@ -135,9 +135,9 @@ fn ending(text: &str) -> Result<(&str, u64, u32), Wrong> {
     if let Some((before, count)) = counted.and_then(|counted| counted.rsplit_once(' '))
         && count.bytes().all(|byte| byte.is_ascii_digit())
     {
-        let most = u64::from(MOST_TIMES);
+        let most = u64::from(MAX_TIMES);
         let bounds = Wrong::OutOfBounds(Must::LieBetween(1, most));
-        let count = count.parse().ok().filter(|count| (1..=MOST_TIMES).contains(count));
+        let count = count.parse().ok().filter(|count| (1..=MAX_TIMES).contains(count));
         (rest, times) = (before, count.ok_or(bounds)?);
     }
     if let Some((before, time)) = rest.rsplit_once(" for ")

@@ -6,7 +6,7 @@ use crate::detector::opinion::Detector;
 use crate::format::text::duration;
 use crate::lab::query::{Answers, Subject, Topic, Values, Witness, one_of};
 use crate::lab::raft::answers::listed;
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 
 const OPINIONS: Answers = Answers::OneOf(&["alive", "suspect", "failed", "forgotten"]);
 
@@ -38,13 +38,13 @@ fn thought<'a>(view: &'a DetectorsView, who: &str, about: &str) -> Option<&'a Th
 }
 
 /// The detectors that run.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let metrics = view.detectors().into_iter().flat_map(|detectors| &detectors.metrics);
     metrics.map(|one| one.by.name().to_owned()).collect()
 }
 
 /// What there is to see says to this.
-pub(super) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let view = view.detectors()?;
     let [first, last] = [about.first()?, about.last()?];
     let by = Detector::named(last);

@@ -7,7 +7,7 @@ use crate::detector::setting::{Features, Setting};
 use crate::detector::setup::Setup;
 use crate::lab::Names;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;
@@ -70,7 +70,7 @@ impl DetectorConfig {
     }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What this lab is where nothing else is said: close nodes, which talk over streams. Never
     /// changes: links leave out what is as here.
     #[must_use]

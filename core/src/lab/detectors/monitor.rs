@@ -5,16 +5,16 @@ use crate::check::detector::DetectorMonitor;
 use crate::check::{Check, Failure, Verdict};
 use crate::detector::message::Packet;
 use crate::detector::node::Node;
-use crate::lab::machine::{Machine, Parcel};
+use crate::lab::machine::{Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::raft::view::{OwnView, RaftView};
+use crate::lab::raft::view::{LabView, OwnView};
 use crate::lab::{Choice, Names};
 use crate::raft::Participant;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
 use crate::sim::world::{Stepped, World};
 
-impl RaftView {
+impl LabView {
     /// What failure detectors think, if that is what runs.
     #[must_use]
     pub const fn detectors(&self) -> Option<&DetectorsView> {
@@ -28,7 +28,7 @@ impl RaftView {
 
 /// What a message says, if it is of the detectors.
 const fn packet(message: &Message<Machine>) -> Option<&Packet> {
-    if let Message::Parcel(Parcel::Detector(packet)) = message { Some(packet) } else { None }
+    if let Message::Parcel(Payload::Detector(packet)) = message { Some(packet) } else { None }
 }
 
 impl OwnMonitor for DetectorMonitor {
@@ -75,7 +75,7 @@ impl OwnMonitor for DetectorMonitor {
         &self,
         world: &World<Participant<Machine>>,
         names: Names,
-        _: &RaftView,
+        _: &LabView,
     ) -> Option<OwnView> {
         Some(OwnView::Detectors(detectors_view(world, names, self)))
     }

@@ -10,15 +10,15 @@ use crate::check::Check;
 use crate::check::detector::{DetectorCheck, DetectorMonitor};
 use crate::detector::note::{Evidence, Note};
 use crate::lab::about::Field;
-use crate::lab::machine::{Ask, Own, Parcel, Party};
+use crate::lab::machine::{Ask, Own, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 use crate::lab::registry::messages::OwnMessageView;
 use crate::lab::{Lab, Names, Session};
 use crate::sim::process::NodeId;
@@ -37,7 +37,7 @@ pub struct DetectorsSetup;
 /// What can be said of this lab's configurations.
 pub static SETUP: DetectorsSetup = DetectorsSetup;
 
-fn own(config: &RaftConfig) -> &DetectorConfig {
+fn own(config: &LabConfig) -> &DetectorConfig {
     config.detectors().expect("it is a lab of failure detectors")
 }
 
@@ -46,17 +46,17 @@ impl Setup for DetectorsSetup {
         Lab::Detectors
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_detectors()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_detectors()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         own(config).names()
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         // What has no meaning here is not said: every run has one configuration.
-        let plain = RaftConfig {
+        let plain = LabConfig {
             rules: config.rules,
             network: config.network,
             transport: config.transport,
@@ -64,7 +64,7 @@ impl Setup for DetectorsSetup {
             sync_max_us: config.sync_max_us,
             load_us: config.load_us,
             own: config.own.clone(),
-            ..RaftConfig::of_detectors()
+            ..LabConfig::of_detectors()
         };
         if *config != plain {
             return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
@@ -78,7 +78,7 @@ impl Setup for DetectorsSetup {
 
     fn check_subject(
         &self,
-        _: &RaftConfig,
+        _: &LabConfig,
         word: &str,
         subject: Subject,
         name: &str,
@@ -86,26 +86,26 @@ impl Setup for DetectorsSetup {
         check_subject(word, subject, name)
     }
 
-    fn has(&self, config: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         matches!(ask, Ask::Detector(order) if own(config).has(*order))
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         let AnySetting::Detector(setting) = setting else { return None };
         Some(own(config).features.get(setting))
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let (AnySetting::Detector(setting), Some(own)) = (setting, config.detectors_mut()) {
             own.features.set(setting, value);
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         own(config).bugs.iter().copied().map(AnyBug::Detector).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let (AnyBug::Detector(bug), Some(own)) = (bug, config.detectors_mut()) else {
             return Err(Must::BelongToLab);
         };
@@ -113,7 +113,7 @@ impl Setup for DetectorsSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         config.detectors_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
     }
 }
@@ -123,12 +123,12 @@ impl Part for DetectorsPart {
         Lab::Detectors
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let nodes = config.detector_nodes().into_iter();
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, _: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(DetectorMonitor::default()))
     }
 
@@ -140,7 +140,7 @@ impl Part for DetectorsPart {
         DetectorCheck::ALL.map(Check::Detector).into()
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
@@ -152,7 +152,7 @@ impl Part for DetectorsPart {
         exact_answer(run, word, about)
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
@@ -163,8 +163,8 @@ impl Part for DetectorsPart {
         Some(*node)
     }
 
-    fn fields(&self, parcel: &Parcel, names: Names) -> Vec<Field> {
-        let Parcel::Detector(packet) = parcel else { return Vec::new() };
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        let Payload::Detector(packet) = payload else { return Vec::new() };
         packet_fields(packet, names)
     }
 
@@ -175,8 +175,8 @@ impl Part for DetectorsPart {
         Some((lines.join("\n"), percent))
     }
 
-    fn message(&self, parcel: &Parcel, names: Names) -> Option<OwnMessageView> {
-        let Parcel::Detector(packet) = parcel else { return None };
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let Payload::Detector(packet) = payload else { return None };
         Some(OwnMessageView::Speech(speech_view(packet, names)))
     }
 }

@@ -6,21 +6,21 @@ use crate::detector::node::Node;
 use crate::detector::note::Note;
 use crate::detector::opinion::{Detector, Votes};
 use crate::detector::setting::Setting;
-use crate::lab::machine::{Ask, Guest, Own, Parcel};
+use crate::lab::machine::{Ask, Own, Payload, ProtocolAdapter};
 use crate::raft::participant::Timer;
 use crate::sim::numbers::picked;
 
-impl Guest for Node {
+impl ProtocolAdapter for Node {
     const TIMERS: &'static [Timer] =
         &[Timer::Heartbeat, Timer::Silence, Timer::Probe, Timer::OtherProbe, Timer::Load];
     const FIRST: u16 = First::DETECTOR;
 
-    fn parcel(packet: Packet) -> Parcel {
-        Parcel::Detector(packet)
+    fn parcel(packet: Packet) -> Payload {
+        Payload::Detector(packet)
     }
 
-    fn message(parcel: Parcel) -> Option<Packet> {
-        if let Parcel::Detector(packet) = parcel { Some(packet) } else { None }
+    fn message(payload: Payload) -> Option<Packet> {
+        if let Payload::Detector(packet) = payload { Some(packet) } else { None }
     }
 
     fn own_note(note: Note) -> Own {

@@ -13,7 +13,7 @@ use crate::check::detector::DetectorMonitor;
 use crate::detector::message::Order;
 use crate::detector::opinion::Detector;
 use crate::detector::setting::Features;
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::lab::{Choice, Session, Timed};
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::process::NodeId;
@@ -32,7 +32,7 @@ const BEATS: u64 = 72_000;
 const CRASHES: u64 = 20;
 const WARM: u64 = 100;
 /// How often the faults of a run come again at most.
-const MOST_REPEATED: u64 = 1_000;
+const MAX_REPEATED: u64 = 1_000;
 /// How long a crash lasts, in heartbeats: longer than the most patient detector takes.
 const DOWN: u64 = 60;
 
@@ -85,7 +85,7 @@ pub fn sweep(session: &Session, number: usize) -> Option<(Vec<Dot>, u64)> {
     };
     let of = |nodes: u8| {
         let own = OwnConfig::Detectors(DetectorConfig { nodes, features, bugs: Vec::new() });
-        RaftConfig { own, load_us: None, ..session.config().clone() }
+        LabConfig { own, load_us: None, ..session.config().clone() }
     };
     let pairs = u64::from(nodes) * u64::from(nodes - 1);
     let (faults, lasts_us) = faults(session, (BEATS * set.beat_us / pairs).min(3_600 * SECOND_US));
@@ -132,7 +132,7 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
     if befell.is_empty() {
         return (Vec::new(), least_us);
     }
-    let times = least_us.div_ceil(now.time_us.max(1)).min(MOST_REPEATED);
+    let times = least_us.div_ceil(now.time_us.max(1)).min(MAX_REPEATED);
     let mut all = Vec::new();
     for from_us in (0..times).map(|time| time * now.time_us) {
         let again = befell
@@ -140,13 +140,13 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
             .map(|(moment, choice)| (Moment::after(from_us + moment.time_us), choice.clone()));
         all.extend(again);
         let end = Moment::after(from_us + now.time_us);
-        all.extend(mended(session.config()).map(|choice| (end, choice)));
+        all.extend(healed(session.config()).map(|choice| (end, choice)));
     }
     (all, times * now.time_us)
 }
 
 /// All is well again.
-fn mended(config: &RaftConfig) -> impl Iterator<Item = Choice> {
+fn healed(config: &LabConfig) -> impl Iterator<Item = Choice> {
     let nodes = (0..config.names().count()).map(NodeId);
     let each = nodes.flat_map(|node| {
         let (rate_ppm, operation) = (TRUE_RATE_PPM, Order::Work(true).into());
@@ -176,7 +176,7 @@ fn crashes(beat_us: u64) -> (Vec<Timed>, u64) {
 
 /// Runs for so long. What there is on record of each detector.
 fn record(
-    config: &RaftConfig,
+    config: &LabConfig,
     choices: &[Timed],
     until_us: u64,
 ) -> impl Fn(Detector) -> (u64, Vec<u64>) + use<> {
@@ -196,7 +196,7 @@ mod tests {
     use crate::lab::Lab;
 
     /// What all settings come to where a run is after so many seconds.
-    fn swept(config: &RaftConfig, choices: Vec<Timed>, seconds: u64) -> Vec<Dot> {
+    fn swept(config: &LabConfig, choices: Vec<Timed>, seconds: u64) -> Vec<Dot> {
         let mut session = Session::open(config, 1, choices);
         session.go(Goal::Moment(Moment::after(seconds * SECOND_US)));
         let parts: Vec<Vec<Dot>> = (0..).map_while(|part| Some(sweep(&session, part)?.0)).collect();
@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn whoever_waits_longer_finds_out_later_and_is_wrong_less_often() {
-        let mut config = RaftConfig::usual(Lab::Detectors);
+        let mut config = LabConfig::usual(Lab::Detectors);
         config.transport = crate::sim::network::Transport::Datagrams;
         config.network.loss = crate::sim::random::Probability::from_parts(1 << 28).expect("6 %");
         let all = swept(&config, Vec::new(), 0);
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn who_was_frozen_in_the_run_is_frozen_where_other_settings_are_tried() {
-        let config = RaftConfig::usual(Lab::Detectors);
+        let config = LabConfig::usual(Lab::Detectors);
         let at = |time_ms: u64, choice| (Moment::after(time_ms * 1_000), choice);
         let (pause, resume) = (Choice::Pause(NodeId(1)), Choice::Resume(NodeId(1)));
         let choices = vec![at(10_000, pause), at(11_000, resume)];

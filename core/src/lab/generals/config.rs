@@ -2,7 +2,7 @@
 
 use crate::format::{ConfigProblem, Must};
 use crate::generals::rules::{Bug, Setting};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::registry::OwnConfig;
 use crate::lab::registry::facts::Fact;
 use crate::sim::bounds::Bounds;
@@ -64,7 +64,7 @@ impl GeneralsConfig {
     }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What this lab is where nothing else is said: messengers are slow, yet with the most
     /// confirmations the last one still comes before the hour. Never changes: links leave out what
     /// is as here.

@@ -7,11 +7,11 @@ use crate::generals::General;
 use crate::lab::Names;
 use crate::lab::machine::Machine;
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::raft::view::{OwnView, RaftView};
+use crate::lab::raft::view::{LabView, OwnView};
 use crate::raft::Participant;
 use crate::sim::world::{Stepped, World};
 
-impl RaftView {
+impl LabView {
     /// The two generals, if it is their lab.
     #[must_use]
     pub fn generals(&self) -> Option<&[GeneralView]> {
@@ -50,7 +50,7 @@ impl OwnMonitor for GeneralsWatch {
         &self,
         world: &World<Participant<Machine>>,
         names: Names,
-        _: &RaftView,
+        _: &LabView,
     ) -> Option<OwnView> {
         let view = |(node, name)| {
             let there = world.node(node);

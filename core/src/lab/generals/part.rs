@@ -8,15 +8,15 @@ use crate::check::generals::GeneralsCheck;
 use crate::generals::General;
 use crate::generals::rules::Setting;
 use crate::lab::about::Field;
-use crate::lab::machine::{Parcel, Party};
+use crate::lab::machine::{Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Answers, Subject, Topic, Witness};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 use crate::lab::registry::messages::OwnMessageView;
 use crate::lab::{Lab, Names};
 use crate::sim::process::Process;
@@ -39,7 +39,7 @@ pub static PART: GeneralsPart = GeneralsPart;
 static ATTACKS: Topic =
     Topic::new("attacks", &[Subject::Server], Answers::OneOf(&["yes", "no"])).optional();
 
-fn own(config: &RaftConfig) -> &GeneralsConfig {
+fn own(config: &LabConfig) -> &GeneralsConfig {
     config.generals().expect("it is a lab of generals")
 }
 
@@ -48,11 +48,11 @@ impl Setup for GeneralsSetup {
         Lab::Generals
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_generals()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_generals()
     }
 
-    fn names(&self, _: &RaftConfig) -> Names {
+    fn names(&self, _: &LabConfig) -> Names {
         Names { servers: 2, ..Names::default() }
     }
 
@@ -60,34 +60,34 @@ impl Setup for GeneralsSetup {
         vec![&ATTACKS]
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         // What is said of servers and clients has no meaning here, so it stays as it usually is.
         let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
         let rules = config.rules;
         let plain =
-            RaftConfig { network, transport, rules, own: own_too, ..RaftConfig::of_generals() };
+            LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_generals() };
         if *config != plain {
             return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
         }
         own(config).check()
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         let AnySetting::Generals(Setting::Confirmations) = setting else { return None };
         Some(own(config).confirmations.into())
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let (AnySetting::Generals(setting), Some(own)) = (setting, config.generals_mut()) {
             own.confirmations = setting.clamped(value);
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         own(config).bugs.iter().copied().map(AnyBug::Generals).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let (AnyBug::Generals(bug), Some(own)) = (bug, config.generals_mut()) else {
             return Err(Must::BelongToLab);
         };
@@ -95,7 +95,7 @@ impl Setup for GeneralsSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         config.generals_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
     }
 }
@@ -105,14 +105,14 @@ impl Part for GeneralsPart {
         Lab::Generals
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let GeneralsConfig { hour_us, confirmations, ref bugs } = *own(config);
         let mut general = General::new(hour_us, confirmations);
         bugs.iter().for_each(|bug| general.plant(*bug as u16, true));
         vec![Party::Own(Box::new(general)); 2]
     }
 
-    fn monitor(&self, _: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(GeneralsWatch::default()))
     }
 
@@ -125,7 +125,7 @@ impl Part for GeneralsPart {
     }
 
     /// Whether a general attacked, once that is decided.
-    fn answer(&self, view: &RaftView, _: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, _: &str, about: &[&str]) -> Option<String> {
         let name = about.first()?.parse().ok()?;
         let general = view.generals()?.iter().find(|general| general.name == name)?;
         Some(if general.attacked? { "yes" } else { "no" }.to_owned())
@@ -138,13 +138,13 @@ impl Part for GeneralsPart {
         Some(if attacked { "yes" } else { "no" }.to_owned())
     }
 
-    fn message(&self, parcel: &Parcel, _: Names) -> Option<OwnMessageView> {
-        let Parcel::Generals(message) = parcel else { return None };
+    fn message(&self, payload: &Payload, _: Names) -> Option<OwnMessageView> {
+        let Payload::Generals(message) = payload else { return None };
         Some(OwnMessageView::Number(message.0))
     }
 
-    fn fields(&self, parcel: &Parcel, _: Names) -> Vec<Field> {
-        let Parcel::Generals(message) = parcel else { return Vec::new() };
+    fn fields(&self, payload: &Payload, _: Names) -> Vec<Field> {
+        let Payload::Generals(message) = payload else { return Vec::new() };
         vec![("number", message.0.to_string())]
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::check::{First, LaneState};
 use crate::generals::{General, Message, Note};
-use crate::lab::machine::{Guest, Own, Parcel};
+use crate::lab::machine::{Own, Payload, ProtocolAdapter};
 use crate::lab::raft::kind::MessageKind;
 use crate::raft::participant::Timer;
 
@@ -11,17 +11,17 @@ pub(in crate::lab) const fn message_kind(message: Message) -> MessageKind {
     if message.0 == 1 { MessageKind::Request } else { MessageKind::Answer }
 }
 
-impl Guest for General {
+impl ProtocolAdapter for General {
     /// The hour at which they have agreed to attack.
     const TIMERS: &'static [Timer] = &[Timer::Work];
     const FIRST: u16 = First::GENERALS;
 
-    fn parcel(message: Message) -> Parcel {
-        Parcel::Generals(message)
+    fn parcel(message: Message) -> Payload {
+        Payload::Generals(message)
     }
 
-    fn message(parcel: Parcel) -> Option<Message> {
-        if let Parcel::Generals(message) = parcel { Some(message) } else { None }
+    fn message(payload: Payload) -> Option<Message> {
+        if let Payload::Generals(message) = payload { Some(message) } else { None }
     }
 
     fn own_note(note: Note) -> Own {

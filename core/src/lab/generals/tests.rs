@@ -4,28 +4,28 @@ use crate::check::Check;
 use crate::check::generals::GeneralsCheck;
 use crate::generals::rules::Bug;
 use crate::lab::Lab;
-use crate::lab::weather::{Coverage, Demand, draw};
+use crate::lab::faults::{Coverage, Demand, draw};
 
 #[test]
-fn nobody_who_keeps_to_the_rule_is_convicted_and_everything_happens() {
+fn no_check_fails_without_a_bug_and_every_branch_is_taken() {
     let mut coverage = Coverage::of(Lab::Generals);
     for seed in 0..3_000 {
         let drawn = draw(seed, Demand { lab: Lab::Generals, wild: false, bug: None });
-        assert_eq!(drawn.conviction(), None, "seed {seed}");
+        assert_eq!(drawn.violation(), None, "seed {seed}");
         coverage.count(&drawn.trial);
     }
     assert_eq!(coverage.missing().collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
-fn who_attacks_unconfirmed_is_convicted() {
-    let convictions = (0..200).filter_map(|seed| {
+fn an_unconfirmed_attack_is_detected() {
+    let violations = (0..200).filter_map(|seed| {
         let drawn = draw(seed, Demand::of(Bug::AttackUnconfirmed.into()));
-        drawn.conviction().map(|conviction| conviction.check)
+        drawn.violation().map(|violation| violation.check)
     });
-    let convictions: Vec<Check> = convictions.collect();
-    assert!(convictions.len() > 10, "{}", convictions.len());
+    let violations: Vec<Check> = violations.collect();
+    assert!(violations.len() > 10, "{}", violations.len());
     assert!(
-        convictions.iter().all(|check| *check == Check::Generals(GeneralsCheck::AttackTogether))
+        violations.iter().all(|check| *check == Check::Generals(GeneralsCheck::AttackTogether))
     );
 }

@@ -3,9 +3,9 @@
 use super::view::tables;
 use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness, one_of};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::answers::{OF_SERVERS, answer as of_servers, listed};
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 use crate::lock::Owner;
 
 static OF_LOCKS: [Topic; 8] = [
@@ -25,13 +25,13 @@ pub(super) fn topics() -> Vec<&'static Topic> {
 }
 
 /// What there are locks for.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let resources = view.locks().into_iter().flat_map(|locks| &locks.resources);
     resources.map(|resource| resource.name.clone()).collect()
 }
 
 /// What there is to see says to this.
-pub(super) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let locks = view.locks()?;
     let resource = || locks.resources.iter().find(|one| about.first() == Some(&&*one.name));
     let shelf =
@@ -84,7 +84,7 @@ pub(super) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
 
 /// Checks that a name in a query is that of a resource.
 pub(super) fn check_subject(
-    config: &RaftConfig,
+    config: &LabConfig,
     subject: Subject,
     name: &str,
 ) -> Result<(), Vec<String>> {
@@ -92,6 +92,6 @@ pub(super) fn check_subject(
 }
 
 /// Checks that an answer names a resource.
-pub(super) fn check_answer(config: &RaftConfig, answer: &str) -> Result<(), Vec<String>> {
+pub(super) fn check_answer(config: &LabConfig, answer: &str) -> Result<(), Vec<String>> {
     one_of(answer, config.locks().into_iter().flat_map(|locks| &locks.resources))
 }

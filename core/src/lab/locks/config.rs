@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use crate::lab::NodeName;
 use crate::lab::raft::OwnConfig;
-use crate::lab::raft::config::{ConfigProblem, Must, RaftConfig};
+use crate::lab::raft::config::{ConfigProblem, LabConfig, Must};
 use crate::lock::Resource;
 use crate::lock::bug::{Bug, Bugs};
 use crate::lock::client::link::Group;
 use crate::lock::client::{Client, ClientSettings};
 use crate::lock::collector::{Collector, CollectorSettings};
+use crate::lock::leader_task::LeaderTask;
 use crate::lock::party::Party;
 use crate::lock::script::{Script, is_name};
 use crate::lock::setting::{Features, Setting};
-use crate::lock::steward::Steward;
 use crate::lock::table::LockTable;
 use crate::lock::vault::Vault;
 use crate::sim::bounds::Bounds;
@@ -21,11 +21,11 @@ use crate::sim::process::NodeId;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
 /// The most resources.
-pub const MOST_RESOURCES: usize = 8;
+pub const MAX_RESOURCES: usize = 8;
 /// The most clients of the lock lab.
-pub const MOST_LOCKERS: u8 = 8;
+pub const MAX_LOCKERS: u8 = 8;
 /// The most clusters that the table is split over.
-pub const MOST_GROUPS: u8 = 2;
+pub const MAX_GROUPS: u8 = 2;
 /// How often the collector can be set to gather graphs, in microseconds.
 pub const COLLECT_US: Bounds = Bounds::new(10 * MILLISECOND_US, 60 * SECOND_US);
 /// How long the first rest of an aborted client can be set to be, in microseconds.
@@ -80,7 +80,7 @@ impl LockConfig {
             let must = must(bounds.low, bounds.high);
             if bounds.contains(value) { Ok(()) } else { problem(field, must) }
         };
-        let few = Bounds::new(1, MOST_RESOURCES as u64);
+        let few = Bounds::new(1, MAX_RESOURCES as u64);
         between("resources", self.resources.len() as u64, few, Must::LieBetween)?;
         if !self.resources.iter().all(|name| is_name(name)) {
             return problem("resources", Must::BePlainNames);
@@ -97,7 +97,7 @@ impl LockConfig {
         if !self.bugs.is_sorted_by(|one, other| one < other) {
             return problem("bugs", Must::NameEachOnce);
         }
-        let few = Bounds::new(1, MOST_GROUPS.into());
+        let few = Bounds::new(1, MAX_GROUPS.into());
         between("groups", self.groups.into(), few, Must::LieBetween)?;
         if !servers.is_multiple_of(self.groups) || servers < self.groups {
             return problem("servers", Must::DivideByGroups);
@@ -126,7 +126,7 @@ impl LockConfig {
     }
 
     /// The table that the servers of one of the clusters begin with.
-    pub(in crate::lab) fn table(&self, config: &RaftConfig, group: u8) -> LockTable {
+    pub(in crate::lab) fn table(&self, config: &LabConfig, group: u8) -> LockTable {
         let table = LockTable::new(self.resources_of(group));
         match config.names().id(NodeName::Vault) {
             Some(vault) => table.telling(vault),
@@ -135,14 +135,14 @@ impl LockConfig {
     }
 
     /// The steward of a server.
-    pub(in crate::lab) fn steward(&self) -> Steward {
+    pub(in crate::lab) fn leader_task(&self) -> LeaderTask {
         let mut bugs = Bugs::default();
         self.bugs.iter().for_each(|bug| bugs.set(*bug, true));
-        Steward::new(self.features, bugs)
+        LeaderTask::new(self.features, bugs)
     }
 
     /// Who takes part besides the servers, in the order of their numbers.
-    pub(in crate::lab) fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    pub(in crate::lab) fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let names = config.names();
         let count = config.servers / self.groups;
         let group = |group: u8| Group { first: NodeId(group * count), count };
@@ -176,7 +176,7 @@ impl LockConfig {
     }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What makes it a lock lab, if it is one.
     #[must_use]
     pub const fn locks(&self) -> Option<&LockConfig> {

@@ -6,7 +6,7 @@ use crate::lab::raft::kind::MessageKind;
 use crate::lock::Owner;
 use crate::lock::command::{Action, Command};
 use crate::lock::note::Note;
-use crate::lock::parcel::{Access, Parcel, Verdict};
+use crate::lock::payload::{Access, Payload, Verdict};
 use crate::sim::process::NodeId;
 
 /// What an owner is called.
@@ -76,21 +76,21 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
 
 /// Which kind of message a parcel is.
 #[must_use]
-pub const fn parcel_kind(parcel: &Parcel) -> MessageKind {
-    match parcel {
-        Parcel::Access { .. } => MessageKind::Access,
-        Parcel::Judged { verdict, .. } if verdict.is_accepted() => MessageKind::Allowed,
-        Parcel::Judged { .. } => MessageKind::Barred,
-        Parcel::Issued { .. } => MessageKind::Issued,
+pub const fn payload_kind(payload: &Payload) -> MessageKind {
+    match payload {
+        Payload::Access { .. } => MessageKind::Access,
+        Payload::Judged { verdict, .. } if verdict.is_accepted() => MessageKind::Allowed,
+        Payload::Judged { .. } => MessageKind::Barred,
+        Payload::Issued { .. } => MessageKind::Issued,
     }
 }
 
 /// What a parcel says.
 #[must_use]
-pub fn parcel_fields(parcel: &Parcel) -> Vec<Field> {
+pub fn payload_fields(payload: &Payload) -> Vec<Field> {
     let text = |name, value: &dyn std::fmt::Display| (name, value.to_string());
-    match parcel {
-        Parcel::Access { number, access } => {
+    match payload {
+        Payload::Access { number, access } => {
             let Access { resource, token, writes, .. } = access;
             let writes = writes.map(|value| ("writes", value.to_string()));
             let fields =
@@ -101,7 +101,7 @@ pub fn parcel_fields(parcel: &Parcel) -> Vec<Field> {
                 .chain(access.sale.map(|sale| text("order", &sale.order)))
                 .collect()
         }
-        Parcel::Judged { number, verdict } => {
+        Payload::Judged { number, verdict } => {
             let detail = match verdict {
                 Verdict::Read { value } => Some(("value", value.to_string())),
                 Verdict::Stale { seen } => Some(("seen", seen.to_string())),
@@ -111,7 +111,7 @@ pub fn parcel_fields(parcel: &Parcel) -> Vec<Field> {
             let fields = [text("request", number), text("verdict", &verdict.name())];
             fields.into_iter().chain(detail).collect()
         }
-        Parcel::Issued { resource, token } => {
+        Payload::Issued { resource, token } => {
             vec![text("resource", resource), text("token", token)]
         }
     }

@@ -1,6 +1,6 @@
 //! What became of locks, as the clients know it, as a history that can be judged.
 
-use crate::check::linearizability::{Conviction, Judge, Operation};
+use crate::check::linearizability::{Judge, Operation, Violation};
 use crate::check::lock::history::{self, FencedLock, Known};
 use crate::lab::linearizability::{Charge, Histories, Judging, Seen};
 use crate::lab::{Lab, Session};
@@ -49,10 +49,10 @@ impl Histories for LockHistories {
         Box::new(Judge::new(&history, budget))
     }
 
-    fn charge(&self, seen: Seen<'_>, conviction: &Conviction) -> Charge {
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
         let history = lock_history(seen).unwrap_or_default();
         let of = |place: &usize| history.get(*place)?.action.owner.node();
-        let nodes = conviction.unorderable.iter().filter_map(of).collect();
-        Charge { conviction: conviction.clone(), nodes, explained: None }
+        let nodes = violation.unorderable.iter().filter_map(of).collect();
+        Charge { violation: violation.clone(), nodes, explained: None }
     }
 }

@@ -1,11 +1,11 @@
 //! How a lock table is carried by a cluster of the laboratory.
 
-use crate::lab::machine::carried::{Carried, PartyOf, StewardOf};
-use crate::lab::machine::{Answer, Ask, Command, Machine, Own, Parcel, Steward};
+use crate::lab::machine::carried::{Carried, LeaderTaskOf, PartyOf};
+use crate::lab::machine::{Answer, Ask, Command, LeaderTask, Machine, Own, Payload};
 use crate::lock::party::Party;
 use crate::lock::setting::Setting;
 use crate::lock::table::LockTable;
-use crate::lock::{command, note, parcel, steward};
+use crate::lock::{command, leader_task, note, payload};
 use crate::raft::Participant;
 use crate::raft::state_machine::OWN;
 use crate::sim::numbers::picked;
@@ -29,15 +29,15 @@ impl Carried for LockTable {
         if let Answer::Lock(answer) = answer { Some(answer) } else { None }
     }
 
-    fn parcel(parcel: parcel::Parcel) -> Parcel {
-        Parcel::Lock(parcel)
+    fn parcel(payload: payload::Payload) -> Payload {
+        Payload::Lock(payload)
     }
 
-    fn own_parcel(parcel: Parcel) -> Option<parcel::Parcel> {
-        if let Parcel::Lock(parcel) = parcel { Some(parcel) } else { None }
+    fn own_payload(payload: Payload) -> Option<payload::Payload> {
+        if let Payload::Lock(payload) = payload { Some(payload) } else { None }
     }
 
-    fn own_ask(ask: Ask) -> Option<parcel::Order> {
+    fn own_ask(ask: Ask) -> Option<payload::Order> {
         if let Ask::Lock(order) = ask { Some(order) } else { None }
     }
 
@@ -45,8 +45,8 @@ impl Carried for LockTable {
         Own::Lock(note)
     }
 
-    fn setting(steward: &steward::Steward, setting: u16) -> Option<u64> {
-        Some(steward.features().get(picked(&Setting::ALL, setting)?))
+    fn setting(leader_task: &leader_task::LeaderTask, setting: u16) -> Option<u64> {
+        Some(leader_task.features().get(picked(&Setting::ALL, setting)?))
     }
 
     fn completed(party: &Party) -> u64 {
@@ -66,11 +66,11 @@ impl Machine {
     }
 }
 
-impl Steward {
+impl LeaderTask {
     /// The steward of a lock table, if it is one.
     #[must_use]
-    pub fn locks(&self) -> Option<&steward::Steward> {
-        self.own::<StewardOf<LockTable>>().map(|steward| &steward.0)
+    pub fn locks(&self) -> Option<&leader_task::LeaderTask> {
+        self.own::<LeaderTaskOf<LockTable>>().map(|leader_task| &leader_task.0)
     }
 }
 

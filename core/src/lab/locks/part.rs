@@ -2,24 +2,24 @@
 
 use super::LockConfig;
 use super::answers::{answer, answer_in_run, check_answer, check_subject, named, topics};
-use super::config::MOST_LOCKERS;
-use super::fields::{command_words, parcel_fields};
+use super::config::MAX_LOCKERS;
+use super::fields::{command_words, payload_fields};
 use super::meter::LockMeter;
 use crate::check::Check;
 use crate::check::lock::{LockCheck, LockMonitor};
 use crate::lab::about::Field;
-use crate::lab::machine::carried::{PartyOf, StewardOf};
-use crate::lab::machine::{Ask, Command, Machine, Parcel, Party, Steward};
+use crate::lab::machine::carried::{LeaderTaskOf, PartyOf};
+use crate::lab::machine::{Ask, Command, LeaderTask, Machine, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::view::LabView;
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::lab::{Lab, Names};
-use crate::lock::parcel::Order;
+use crate::lock::payload::Order;
 use crate::lock::table::LockTable;
 use crate::raft::setting::Features;
 use crate::sim::network::LinkSettings;
@@ -40,7 +40,7 @@ pub struct LocksSetup;
 /// What can be said of this lab's configurations.
 pub static SETUP: LocksSetup = LocksSetup;
 
-impl RaftConfig {
+impl LabConfig {
     /// What a lock lab is where nothing else is said: three servers close to each other, with what
     /// a cluster in production has switched on, and three clients. Never changes: links leave out
     /// what is as here.
@@ -68,7 +68,7 @@ impl RaftConfig {
     }
 }
 
-fn own(config: &RaftConfig) -> &LockConfig {
+fn own(config: &LabConfig) -> &LockConfig {
     config.locks().expect("it is a lock lab")
 }
 
@@ -77,25 +77,25 @@ impl Setup for LocksSetup {
         Lab::Locks
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_locks()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_locks()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         let (servers, clients, collector) =
             (config.servers, config.clients, own(config).groups > 1);
         Names { servers, clients, vault: true, collector, ..Names::default() }
     }
 
     fn most_clients(&self) -> u8 {
-        MOST_LOCKERS
+        MAX_LOCKERS
     }
 
-    fn groups(&self, config: &RaftConfig) -> u8 {
+    fn groups(&self, config: &LabConfig) -> u8 {
         own(config).groups
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         if own(config).scripts.iter().any(|(_, script)| script.is_order()) {
             return Err(ConfigProblem { field: "scripts", must: Must::BelongToLab });
         }
@@ -108,7 +108,7 @@ impl Setup for LocksSetup {
 
     fn check_subject(
         &self,
-        config: &RaftConfig,
+        config: &LabConfig,
         _: &str,
         subject: Subject,
         name: &str,
@@ -116,33 +116,33 @@ impl Setup for LocksSetup {
         check_subject(config, subject, name)
     }
 
-    fn check_answer(&self, config: &RaftConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
+    fn check_answer(&self, config: &LabConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
         check_answer(config, answer)
     }
 
-    fn has(&self, _: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
         match ask {
             Ask::Lock(Order::Run(script)) => !script.is_order(),
             other => matches!(other, Ask::Lock(_)),
         }
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         let AnySetting::Lock(setting) = setting else { return None };
         Some(own(config).features.get(setting))
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let (AnySetting::Lock(setting), Some(locks)) = (setting, config.locks_mut()) {
             locks.features.set(setting, value);
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         own(config).bugs.iter().copied().map(AnyBug::Lock).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let (AnyBug::Lock(bug), Some(locks)) = (bug, config.locks_mut()) else {
             return Err(Must::BelongToLab);
         };
@@ -150,7 +150,7 @@ impl Setup for LocksSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         config.locks_mut().into_iter().for_each(|locks| locks.bugs.sort_unstable());
     }
 }
@@ -164,18 +164,18 @@ impl Part for LocksPart {
         Some(LockCheck::LockHistory.into())
     }
 
-    fn carried(&self, config: &RaftConfig, group: u8) -> (Machine, Steward) {
+    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
         let locks = own(config);
-        let steward = StewardOf::<LockTable>(locks.steward());
-        (Machine::Own(Box::new(locks.table(config, group))), Steward::Own(Box::new(steward)))
+        let leader_task = LeaderTaskOf::<LockTable>(locks.leader_task());
+        (Machine::Own(Box::new(locks.table(config, group))), LeaderTask::Own(Box::new(leader_task)))
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let parties = own(config).parties(config).into_iter();
         parties.map(|party| Party::Own(Box::new(PartyOf::<LockTable>(party)))).collect()
     }
 
-    fn monitor(&self, config: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(LockMonitor::of(config.clusters())))
     }
 
@@ -187,7 +187,7 @@ impl Part for LocksPart {
         LockCheck::watched().map(Check::Lock).collect()
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
@@ -195,7 +195,7 @@ impl Part for LocksPart {
         answer_in_run(run, word, about)
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
@@ -206,7 +206,7 @@ impl Part for LocksPart {
         }
     }
 
-    fn fields(&self, parcel: &Parcel, _: Names) -> Vec<Field> {
-        if let Parcel::Lock(parcel) = parcel { parcel_fields(parcel) } else { Vec::new() }
+    fn fields(&self, payload: &Payload, _: Names) -> Vec<Field> {
+        if let Payload::Lock(payload) = payload { payload_fields(payload) } else { Vec::new() }
     }
 }

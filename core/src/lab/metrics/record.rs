@@ -9,7 +9,7 @@ use super::durations::{Durations, Spread};
 use super::{Metric, Split};
 
 /// How many buckets there are at most: an even number.
-const MOST_BUCKETS: u32 = 4_096;
+const MAX_BUCKETS: u32 = 4_096;
 /// How wide a bucket is at first, in microseconds.
 const FIRST_WIDTH_US: u64 = 512;
 
@@ -180,7 +180,7 @@ impl Record {
             line.ends.push(line.now);
         }
         self.over += 1;
-        if self.over == MOST_BUCKETS {
+        if self.over == MAX_BUCKETS {
             self.halve();
         }
     }
@@ -224,7 +224,7 @@ mod tests {
         for times in [10, 5_000, 200_000] {
             let record = recorded(times);
             let [counted, took] = record.series() else { panic!("two were measured") };
-            assert!(record.over < MOST_BUCKETS);
+            assert!(record.over < MAX_BUCKETS);
             assert_eq!(record.at(counted, 0, u64::MAX), times);
             let sum = times * (times + 1) / 2;
             assert_eq!((counted.now(0), took.total()), (times, (times, sum)));

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::curve::SURE;
 use super::{Odds, Point, Share};
-use crate::lab::weather::Directed;
+use crate::lab::faults::LabRun;
 use crate::raft::participant::Timer;
 use crate::sim::network::MessageId;
 use crate::sim::process::{NodeId, TimerKind};
@@ -90,7 +90,7 @@ impl Odds<'_> {
 }
 
 /// What was drawn in the last step of a run: messages that left, and timers that were set.
-fn drawn_now(run: &Directed) -> Vec<(Chance, u64)> {
+fn drawn_now(run: &LabRun) -> Vec<(Chance, u64)> {
     let (world, step) = (&run.world, run.world.steps());
     let sent = world.flights().filter(|flight| flight.sent_by().step() == step);
     let sent = sent.map(|flight| {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::fork::Fork;
 use super::lookout::{Lookout, Troubled};
 use super::{Future, Outcome};
-use crate::lab::weather::{Families, Purpose, Trouble};
+use crate::lab::faults::{Families, Purpose, Trouble};
 use crate::lab::{Choice, Session, Timed};
 use crate::sim::history::keep_ascending;
 use crate::sim::time::Moment;

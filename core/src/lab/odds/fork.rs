@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::lab::weather::Directed;
+use crate::lab::faults::LabRun;
 use crate::lab::{Choice, Session, Timed};
 use crate::sim::history::keep_ascending;
 use crate::sim::run::Goal;
@@ -36,7 +36,7 @@ pub(super) struct Fork<'a> {
     /// The run, with its cursor at the end.
     pub(super) session: &'a Session,
     /// The run as it is there; `None` before its nodes have started.
-    run: Option<Directed>,
+    run: Option<LabRun>,
     /// Whether the choices that lie ahead are made.
     goes_on: bool,
 }
@@ -77,13 +77,13 @@ impl<'a> Fork<'a> {
     }
 
     /// The future of a seed, at its beginning.
-    pub(super) fn begin(&self, seed: u64) -> Directed {
+    pub(super) fn begin(&self, seed: u64) -> LabRun {
         self.run.clone().unwrap_or_else(|| self.session.config().begin(seed, false))
     }
 
     /// The choices that led here.
     pub(super) fn made(&self) -> &'a [Timed] {
-        &self.session.choices()[..self.run.as_ref().map_or(0, Directed::applied)]
+        &self.session.choices()[..self.run.as_ref().map_or(0, LabRun::applied)]
     }
 
     /// The choices that lie ahead, if they are made.

@@ -6,11 +6,11 @@ use crate::lab::Timed;
 use crate::lab::condition::Occasion;
 use crate::lab::condition::history::HistoryScout;
 use crate::lab::condition::watch::Watch;
+use crate::lab::faults::{Ending, LabRun, Purpose, Sequel, Trouble, judge_history};
 use crate::lab::query::Witness;
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::session::excess;
 use crate::lab::walk::{Glance, Roles};
-use crate::lab::weather::{Directed, Ending, Purpose, Sequel, Trouble, judge_history};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -20,7 +20,7 @@ const SLICE: u64 = 64;
 /// What is known of an outcome where futures part.
 #[derive(Clone)]
 pub(super) struct Lookout<'a> {
-    config: &'a RaftConfig,
+    config: &'a LabConfig,
     outcome: &'a Outcome,
     /// For how long a condition has been so, and how often.
     watch: Watch,
@@ -46,7 +46,7 @@ impl Troubled {
 }
 
 /// Takes the next step before a goal. `false`: there is none, or the run has reached a limit.
-pub(super) fn step(run: &mut Directed, choices: &[Timed], goal: Goal) -> bool {
+pub(super) fn step(run: &mut LabRun, choices: &[Timed], goal: Goal) -> bool {
     let is_over = run.world.steps().is_multiple_of(SLICE) && excess(run).is_some();
     !is_over && run.step(choices, goal).is_some()
 }
@@ -72,7 +72,7 @@ impl<'a> Lookout<'a> {
     }
 
     /// Takes a run on until the condition comes true next, and says when.
-    fn next(&mut self, run: &mut Directed, choices: &[Timed], goal: Goal) -> Option<Moment> {
+    fn next(&mut self, run: &mut LabRun, choices: &[Timed], goal: Goal) -> Option<Moment> {
         let mut roles = Roles::of(run);
         let condition = self.outcome.condition();
         let needs_history = condition.needs_history(self.config.lab());
@@ -102,7 +102,7 @@ impl<'a> Lookout<'a> {
     /// Plays a future. Gives where the outcome is to be seen, if it comes about.
     pub(super) fn follow(
         &self,
-        run: &mut Directed,
+        run: &mut LabRun,
         choices: &[Timed],
         end: Moment,
     ) -> Option<Moment> {
@@ -136,7 +136,7 @@ impl<'a> Lookout<'a> {
     pub(super) fn follow_trouble(
         &self,
         fork: &Fork<'_>,
-        run: &mut Directed,
+        run: &mut LabRun,
         trouble: Trouble,
         seed: u64,
     ) -> Troubled {

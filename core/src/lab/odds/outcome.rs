@@ -6,8 +6,8 @@
 use crate::check::Check;
 use crate::format::Wrong;
 use crate::lab::condition::{Condition, Fact, Occasion, Relation};
+use crate::lab::faults::{Families, Family};
 use crate::lab::landmark::Landmark;
-use crate::lab::weather::{Families, Family};
 use crate::lab::{Lab, Names};
 
 const AT_ANY_TIME: &str = " at any time";

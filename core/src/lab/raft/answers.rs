@@ -1,6 +1,6 @@
 //! What can be asked about a cluster, and about clients of its store.
 
-use super::view::{ClientView, OutcomeView, RaftView, RoleView, ServerView};
+use super::view::{ClientView, LabView, OutcomeView, RoleView, ServerView};
 use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness};
 use crate::raft::client::Outcome;
@@ -37,13 +37,13 @@ pub(in crate::lab) static OF_STORE: [Topic; 6] = [
 ];
 
 /// The keys that the store has where most has been applied.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let furthest = view.servers.iter().max_by_key(|server| server.last_applied);
     furthest.map_or_else(Vec::new, |it| it.store.iter().map(|(key, _)| key.clone()).collect())
 }
 
 /// What there is to see says to this.
-pub(in crate::lab) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(in crate::lab) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let named = || {
         let name = about.first()?.parse().ok()?;
         view.servers.iter().find(|server| server.name == name)
@@ -98,7 +98,7 @@ const fn role(server: &ServerView) -> &'static str {
 
 /// The servers that store what a client asked for last, and whether each knows it to be committed.
 pub fn stored_by<'a>(
-    view: &'a RaftView,
+    view: &'a LabView,
     client: &'a ClientView,
 ) -> impl Iterator<Item = (&'a ServerView, bool)> {
     let asked = client.last.as_ref().map(|last| (last.client, last.request));
@@ -148,7 +148,7 @@ pub(super) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
 }
 
 /// What a key holds where most has been applied.
-fn value(view: &RaftView, key: &str) -> Option<String> {
+fn value(view: &LabView, key: &str) -> Option<String> {
     let furthest = view.servers.iter().max_by_key(|server| server.last_applied)?;
     let mut pairs = furthest.store.iter();
     pairs.find(|(other, _)| other == key).map(|(_, value)| value.clone())

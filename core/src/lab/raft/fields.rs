@@ -4,10 +4,8 @@
 //! Whoever checks a configuration, reads it from a file or draws a form of it asks the same table,
 //! so that they agree about what may be set.
 
-use super::config::{
-    ConfigProblem, MOST_CLIENTS, MOST_ENTRIES, Must, RaftConfig, SHORTEST_TIMER_US,
-};
-use crate::raft::server::MOST_SERVERS;
+use super::config::{ConfigProblem, LabConfig, MAX_CLIENTS, MAX_ENTRIES, Must, SHORTEST_TIMER_US};
+use crate::raft::server::MAX_SERVERS;
 use crate::sim::bounds::Bounds;
 use crate::sim::random::Probability;
 use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
@@ -118,9 +116,9 @@ impl Field {
     #[must_use]
     pub const fn bounds(self) -> Bounds {
         match self {
-            Self::Servers => Bounds::new(1, MOST_SERVERS as u64),
-            Self::Clients => Bounds::new(0, MOST_CLIENTS as u64),
-            Self::MostEntries => Bounds::new(1, MOST_ENTRIES as u64),
+            Self::Servers => Bounds::new(1, MAX_SERVERS as u64),
+            Self::Clients => Bounds::new(0, MAX_CLIENTS as u64),
+            Self::MostEntries => Bounds::new(1, MAX_ENTRIES as u64),
             // A delay of nothing could keep a run at one moment for ever.
             Self::DelayMin | Self::DelayMax => Bounds::new(1, LONGEST_DELAY_US),
             Self::Loss | Self::Duplicate | Self::Reorder => {
@@ -147,7 +145,7 @@ impl Field {
 
     /// What it is. `None`: there is no load.
     #[must_use]
-    pub fn get(self, config: &RaftConfig) -> Option<u64> {
+    pub fn get(self, config: &LabConfig) -> Option<u64> {
         let network = &config.network;
         Some(match self {
             Self::Servers => config.servers.into(),
@@ -170,7 +168,7 @@ impl Field {
     }
 
     /// Sets it. Where it is out of bounds, it is brought within them.
-    pub fn set(self, config: &mut RaftConfig, value: u64) {
+    pub fn set(self, config: &mut LabConfig, value: u64) {
         let value = self.bounds().clamp(value);
         let small = || u8::try_from(value).unwrap_or(u8::MAX);
         let chance = || Probability::from_parts(value).unwrap_or_default();
@@ -205,12 +203,12 @@ mod tests {
         for field in Field::ALL {
             let Bounds { low, high } = field.bounds();
             for value in [low, high] {
-                let mut config = RaftConfig::default();
+                let mut config = LabConfig::default();
                 field.set(&mut config, value);
                 assert_eq!(field.get(&config), Some(value), "{field:?}");
                 let others = Field::ALL.into_iter().filter(|other| *other != field);
                 for other in others {
-                    assert_eq!(other.get(&config), other.get(&RaftConfig::default()));
+                    assert_eq!(other.get(&config), other.get(&LabConfig::default()));
                 }
             }
         }
@@ -225,7 +223,7 @@ mod tests {
                 let problem = field.check(value).expect_err("it is out of bounds");
                 assert_eq!(problem.field, field.name());
             }
-            let mut config = RaftConfig::default();
+            let mut config = LabConfig::default();
             field.set(&mut config, 0);
             assert_eq!(field.get(&config), Some(low), "it is brought within");
         }

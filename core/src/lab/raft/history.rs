@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::RaftConfig;
+use super::LabConfig;
 use super::view::{OperationView, OutcomeView, operation_view};
 use crate::check::Assumption;
-use crate::check::linearizability::{Conviction, Judge, Kv, Operation, Verdict};
+use crate::check::linearizability::{Judge, Kv, Operation, Verdict, Violation};
 use crate::check::raft::RaftCheck;
 use crate::lab::linearizability::{Charge, Histories, HistoryJudge, Judging, Seen};
 use crate::lab::machine::Machine;
@@ -33,14 +33,14 @@ impl Judging for StoreJudge {
 
     fn verdict(&self) -> Option<Verdict> {
         let verdict = self.judge.verdict()?;
-        let Verdict::NotLinearizable(conviction) = verdict else { return Some(verdict.clone()) };
+        let Verdict::NotLinearizable(violation) = verdict else { return Some(verdict.clone()) };
         let named = |judged: &[usize]| {
             judged.iter().filter_map(|place| place.checked_sub(self.preset)).collect()
         };
-        Some(Verdict::NotLinearizable(Conviction {
-            operations: named(&conviction.operations),
-            unorderable: named(&conviction.unorderable),
-            ..conviction.clone()
+        Some(Verdict::NotLinearizable(Violation {
+            operations: named(&violation.operations),
+            unorderable: named(&violation.unorderable),
+            ..violation.clone()
         }))
     }
 }
@@ -52,14 +52,14 @@ impl HistoryJudge {
     /// What stands in the servers' logs when the run begins may be committed in it: each such entry
     /// is an open operation, called at the beginning.
     #[must_use]
-    pub fn new(config: &RaftConfig, operations: &[OperationView], budget: u64) -> Self {
+    pub fn new(config: &LabConfig, operations: &[OperationView], budget: u64) -> Self {
         Self(Some(Box::new(StoreJudge::new(config, operations.iter().map(observed), budget))))
     }
 }
 
 impl StoreJudge {
     fn new(
-        config: &RaftConfig,
+        config: &LabConfig,
         operations: impl Iterator<Item = Operation<Kv>>,
         budget: u64,
     ) -> Self {
@@ -88,7 +88,7 @@ fn observed(view: &OperationView) -> Operation<Kv> {
     Operation { client, action, called: view.invoked_us, returned, answer }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What stands in the logs of the servers when the run begins. The same entry in several logs
     /// counts once.
     fn preset_operations(&self) -> Vec<store::Operation> {
@@ -157,11 +157,11 @@ impl Histories for StoreHistories {
         verdicts.filter(|verdict| verdict.failure().is_some()).find_map(|it| it.assumption())
     }
 
-    fn charge(&self, seen: Seen<'_>, conviction: &Conviction) -> Charge {
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
         let names = seen.config.names();
         let operations = operations(seen.world, names, usize::MAX);
         let of = |place: &usize| names.id(operations.get(*place)?.client);
-        let nodes = conviction.unorderable.iter().filter_map(of).collect();
-        Charge { conviction: conviction.clone(), nodes, explained: None }
+        let nodes = violation.unorderable.iter().filter_map(of).collect();
+        Charge { violation: violation.clone(), nodes, explained: None }
     }
 }

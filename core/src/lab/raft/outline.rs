@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::server::{EntryView, entry_view};
-use super::view::RaftView;
+use super::view::LabView;
 use super::viewing::{server_views, view_of_servers};
 use crate::lab::Session;
 use crate::lab::machine::Machine;
@@ -16,7 +16,7 @@ use crate::sim::process::NodeId;
 
 impl Session {
     /// Returns the same as `view(u64::MAX)`, except that most log entries are left out.
-    pub(crate) fn outline(&self) -> RaftView {
+    pub(crate) fn outline(&self) -> LabView {
         let (run, names) = (self.history().run(), self.names());
         let servers = || run.world.nodes().iter().filter_map(|node| node.process.server());
         let leaders = || servers().filter(|server| server.is_leader());
@@ -57,12 +57,12 @@ fn first_conflict(one: &Server<Machine>, other: &Server<Machine>) -> Option<Inde
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::raft::RaftConfig;
+    use crate::lab::raft::LabConfig;
     use crate::sim::run::Goal;
 
     #[test]
     fn an_outline_holds_few_entries_however_long_the_logs_are() {
-        let config = RaftConfig { clients: 3, load_us: Some(5_000), ..RaftConfig::default() };
+        let config = LabConfig { clients: 3, load_us: Some(5_000), ..LabConfig::default() };
         let mut session = Session::open(&config, 1, Vec::new());
         session.go(Goal::Steps(30_000));
         let outline = session.outline();

@@ -1,8 +1,8 @@
 //! What the Raft lab adds to a cluster: clients of its key-value store.
 
-use super::RaftConfig;
+use super::LabConfig;
 use super::answers::{OF_SERVERS, OF_STORE, answer, answer_in_run, named};
-use super::view::RaftView;
+use super::view::LabView;
 use crate::check::Check;
 use crate::check::raft::RaftCheck;
 use crate::lab::machine::{Ask, Party};
@@ -30,11 +30,11 @@ impl Setup for RaftSetup {
         Lab::Raft
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::default()
+    fn usual(&self) -> LabConfig {
+        LabConfig::default()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         Names { servers: config.servers, clients: config.clients, ..Names::default() }
     }
 
@@ -42,7 +42,7 @@ impl Setup for RaftSetup {
         OF_SERVERS.iter().chain(&OF_STORE).collect()
     }
 
-    fn has(&self, _: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
         matches!(ask, Ask::Store(_))
     }
 }
@@ -56,7 +56,7 @@ impl Part for RaftPart {
         Some(RaftCheck::LinearizableHistory.into())
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
@@ -68,11 +68,11 @@ impl Part for RaftPart {
         matches!(word, "kept" | "copies")
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         (0..config.clients).map(|_| Party::Client(Client::new(config.client()))).collect()
     }
 }

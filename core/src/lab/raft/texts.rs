@@ -1,6 +1,6 @@
 //! The keys and values that the key-value store can hold in a run, to tell misspelt ones.
 
-use super::RaftConfig;
+use super::LabConfig;
 use crate::lab::machine::Ask;
 use crate::lab::{Choice, Timed};
 use crate::raft::store::{Operation, Text};
@@ -20,7 +20,7 @@ pub(in crate::lab) struct Texts {
 impl Texts {
     /// Collects them from a configuration and choices.
     pub(in crate::lab) fn of<'a>(
-        config: &RaftConfig,
+        config: &LabConfig,
         choices: impl Iterator<Item = &'a Timed>,
     ) -> Self {
         let mut texts = Self { keys: RANDOM_KEYS.map(Text::from).into(), values: Vec::new() };

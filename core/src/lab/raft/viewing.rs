@@ -3,7 +3,7 @@
 use super::messages::message_view;
 use super::server::{Named, ServerView, server_view};
 use super::situation::situation;
-use super::view::{ClientView, RaftView, operation_view};
+use super::view::{ClientView, LabView, operation_view};
 use crate::lab::machine::Machine;
 use crate::lab::{LabMonitor, Names, NodeName};
 use crate::raft::Participant;
@@ -21,7 +21,7 @@ pub(in crate::lab) fn view(
     names: Names,
     most_entries: u64,
     monitor: &LabMonitor,
-) -> RaftView {
+) -> LabView {
     let servers = world.nodes().iter().filter_map(|node| node.process.server());
     let last_index = servers.map(|server| server.log().last_index()).max().unwrap_or(0);
     let first_index = last_index.saturating_sub(most_entries) + 1;
@@ -47,7 +47,7 @@ pub(super) fn view_of_servers(
     names: Names,
     (servers, first_index): (Vec<ServerView>, Index),
     monitor: &LabMonitor,
-) -> RaftView {
+) -> LabView {
     let last_index = servers.iter().map(|server| server.last_index).max().unwrap_or(0);
     let nodes = || names.nodes().map(|(id, name)| (id, name, world.node(id)));
     let clients = nodes()
@@ -67,7 +67,7 @@ pub(super) fn view_of_servers(
     };
     let (broken, opening) = (is_in(Phase::Broken), is_in(Phase::Opening));
     let messages: Vec<_> = world.flights().map(|flight| message_view(flight, names)).collect();
-    let mut view = RaftView {
+    let mut view = LabView {
         time_us: world.now_us(),
         steps: world.steps(),
         situation: situation(&servers, &cuts, monitor.committed()),

@@ -4,8 +4,8 @@ use super::LAYERS;
 use crate::lab::Lab;
 use crate::lab::cache::answers::STATES;
 use crate::lab::query::{Answers, MORE, Subject, Topic, Values, Witness, one_of};
-use crate::lab::raft::RaftConfig;
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::LabConfig;
+use crate::lab::raft::view::LabView;
 
 const HOW_OFTEN: [&str; 4] = ["0", "1", "2", MORE];
 
@@ -51,7 +51,7 @@ pub fn lab_of_topic(word: &str, about: usize) -> Lab {
 }
 
 /// The nodes, and what each layer has names for.
-pub(super) fn named(view: &RaftView) -> Vec<String> {
+pub(super) fn named(view: &LabView) -> Vec<String> {
     let nodes = view.system().into_iter().flat_map(|system| &system.shop.nodes);
     LAYERS
         .iter()
@@ -61,7 +61,7 @@ pub(super) fn named(view: &RaftView) -> Vec<String> {
 }
 
 /// What there is to see says to this. Of a shop it is about its last order.
-pub(super) fn answer(view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let shop = &view.system()?.shop;
     let node = about.first().and_then(|name| name.parse().ok());
     let order = || shop.orders.iter().find(|order| Some(order.shop) == node);
@@ -105,7 +105,7 @@ pub(super) fn exact_answer(run: &Witness<'_>, word: &str, about: &[&str]) -> Opt
 
 /// Checks a name in a query about the shop, or about a client's cache.
 pub(super) fn check_subject(
-    config: &RaftConfig,
+    config: &LabConfig,
     word: &str,
     subject: Subject,
     name: &str,
@@ -120,7 +120,7 @@ pub(super) fn check_subject(
 
 /// Checks the words of a copy in a client's cache.
 pub(super) fn check_answer(
-    config: &RaftConfig,
+    config: &LabConfig,
     word: &str,
     answer: &str,
 ) -> Result<(), Vec<String>> {

@@ -5,14 +5,14 @@ use super::config::{own, own_mut};
 use crate::check::Assumption;
 use crate::lab::Choice;
 use crate::lab::machine::Ask;
-use crate::lab::raft::RaftConfig;
-use crate::lock::parcel::Order;
+use crate::lab::raft::LabConfig;
+use crate::lock::payload::Order;
 
 /// Tells whether `config` has the default settings. Size, goods, work and bugs may be any.
-pub(super) fn has_default_settings(config: &RaftConfig) -> bool {
+pub(super) fn has_default_settings(config: &LabConfig) -> bool {
     let (given, load_us, rules) = (own(config), config.load_us, config.rules);
     let mut default =
-        RaftConfig { load_us, rules, bugs: config.bugs.clone(), ..RaftConfig::of_system() };
+        LabConfig { load_us, rules, bugs: config.bugs.clone(), ..LabConfig::of_system() };
     default.resize_system(given.size());
     let system = own_mut(&mut default);
     (system.items, system.bugs) = (given.items, given.bugs.clone());

@@ -7,12 +7,12 @@ use crate::cache::workload::Pattern;
 use crate::lab::Names;
 use crate::lab::brokers::BrokerConfig;
 use crate::lab::cache::CacheConfig;
-use crate::lab::cache::config::{CACHES, MOST_HOMES};
+use crate::lab::cache::config::{CACHES, MAX_HOMES};
 use crate::lab::detectors::DetectorConfig;
 use crate::lab::locks::LockConfig;
-use crate::lab::locks::config::MOST_RESOURCES;
+use crate::lab::locks::config::MAX_RESOURCES;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::{OwnConfig, RaftConfig};
+use crate::lab::raft::{LabConfig, OwnConfig};
 use crate::lock::Resource;
 use crate::lock::mode::Mode;
 use crate::lock::script::{Errand, Script, Step};
@@ -25,7 +25,7 @@ use crate::sim::time::MILLISECOND_US;
 /// The fewest and the most machines.
 pub const MACHINES: Bounds = Bounds::new(2, 5);
 /// The most lines of the cache.
-pub const MOST_LINES: u8 = 16;
+pub const MAX_LINES: u8 = 16;
 
 /// Something that is sold. Its name is that of the resource at its place, and its price stands in
 /// the line at its place.
@@ -49,7 +49,7 @@ pub struct Size {
 }
 
 /// What makes a configuration that of the whole system. How many nodes each layer has is set for
-/// all at once, by [`RaftConfig::resize_system`].
+/// all at once, by [`LabConfig::resize_system`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SystemConfig {
     /// The lock manager. Its resources are what is sold; its clients are workers, and then shops.
@@ -61,7 +61,7 @@ pub struct SystemConfig {
     /// The failure detectors.
     pub detectors: DetectorConfig,
     /// By the place of its resource. Those past the last resource stay as they usually are.
-    pub items: [Item; MOST_RESOURCES],
+    pub items: [Item; MAX_RESOURCES],
     /// How the shop is set.
     pub features: Features,
     /// Bugs of the shop that are planted from the beginning, in order.
@@ -69,7 +69,7 @@ pub struct SystemConfig {
 }
 
 /// The items where nothing else is said.
-fn usual_items() -> [Item; MOST_RESOURCES] {
+fn usual_items() -> [Item; MAX_RESOURCES] {
     [12, 3, 7, 5, 5, 5, 5, 5].map(|price| Item { pieces: 10, price })
 }
 
@@ -136,7 +136,7 @@ impl SystemConfig {
     }
 
     /// Whether a run can be made of a configuration that has it.
-    pub(super) fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    pub(super) fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         let size = self.size();
         size.check()?;
         self.locks.check(config.servers, config.clients)?;
@@ -144,7 +144,7 @@ impl SystemConfig {
         self.queue.check()?;
         self.detectors.check()?;
         let items = self.locks.resources.len();
-        between("lines", self.cache.lines, Bounds::new(items as u64, MOST_LINES.into()))?;
+        between("lines", self.cache.lines, Bounds::new(items as u64, MAX_LINES.into()))?;
         let can_run = |(client, script): &(u8, Script)| {
             self.knows(script) && (*client >= size.workers || !script.is_order())
         };
@@ -182,7 +182,7 @@ fn between(field: &'static str, value: u8, bounds: Bounds) -> Result<(), ConfigP
     if bounds.contains(value.into()) { Ok(()) } else { Err(problem) }
 }
 
-impl RaftConfig {
+impl LabConfig {
     /// What the whole system is where nothing else is said. Never changes: links leave out what is
     /// as here.
     #[must_use]
@@ -236,7 +236,7 @@ impl RaftConfig {
         (queue.brokers, queue.consumers, queue.producers) = (machines, workers, shops);
         queue.ledger = true;
         cache.interconnect = Interconnect::Directory;
-        (cache.caches, cache.homes) = (machines.saturating_add(clients), machines.min(MOST_HOMES));
+        (cache.caches, cache.homes) = (machines.saturating_add(clients), machines.min(MAX_HOMES));
         // The store and the post have no cache.
         cache.gap = 2;
         detectors.nodes = machines;
@@ -245,15 +245,15 @@ impl RaftConfig {
 }
 
 /// Returns the node that keeps the cache's memory; `None` in runs whose homes keep their own.
-pub(super) fn memory_store(config: &RaftConfig) -> Option<NodeId> {
+pub(super) fn memory_store(config: &LabConfig) -> Option<NodeId> {
     let store = NodeId(config.servers + config.clients);
     (!config.rules.has(OldRule::HomesNeverMove)).then_some(store)
 }
 
-pub(super) const fn own(config: &RaftConfig) -> &SystemConfig {
+pub(super) const fn own(config: &LabConfig) -> &SystemConfig {
     config.system().expect("it is the whole system")
 }
 
-pub(super) const fn own_mut(config: &mut RaftConfig) -> &mut SystemConfig {
+pub(super) const fn own_mut(config: &mut LabConfig) -> &mut SystemConfig {
     config.system_mut().expect("it is the whole system")
 }

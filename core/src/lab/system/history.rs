@@ -1,6 +1,6 @@
 //! What clients saw of the whole system. A run has one history that is judged: that of its locks.
 
-use crate::check::linearizability::Conviction;
+use crate::check::linearizability::Violation;
 use crate::lab::linearizability::{Charge, Histories, Judging, Seen};
 use crate::lab::{Lab, locks};
 
@@ -20,7 +20,7 @@ impl Histories for SystemHistories {
         locks::HISTORIES.judge(seen, budget)
     }
 
-    fn charge(&self, seen: Seen<'_>, conviction: &Conviction) -> Charge {
-        locks::HISTORIES.charge(seen, conviction)
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
+        locks::HISTORIES.charge(seen, violation)
     }
 }

@@ -1,7 +1,7 @@
 //! What is measured of the whole system: the shop's orders, and all that its layers measure.
 
 use super::LAYERS;
-use super::lodging::Lodging;
+use super::layers::Layers;
 use super::monitor::SystemMonitor;
 use crate::lab::Event;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
@@ -43,14 +43,14 @@ impl Meter for SystemMeter {
 
     fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
         self.layers.iter_mut().for_each(|layer| layer.look(now_us, run, record));
-        let lodgings = || run.world.nodes().iter().filter_map(|node| node.process.own::<Lodging>());
-        for (nth, till) in lodgings().filter_map(Lodging::till).enumerate() {
+        let stacks = || run.world.nodes().iter().filter_map(|node| node.process.own::<Layers>());
+        for (nth, till) in stacks().filter_map(Layers::till).enumerate() {
             let ended = self.orders.of(nth, till.ended(), |_| true);
             ended
                 .filter_map(|order| Some(order.sent_us? - order.began_us))
                 .for_each(|took_us| record.took(&LATENCY, took_us));
         }
-        if let Some(post) = lodgings().find_map(Lodging::post) {
+        if let Some(post) = stacks().find_map(Layers::post) {
             record.set(&PARCELS, 0, post.parcels().len() as u64);
         }
         if let Some(monitor) = run.monitor.own_as::<SystemMonitor>() {

@@ -5,24 +5,24 @@ use super::answers::{
     answer, answer_in_run, check_answer, check_subject, exact_answer, named, topics,
 };
 use super::config::{own, own_mut};
-use super::lodging::Lodging;
+use super::layers::Layers;
 use super::meter::SystemMeter;
 use super::monitor::SystemMonitor;
 use crate::check::Check;
 use crate::check::shop::ShopCheck;
 use crate::lab::about::Field;
-use crate::lab::machine::{Ask, Machine, Own, Parcel, Party, Steward};
+use crate::lab::machine::{Ask, LeaderTask, Machine, Own, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::lab::raft::answers::listed;
 use crate::lab::raft::config::{ConfigProblem, Must};
-use crate::lab::raft::view::RaftView;
+use crate::lab::raft::view::LabView;
 use crate::lab::{Lab, Names, Node};
-use crate::lock::parcel::Order;
+use crate::lock::payload::Order;
 use crate::raft::host::Host;
 use crate::raft::server::Server;
 use crate::sim::process::NodeId;
@@ -51,11 +51,11 @@ impl Setup for SystemSetup {
         Lab::System
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::of_system()
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_system()
     }
 
-    fn names(&self, config: &RaftConfig) -> Names {
+    fn names(&self, config: &LabConfig) -> Names {
         own(config).names()
     }
 
@@ -63,7 +63,7 @@ impl Setup for SystemSetup {
         Lab::Locks.setup().most_clients()
     }
 
-    fn check(&self, config: &RaftConfig) -> Result<(), ConfigProblem> {
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         own(config).check(config)
     }
 
@@ -73,7 +73,7 @@ impl Setup for SystemSetup {
 
     fn check_subject(
         &self,
-        config: &RaftConfig,
+        config: &LabConfig,
         word: &str,
         subject: Subject,
         name: &str,
@@ -83,28 +83,28 @@ impl Setup for SystemSetup {
 
     fn check_answer(
         &self,
-        config: &RaftConfig,
+        config: &LabConfig,
         word: &str,
         answer: &str,
     ) -> Result<(), Vec<String>> {
         check_answer(config, word, answer)
     }
 
-    fn has(&self, config: &RaftConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         match ask {
             Ask::Lock(Order::Run(script)) => own(config).knows(script),
             _ => layer(ask.lab()).is_some_and(|layer| layer.has(config, ask)),
         }
     }
 
-    fn setting(&self, config: &RaftConfig, setting: AnySetting) -> Option<u64> {
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
         match setting {
             AnySetting::Shop(setting) => Some(own(config).features.get(setting)),
             _ => layer(setting.lab())?.setting(config, setting),
         }
     }
 
-    fn set(&self, config: &mut RaftConfig, setting: AnySetting, value: u64) {
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
         if let AnySetting::Shop(setting) = setting {
             own_mut(config).features.set(setting, value);
         } else if let Some(layer) = layer(setting.lab()) {
@@ -112,12 +112,12 @@ impl Setup for SystemSetup {
         }
     }
 
-    fn bugs(&self, config: &RaftConfig) -> Vec<AnyBug> {
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         let of_shop = own(config).bugs.iter().copied().map(AnyBug::Shop);
         LAYERS.iter().flat_map(|lab| lab.setup().bugs(config)).chain(of_shop).collect()
     }
 
-    fn plant(&self, config: &mut RaftConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
         let AnyBug::Shop(bug) = bug else {
             return layer(bug.lab()).ok_or(Must::BelongToLab)?.plant(config, bug);
         };
@@ -125,14 +125,14 @@ impl Setup for SystemSetup {
         Ok(())
     }
 
-    fn sort_bugs(&self, config: &mut RaftConfig) {
+    fn sort_bugs(&self, config: &mut LabConfig) {
         LAYERS.iter().for_each(|lab| lab.setup().sort_bugs(config));
         own_mut(config).bugs.sort_unstable();
     }
 }
 
-fn party(config: &RaftConfig, node: NodeId) -> Party {
-    Party::Own(Box::new(Lodging::new(config, node)))
+fn party(config: &LabConfig, node: NodeId) -> Party {
+    Party::Own(Box::new(Layers::new(config, node)))
 }
 
 impl Part for SystemPart {
@@ -140,20 +140,20 @@ impl Part for SystemPart {
         Lab::System
     }
 
-    fn carried(&self, config: &RaftConfig, group: u8) -> (Machine, Steward) {
+    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
         Lab::Locks.part().carried(config, group)
     }
 
-    fn housed(&self, config: &RaftConfig, server: Server<Machine>) -> Node {
+    fn housed(&self, config: &LabConfig, server: Server<Machine>) -> Node {
         let party = party(config, server.id());
         Node::Host(Box::new(Host::new(server, party)))
     }
 
-    fn parties(&self, config: &RaftConfig) -> Vec<Party> {
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
         (config.servers..config.names().count()).map(|node| party(config, NodeId(node))).collect()
     }
 
-    fn monitor(&self, config: &RaftConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
         Some(Box::new(SystemMonitor::new(config)))
     }
 
@@ -173,7 +173,7 @@ impl Part for SystemPart {
             .collect()
     }
 
-    fn answer(&self, view: &RaftView, word: &str, about: &[&str]) -> Option<String> {
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
         answer(view, word, about)
     }
 
@@ -185,12 +185,12 @@ impl Part for SystemPart {
         exact_answer(run, word, about)
     }
 
-    fn named(&self, view: &RaftView) -> Vec<String> {
+    fn named(&self, view: &LabView) -> Vec<String> {
         named(view)
     }
 
-    fn fields(&self, parcel: &Parcel, names: Names) -> Vec<Field> {
-        let Parcel::Shop(report) = parcel else { return Vec::new() };
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        let Payload::Shop(report) = payload else { return Vec::new() };
         let failed = listed(report.failed.iter().map(|node| names.name(node)));
         vec![("term", report.term.to_string()), ("failed", failed)]
     }

@@ -2,14 +2,14 @@
 
 use serde::Serialize;
 
-use super::monitor::lodging;
+use super::monitor::layers;
 use crate::cache::address::Line;
-use crate::check::shop::{Fate, ShopMonitor};
+use crate::check::shop::{OrderOutcome, ShopMonitor};
 use crate::lab::brokers::QueueView;
 use crate::lab::cache::CacheView;
 use crate::lab::detectors::DetectorsView;
 use crate::lab::locks::LocksView;
-use crate::lab::raft::view::{OwnView, RaftView};
+use crate::lab::raft::view::{LabView, OwnView};
 use crate::lab::{Names, Node, NodeName};
 use crate::shop::order::{End, Order};
 use crate::sim::world::World;
@@ -87,7 +87,7 @@ pub struct OrderView {
     pub end: Option<&'static str>,
 }
 
-impl RaftView {
+impl LabView {
     /// The whole system, if that is what runs.
     #[must_use]
     pub const fn system(&self) -> Option<&SystemView> {
@@ -98,13 +98,13 @@ impl RaftView {
 pub(super) fn shop_view(
     world: &World<Node>,
     names: Names,
-    (view, locks): (&RaftView, &LocksView),
+    (view, locks): (&LabView, &LocksView),
     monitor: &ShopMonitor,
 ) -> ShopView {
-    let lodgings = || names.nodes().map(|(node, _)| lodging(world, node));
+    let stacks = || names.nodes().map(|(node, _)| layers(world, node));
     let orders =
-        lodgings().filter_map(|here| here.till()).flat_map(|till| till.orders().take(LISTED));
-    let parcels = lodgings().find_map(|here| here.post()).expect("there is a post").parcels();
+        stacks().filter_map(|here| here.till()).flat_map(|till| till.orders().take(LISTED));
+    let parcels = stacks().find_map(|here| here.post()).expect("there is a post").parcels();
     let last = (0..parcels.len()).rev().take(LISTED).filter_map(|place| parcels.get(place));
     let items = (0..).map(Line).zip(&locks.vault.shelves).zip(monitor.stock());
     let stock = items.map(|((line, shelf), (pieces, sold, price))| ItemView {
@@ -123,19 +123,19 @@ pub(super) fn shop_view(
     ShopView {
         nodes: nodes.collect(),
         stock: stock.collect(),
-        orders: orders.map(|order| order_view(order, monitor.fate(order.id))).collect(),
+        orders: orders.map(|order| order_view(order, monitor.order_outcome(order.id))).collect(),
         parcels: last.map(ToString::to_string).collect(),
         shipped: parcels.len() as u64,
     }
 }
 
 /// Whether cuts keep a node from talking with a majority of the machines.
-fn is_cut_off(view: &RaftView, node: NodeName) -> bool {
+fn is_cut_off(view: &LabView, node: NodeName) -> bool {
     let is_cut = |other| view.cuts.contains(&(node, other)) || view.cuts.contains(&(other, node));
     2 * view.servers.iter().filter(|server| !is_cut(server.name)).count() <= view.servers.len()
 }
 
-fn order_view(order: &Order, Fate { sales, parcels }: Fate) -> OrderView {
+fn order_view(order: &Order, OrderOutcome { sales, parcels }: OrderOutcome) -> OrderView {
     let Order { id, ref item, price, began_us, sent_us, end } = *order;
     OrderView {
         name: id.to_string(),

@@ -13,9 +13,9 @@ use crate::sim::time::MILLISECOND_US;
 /// The stream of luck of a client's load.
 const LOAD_LUCK: usize = 1;
 /// How many resources a transaction locks at most.
-const MOST_LOCKS: u64 = 3;
+const MAX_LOCKS: u64 = 3;
 /// How long it works at most before it locks the next one, in milliseconds.
-const MOST_WORK_MS: u64 = 10;
+const MAX_WORK_MS: u64 = 10;
 
 impl Client {
     /// Under load the next transaction comes after half to one and a half times the mean.
@@ -30,7 +30,7 @@ impl Client {
     pub(super) fn random_script<S: Locks>(&self, context: &mut LockContext<'_, S>) -> Script {
         let mut draw = |low, high| context.random_between(LOAD_LUCK, low, high);
         let mut left = self.settings.resources.to_vec();
-        let most = MOST_LOCKS.min(left.len() as u64);
+        let most = MAX_LOCKS.min(left.len() as u64);
         let count = if most == 0 { 0 } else { draw(1, most) };
         let mut steps = Vec::new();
         for _ in 0..count {
@@ -49,7 +49,7 @@ impl Client {
                 4..7 => steps.push(read),
                 _ => steps.extend([read, Step::Upgrade { resource, within_us: None }, write]),
             }
-            steps.push(Step::Work { time_us: draw(1, MOST_WORK_MS) * MILLISECOND_US });
+            steps.push(Step::Work { time_us: draw(1, MAX_WORK_MS) * MILLISECOND_US });
         }
         if steps.is_empty() {
             steps.push(Step::Work { time_us: MILLISECOND_US });

@@ -5,7 +5,7 @@
 //! one thing at a time, only the last can be under way.
 
 use crate::lock::command::{Answer, Ask};
-use crate::lock::parcel::{Access, Verdict};
+use crate::lock::payload::{Access, Verdict};
 use crate::sim::shared::SharedList;
 
 /// What was asked.

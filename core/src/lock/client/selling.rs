@@ -6,8 +6,8 @@
 use super::Client;
 use super::transaction::{Ending, Why};
 use crate::lock::mode::Mode;
-use crate::lock::parcel::{Access, Sale};
 use crate::lock::party::{LockContext, Locks};
+use crate::lock::payload::{Access, Sale};
 use crate::lock::script::Step;
 
 /// Which rules of selling a client breaks.

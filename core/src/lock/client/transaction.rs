@@ -5,7 +5,7 @@ use std::rc::Rc;
 use litemap::LiteMap;
 
 use crate::lock::command::{Ask, Cause, Command, Refusal};
-use crate::lock::parcel::{Access, Verdict};
+use crate::lock::payload::{Access, Verdict};
 use crate::lock::script::{Script, Step};
 use crate::lock::{Resource, Token};
 use crate::sim::process::NodeId;

@@ -5,7 +5,7 @@
 
 use super::super::mode::Mode;
 use super::super::{Resource, Token};
-use super::{Errand, LONGEST_TIME_US, MOST_STEPS, Script, Step, is_name};
+use super::{Errand, LONGEST_TIME_US, MAX_STEPS, Script, Step, is_name};
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
 /// What would have been right.
@@ -55,7 +55,7 @@ pub enum Problem {
     RepeatNotLast,
     /// `repeat` needs something before it.
     NothingToRepeat,
-    /// There are more than [`MOST_STEPS`] steps.
+    /// There are more than [`MAX_STEPS`] steps.
     TooManySteps,
     /// An order sells one piece.
     SecondSale,
@@ -325,7 +325,7 @@ pub(super) fn check(steps: &[Step]) -> Result<(), (usize, Problem)> {
 /// Whether the last of these steps fits to those before.
 fn check_last(steps: &[Step]) -> Result<(), Problem> {
     let Some((last, before)) = steps.split_last() else { return Ok(()) };
-    if before.len() >= MOST_STEPS {
+    if before.len() >= MAX_STEPS {
         return Err(Problem::TooManySteps);
     }
     if before.iter().any(|step| matches!(step, Step::Repeat { .. })) {

@@ -193,10 +193,10 @@ fn what_makes_no_sense_is_said_of_the_step_or_the_word() {
 #[test]
 fn a_script_has_as_many_steps_as_allowed_and_no_more() {
     let steps = |count| "work 1s;".repeat(count);
-    assert_eq!(read(&steps(MOST_STEPS)).steps().len(), MOST_STEPS);
-    assert_eq!(wrong(&steps(MOST_STEPS + 1)), (MOST_STEPS * 8, 4, Problem::TooManySteps));
-    let many = vec![Step::Work { time_us: 1 }; MOST_STEPS + 1];
-    assert_eq!(Script::new(many), Err((MOST_STEPS, Problem::TooManySteps)));
+    assert_eq!(read(&steps(MAX_STEPS)).steps().len(), MAX_STEPS);
+    assert_eq!(wrong(&steps(MAX_STEPS + 1)), (MAX_STEPS * 8, 4, Problem::TooManySteps));
+    let many = vec![Step::Work { time_us: 1 }; MAX_STEPS + 1];
+    assert_eq!(Script::new(many), Err((MAX_STEPS, Problem::TooManySteps)));
 }
 
 #[test]

@@ -110,7 +110,7 @@ pub fn ending(session: &Session) -> String {
     for operation in session.each_operation() {
         let _ = writeln!(text, "{}", operation_line(&operation));
     }
-    for line in session.config().lab().spelling().ending(session) {
+    for line in session.config().lab().json_codec().ending(session) {
         let _ = writeln!(text, "{line}");
     }
     for report in session.checks() {

@@ -3,7 +3,7 @@
 
 use crate::check::raft::RaftCheck;
 use crate::lab::Choice;
-use crate::lab::raft::RaftConfig;
+use crate::lab::raft::LabConfig;
 use crate::raft::store::Operation;
 use crate::scenario::{Caption, Expected, Question, Scenario};
 use crate::sim::process::NodeId;
@@ -64,7 +64,7 @@ const CAPTIONS: [Said; 5] = [
 /// The story.
 #[must_use]
 pub fn first() -> Scenario {
-    let config = RaftConfig::default();
+    let config = LabConfig::default();
     let client = NodeId(config.servers);
     let ask = |operation: Operation| Choice::Operate { node: client, operation: operation.into() };
     let caption = |Said { at_us, english, indonesian, expect }| {

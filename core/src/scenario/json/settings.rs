@@ -7,7 +7,7 @@ use crate::format::reader::Reader;
 use crate::format::word::meant;
 use crate::lab::Lab;
 use crate::lab::numbered::AnySetting;
-use crate::lab::raft::{Must, RaftConfig};
+use crate::lab::raft::{LabConfig, Must};
 use crate::scenario::{Kind, Problem, Wrong};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
@@ -62,7 +62,7 @@ pub(super) fn spelled(setting: AnySetting, value: u64) -> Value {
 }
 
 /// Reads what is set; the rest stays as it is.
-pub(super) fn read(reader: &Reader<'_>, config: &mut RaftConfig) -> Result<(), Problem> {
+pub(super) fn read(reader: &Reader<'_>, config: &mut LabConfig) -> Result<(), Problem> {
     let all = AnySetting::all().filter(|one| config.setting(*one).is_some());
     let all: Vec<AnySetting> = all.collect();
     let names: Vec<&str> = all.iter().copied().map(AnySetting::name).collect();
@@ -77,7 +77,7 @@ pub(super) fn read(reader: &Reader<'_>, config: &mut RaftConfig) -> Result<(), P
 }
 
 /// What differs from what is usual.
-pub(super) fn write(config: &RaftConfig, usual: &RaftConfig) -> Map<String, Value> {
+pub(super) fn write(config: &LabConfig, usual: &LabConfig) -> Map<String, Value> {
     let differing = AnySetting::all().filter_map(|one| {
         let value = config.setting(one)?;
         (usual.setting(one) != Some(value)).then(|| (one.name().to_owned(), spelled(one, value)))

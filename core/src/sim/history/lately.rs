@@ -9,7 +9,7 @@ use super::{Event, Goal, History, Monitor, Process};
 /// About how many steps before its goal the run begins to tell.
 const TOLD: u64 = 32;
 /// How many steps are kept, at most, while the cursor goes on and on.
-const MOST_KEPT: u64 = 512;
+const MAX_KEPT: u64 = 512;
 
 /// The events of the last steps up to the cursor.
 #[derive(Clone, Debug)]
@@ -69,8 +69,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         } else {
             (lately.of, lately.steps, lately.events) = (of, first..next, told);
         }
-        if lately.steps.end - lately.steps.start > 2 * MOST_KEPT {
-            lately.steps.start = lately.steps.end - MOST_KEPT;
+        if lately.steps.end - lately.steps.start > 2 * MAX_KEPT {
+            lately.steps.start = lately.steps.end - MAX_KEPT;
             let start = lately.steps.start;
             lately.events.drain(..lately.events.partition_point(|event| event.id.step() < start));
         }

@@ -6,10 +6,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::{Action, Desk, Frame};
+use super::{Action, Frame, LazyUi};
 
 /// The largest power of two by which a timeout grows, whatever its limit is.
-const MOST_DOUBLINGS: u32 = 16;
+const MAX_DOUBLINGS: u32 = 16;
 
 /// What one node knows of its links with another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -70,61 +70,61 @@ impl<M: Clone> Peer<M> {
     }
 
     /// Puts a message at the end of the queue, and sends it if it may be under way.
-    pub(super) fn say(&mut self, message: M, desk: &mut Desk<'_, M>) {
+    pub(super) fn say(&mut self, message: M, lazy_ui: &mut LazyUi<'_, M>) {
         self.queue.push_back(message);
         if self.incarnation > 0 {
-            self.fill_window(desk);
+            self.fill_window(lazy_ui);
         } else {
-            self.hail(desk);
+            self.hail(lazy_ui);
         }
         assert!(self.resend_us.is_some(), "what was said is looked after");
     }
 
     /// Says hello until it is answered, unless the peer is known or that has begun.
-    pub(super) fn hail(&mut self, desk: &mut Desk<'_, M>) {
+    pub(super) fn hail(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.incarnation == 0 && self.resend_us.is_none() {
-            self.send_frame(None, desk);
-            self.resend_us = Some(desk.now_us + self.timeout_us(desk));
+            self.send_frame(None, lazy_ui);
+            self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
         }
     }
 
     /// Takes a frame that the peer has sent.
-    pub(super) fn take(&mut self, frame: Frame<M>, desk: &mut Desk<'_, M>) {
+    pub(super) fn take(&mut self, frame: Frame<M>, lazy_ui: &mut LazyUi<'_, M>) {
         let Frame { from, to, acknowledged, content } = frame;
         if from < self.incarnation {
             // It was sent before a crash of which this node knows.
             return;
         }
         if from > self.incarnation {
-            self.begin_epoch(from, desk);
+            self.begin_epoch(from, lazy_ui);
         }
-        if to == desk.incarnation {
-            self.take_acknowledgement(acknowledged, desk);
+        if to == lazy_ui.incarnation {
+            self.take_acknowledgement(acknowledged, lazy_ui);
             if let Some((number, message)) = content {
-                self.accept(number, message, desk);
+                self.accept(number, message, lazy_ui);
             }
         } else {
             // The peer does not know whom it speaks to.
-            self.owes_us = Some(desk.now_us);
+            self.owes_us = Some(lazy_ui.now_us);
         }
-        self.fill_window(desk);
-        self.pay(desk);
+        self.fill_window(lazy_ui);
+        self.pay(lazy_ui);
     }
 
     /// Does what is due.
-    pub(super) fn wake(&mut self, desk: &mut Desk<'_, M>) {
-        if self.resend_us.is_some_and(|due_us| due_us <= desk.now_us) {
+    pub(super) fn wake(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
+        if self.resend_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
             self.resent += 1;
             self.recovering = self.sent;
-            self.send_oldest(desk);
+            self.send_oldest(lazy_ui);
         }
-        self.pay(desk);
-        assert!(self.next_wake_us().is_none_or(|due_us| due_us > desk.now_us), "all is done");
+        self.pay(lazy_ui);
+        assert!(self.next_wake_us().is_none_or(|due_us| due_us > lazy_ui.now_us), "all is done");
     }
 
     /// The peer turns out to be in this incarnation. What was said before anything was known of it
     /// waits for whatever incarnation answers; what was said to another one is dropped.
-    fn begin_epoch(&mut self, incarnation: u32, desk: &mut Desk<'_, M>) {
+    fn begin_epoch(&mut self, incarnation: u32, lazy_ui: &mut LazyUi<'_, M>) {
         assert!(incarnation > self.incarnation, "incarnations rise");
         let waiting = std::mem::take(&mut self.queue);
         let is_first = self.incarnation == 0;
@@ -132,11 +132,11 @@ impl<M: Clone> Peer<M> {
         if is_first {
             self.queue = waiting;
         } else {
-            desk.actions.push(Action::Reset { peer: desk.node });
+            lazy_ui.actions.push(Action::Reset { peer: lazy_ui.node });
         }
     }
 
-    fn take_acknowledgement(&mut self, acknowledged: u32, desk: &mut Desk<'_, M>) {
+    fn take_acknowledgement(&mut self, acknowledged: u32, lazy_ui: &mut LazyUi<'_, M>) {
         if acknowledged <= self.acknowledged || acknowledged > self.sent {
             return;
         }
@@ -146,81 +146,82 @@ impl<M: Clone> Peer<M> {
         if acknowledged == self.sent {
             self.resend_us = None;
         } else if acknowledged < self.recovering {
-            self.send_oldest(desk);
+            self.send_oldest(lazy_ui);
         } else {
-            self.resend_us = Some(desk.now_us + self.timeout_us(desk));
+            self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
         }
         assert_eq!(self.resend_us.is_none(), self.acknowledged == self.sent);
     }
 
     /// Delivers a message if it is its turn, and what waited for it.
-    fn accept(&mut self, number: u32, message: M, desk: &mut Desk<'_, M>) {
+    fn accept(&mut self, number: u32, message: M, lazy_ui: &mut LazyUi<'_, M>) {
         let next = self.delivered + 1;
         if number < next {
-            self.owes_us = Some(desk.now_us);
+            self.owes_us = Some(lazy_ui.now_us);
             return;
         }
-        if number - next >= desk.settings.window {
+        if number - next >= lazy_ui.settings.window {
             return;
         }
-        let by_us = desk.now_us + desk.settings.ack_delay_us;
+        let by_us = lazy_ui.now_us + lazy_ui.settings.ack_delay_us;
         self.owes_us = Some(self.owes_us.map_or(by_us, |owes_us| owes_us.min(by_us)));
         if number > next {
             self.early.insert(number, message);
             return;
         }
-        self.deliver(message, desk);
+        self.deliver(message, lazy_ui);
         while let Some(message) = self.early.remove(&(self.delivered + 1)) {
-            self.deliver(message, desk);
+            self.deliver(message, lazy_ui);
         }
         assert!(self.early.keys().next().is_none_or(|number| *number > self.delivered + 1));
     }
 
-    fn deliver(&mut self, message: M, desk: &mut Desk<'_, M>) {
+    fn deliver(&mut self, message: M, lazy_ui: &mut LazyUi<'_, M>) {
         self.delivered += 1;
-        desk.actions.push(Action::Deliver { from: desk.node, message });
+        lazy_ui.actions.push(Action::Deliver { from: lazy_ui.node, message });
     }
 
     /// Sends what waits, as far as the window allows.
-    fn fill_window(&mut self, desk: &mut Desk<'_, M>) {
+    fn fill_window(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.incarnation == 0 {
             return;
         }
-        while self.sent - self.acknowledged < desk.settings.window {
+        while self.sent - self.acknowledged < lazy_ui.settings.window {
             let Some(message) = self.queue.get((self.sent - self.acknowledged) as usize) else {
                 return;
             };
             let content = Some((self.sent + 1, message.clone()));
             self.sent += 1;
-            self.send_frame(content, desk);
-            let due_us = desk.now_us + self.timeout_us(desk);
+            self.send_frame(content, lazy_ui);
+            let due_us = lazy_ui.now_us + self.timeout_us(lazy_ui);
             self.resend_us.get_or_insert(due_us);
         }
     }
 
     /// Sends the oldest unacknowledged message again; or the hello, if nothing is known yet.
-    fn send_oldest(&mut self, desk: &mut Desk<'_, M>) {
+    fn send_oldest(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         let oldest = self.queue.front().filter(|_| self.incarnation > 0).cloned();
-        self.send_frame(oldest.map(|message| (self.acknowledged + 1, message)), desk);
-        self.resend_us = Some(desk.now_us + self.timeout_us(desk));
+        self.send_frame(oldest.map(|message| (self.acknowledged + 1, message)), lazy_ui);
+        self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
     }
 
     /// Sends an acknowledgement alone, if one is due.
-    fn pay(&mut self, desk: &mut Desk<'_, M>) {
-        if self.owes_us.is_some_and(|due_us| due_us <= desk.now_us) {
-            self.send_frame(None, desk);
+    fn pay(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
+        if self.owes_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
+            self.send_frame(None, lazy_ui);
         }
     }
 
     /// Every frame acknowledges what was delivered.
-    fn send_frame(&mut self, content: Option<(u32, M)>, desk: &mut Desk<'_, M>) {
+    fn send_frame(&mut self, content: Option<(u32, M)>, lazy_ui: &mut LazyUi<'_, M>) {
         self.owes_us = None;
         let (to, acknowledged) = (self.incarnation, self.delivered);
-        desk.send(Frame { from: desk.incarnation, to, acknowledged, content });
+        lazy_ui.send(Frame { from: lazy_ui.incarnation, to, acknowledged, content });
     }
 
-    fn timeout_us(&self, desk: &Desk<'_, M>) -> u64 {
-        let doubled = desk.settings.timeout_us.saturating_mul(1 << self.resent.min(MOST_DOUBLINGS));
-        doubled.min(desk.settings.longest_timeout_us).max(1)
+    fn timeout_us(&self, lazy_ui: &LazyUi<'_, M>) -> u64 {
+        let doubled =
+            lazy_ui.settings.timeout_us.saturating_mul(1 << self.resent.min(MAX_DOUBLINGS));
+        doubled.min(lazy_ui.settings.longest_timeout_us).max(1)
     }
 }

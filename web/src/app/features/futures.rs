@@ -11,8 +11,6 @@ use crate::app::features::paper;
 use crate::app::model::Model;
 use crate::app::update::open::install;
 use crate::app::update::{page, share};
-use crate::clerk::Errand;
-use crate::clerk::futures::pack;
 use crate::futures;
 use crate::futures::shares::candidates;
 use crate::futures::update::actions_for;
@@ -23,6 +21,8 @@ use crate::run::{Origin, Selection};
 use crate::story;
 use crate::story::Detour;
 use crate::words::Language;
+use crate::worker::Errand;
+use crate::worker::futures::pack;
 
 /// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -10,7 +10,7 @@ const SLICE_MS: u32 = 4;
 const PLAYED_MS: u32 = 250;
 /// A judgement begins with a copy of the whole history. With more operations than this, that would
 /// hold up a frame: it waits until the run stands still.
-const MOST_IN_PLAY: u64 = 2_000;
+const MAX_IN_PLAY: u64 = 2_000;
 
 /// Asks for what the history of the clients still needs.
 pub(crate) fn ask(model: &mut Model) -> Vec<Effect> {
@@ -19,7 +19,7 @@ pub(crate) fn ask(model: &mut Model) -> Vec<Effect> {
         return Vec::new();
     }
     let begins_in_play = model.run.player.playing && !model.run.watch.is_judging();
-    let is_long = model.run.session.completed_operations() > MOST_IN_PLAY;
+    let is_long = model.run.session.completed_operations() > MAX_IN_PLAY;
     if begins_in_play && is_long || !model.run.watch.asks(&model.run.session) {
         return Vec::new();
     }
@@ -46,7 +46,7 @@ mod tests {
             (model.run.session, model.run.player.playing) = (session, playing);
             !ask(&mut model).is_empty()
         };
-        assert!(asks(10, true) && asks(MOST_IN_PLAY + 1, false));
-        assert!(!asks(MOST_IN_PLAY + 1, true));
+        assert!(asks(10, true) && asks(MAX_IN_PLAY + 1, false));
+        assert!(!asks(MAX_IN_PLAY + 1, true));
     }
 }

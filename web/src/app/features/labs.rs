@@ -7,11 +7,11 @@ use crate::app::effect::Effect;
 use crate::app::features::interventions;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
-use crate::clerk::Errand;
 use crate::inspect::Tab;
 use crate::labs;
 use crate::labs::{Action, Changed, Request, Shown, page};
 use crate::run::{Origin, Selection};
+use crate::worker::Errand;
 
 impl From<Action> for PageAction {
     /// What labs share with the rest of the page is the same wherever it was done.
@@ -35,7 +35,7 @@ impl Model {
             language: self.preferences.language,
             step: telling.and_then(|one| one.steps(&self.run).get(one.step(&self.run)?).copied()),
             interventions: &self.interventions,
-            sheet: self.timeline.reading.sheet(),
+            timeline_data: self.timeline.reading.timeline_data(),
             labs: &self.labs,
         }
     }
@@ -90,7 +90,7 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
             let link = model.scenario().encode();
             vec![Effect::Ask(Errand::Sweep { link }, model.preferences.language)]
         }
-        Request::StopSweep => vec![Effect::DismissClerk],
+        Request::StopSweep => vec![Effect::DismissWorker],
     };
     asked.into_iter().flat_map(one).collect()
 }

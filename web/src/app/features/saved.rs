@@ -54,7 +54,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
                 export::drawing(&model.run, &picture(&timeline::input(model)), language);
             vec![Effect::Download { name, text }]
         }
-        Request::StopWriting => vec![Effect::DismissClerk],
+        Request::StopWriting => vec![Effect::DismissWorker],
         Request::Copy(text) => vec![Effect::Copy(text)],
         Request::Share => share(model),
         Request::OpenAlone => match linkable(model) {

@@ -30,8 +30,8 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
 /// Finds out what the selected event can have had to do with, of what the timeline has read.
 /// `true`: it came out otherwise than before.
 pub(crate) fn find_cone(model: &mut Model) -> bool {
-    let sheet = model.timeline.reading.sheet();
-    search::update::find_cone(&mut model.search, &model.run, sheet)
+    let timeline_data = model.timeline.reading.timeline_data();
+    search::update::find_cone(&mut model.search, &model.run, timeline_data)
 }
 
 /// Whether something is being looked for.

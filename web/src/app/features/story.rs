@@ -5,7 +5,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::author::Author;
 use crate::find;
 use crate::futures;
@@ -54,7 +54,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             app::update::update(model, app::action::Action::Find(find::Action::PlayNext(story)))
         }
         Request::Intervene(choice) => {
-            desk().map(|desk| desk.intervene(model, choice)).unwrap_or_default()
+            lazy_ui().map(|lazy_ui| lazy_ui.intervene(model, choice)).unwrap_or_default()
         }
         Request::ShowOther => of_futures(model, futures::Action::Show(0)),
         Request::Return { goes_on } => {
@@ -78,5 +78,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 }
 
 fn of_futures(model: &mut Model, action: futures::Action) -> Vec<Effect> {
-    desk().map(|desk| desk.act(model, app::action::Action::Futures(action))).unwrap_or_default()
+    lazy_ui()
+        .map(|lazy_ui| lazy_ui.act(model, app::action::Action::Futures(action)))
+        .unwrap_or_default()
 }

@@ -40,7 +40,7 @@ fn view(model: &Model) -> View {
         (Some(Shown::Course), _) => View::Course,
         (None, Some(telling)) if telling.is_home => View::Welcome,
         (None, Some(telling)) if !telling.from_laboratory => View::Story,
-        _ if model.sheet_open && is_narrow => View::Sheet,
+        _ if model.sheet_open && is_narrow => View::TimelineData,
         _ => View::Laboratory,
     }
 }
@@ -83,7 +83,7 @@ pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str)
     match trail.view {
         _ if was_asked => {}
         Some(View::Dialog) => model.dialog = None,
-        Some(View::Sheet) if view == Some(View::Laboratory) => model.sheet_open = false,
+        Some(View::TimelineData) if view == Some(View::Laboratory) => model.sheet_open = false,
         _ => return false,
     }
     (trail.view, trail.is_behind) = (view, true);
@@ -166,7 +166,7 @@ fn change_view(model: &mut Model, was: View, view: View) -> Vec<Step> {
     let before = trail.here.replace(place.clone());
     let left = Step { entry: Entry::Stays, view: was, address: trail.list.clone(), place, before };
     // Nor does Back lead to a dialog that was closed.
-    if was == View::Dialog || was == View::Sheet && view == View::Laboratory {
+    if was == View::Dialog || was == View::TimelineData && view == View::Laboratory {
         return vec![Step { view, address, ..left }];
     }
     trail.beneath.push(left.held());

@@ -3,7 +3,7 @@
 use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::parts::{Part, desk, is_here};
+use crate::app::parts::{Part, is_here, lazy_ui};
 use crate::app::update::{Before, update};
 use crate::new_run;
 use crate::saved;
@@ -90,10 +90,10 @@ pub(crate) fn lacks(
     {
         return None;
     }
-    if !is_here(Part::Desk) {
-        return Some(Part::Desk);
+    if !is_here(Part::LazyUi) {
+        return Some(Part::LazyUi);
     }
-    let lab = Part::Lab(desk()?.opens(model, action)?);
+    let lab = Part::Lab(lazy_ui()?.opens(model, action)?);
     (!is_here(lab)).then_some(lab)
 }
 
@@ -108,10 +108,11 @@ pub(crate) fn arrived(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
     let waited = std::mem::take(&mut model.arrivals.waiting);
     let before = Before::of(model, None);
-    let mut effects = desk().map(|desk| desk.settle(model, before, Vec::new())).unwrap_or_default();
+    let mut effects =
+        lazy_ui().map(|lazy_ui| lazy_ui.settle(model, before, Vec::new())).unwrap_or_default();
     effects.extend(waited.into_iter().flat_map(|(_, action)| update(model, action)));
     // Whoever is here to stay will need it soon.
-    if part == Part::Desk && !is_here(Part::Judge) {
+    if part == Part::LazyUi && !is_here(Part::Judge) {
         effects.extend(model.arrivals.ask(Part::Judge));
     }
     effects
@@ -139,18 +140,18 @@ mod tests {
     use crate::run::{Origin, Play};
 
     #[test]
-    fn the_first_program_plays_and_all_else_needs_the_desk() {
+    fn the_first_program_plays_and_all_else_needs_the_lazy_ui() {
         let model = page();
         let nothing = |_| false;
         assert_eq!(lacks(&model, &Action::Play(Play::Start), nothing), None);
-        assert_eq!(lacks(&model, &Action::Share, nothing), Some(Part::Desk));
+        assert_eq!(lacks(&model, &Action::Share, nothing), Some(Part::LazyUi));
     }
 
     #[test]
     fn what_is_fetched_ahead_keeps_nobody_waiting() {
         let mut model = page();
-        let fetch = [Effect::Fetch(Part::Desk)];
-        assert_eq!(update(&mut model, Action::Fetch(Part::Desk)), fetch);
+        let fetch = [Effect::Fetch(Part::LazyUi)];
+        assert_eq!(update(&mut model, Action::Fetch(Part::LazyUi)), fetch);
         assert!(!model.arrivals.is_awaited());
     }
 
@@ -159,19 +160,23 @@ mod tests {
         let mut model = page();
         let story = Story::Locks(LockStory::ALL[0]);
         let link = story.scenario().encode();
-        let only_desk = |part| part == Part::Desk;
+        let only_lazy_ui = |part| part == Part::LazyUi;
         let locks = Some(Part::Lab(Lab::Locks));
         for open in [Open::Story(story), Open::Lab(Lab::Locks), Open::Link(link)] {
-            assert_eq!(lacks(&model, &Action::Open(open), only_desk), locks);
+            assert_eq!(lacks(&model, &Action::Open(open), only_lazy_ui), locks);
         }
         let open = Action::Open(Open::Story(story));
         let fetch = [Effect::Fetch(Part::Lab(Lab::Locks))];
         assert_eq!(wait(&mut model, open.clone(), Part::Lab(Lab::Locks)), fetch);
         assert!(model.arrivals.is_awaited());
-        assert_eq!(lacks(&model, &Action::Play(Play::Start), only_desk), locks);
+        assert_eq!(lacks(&model, &Action::Play(Play::Start), only_lazy_ui), locks);
         assert_eq!(wait(&mut model, Action::Play(Play::Start), Part::Lab(Lab::Locks)), []);
         missed(&mut model, Part::Lab(Lab::Locks));
-        assert_eq!(lacks(&model, &Action::Play(Play::Start), only_desk), None, "the old run plays");
+        assert_eq!(
+            lacks(&model, &Action::Play(Play::Start), only_lazy_ui),
+            None,
+            "the old run plays"
+        );
         assert_eq!((model.arrivals.missed, model.arrivals.is_awaited()), (locks, false));
         assert_eq!(crate::app::update::arrival::fetch(&mut model, Part::Lab(Lab::Locks)), fetch);
         arrived(&mut model, Part::Lab(Lab::Locks));

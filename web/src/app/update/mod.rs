@@ -26,10 +26,9 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{desk, is_here};
+use crate::app::parts::{is_here, lazy_ui};
 use crate::app::speech::Pace;
 use crate::branches;
-use crate::clerk::Errand;
 use crate::inspect::Tab;
 use crate::metrics;
 use crate::playback::update as playback;
@@ -38,6 +37,7 @@ use crate::saved::link::Inside;
 use crate::saved::trail::is_only_told;
 use crate::story;
 use crate::timeline;
+use crate::worker::Errand;
 
 /// What was so before an action.
 #[derive(Clone, Copy, Debug)]
@@ -84,8 +84,8 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
         story::update::judge_guess(telling, &model.run);
     }
     // Whatever was done, the page looks for what it should now show.
-    if let Some(desk) = desk() {
-        effects = desk.settle(model, before, effects);
+    if let Some(lazy_ui) = lazy_ui() {
+        effects = lazy_ui.settle(model, before, effects);
     }
     playing::keep_going(model, &mut effects);
     effects
@@ -136,11 +136,11 @@ pub(crate) fn is_looking(model: &Model) -> bool {
 pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
         Action::Frame(now_ms) => {
-            if let Some(desk) = desk() {
-                desk.compare(model);
+            if let Some(lazy_ui) = lazy_ui() {
+                lazy_ui.compare(model);
             }
             playing::frame(model, now_ms);
-            desk().map(|desk| desk.work(model)).unwrap_or_default()
+            lazy_ui().map(|lazy_ui| lazy_ui.work(model)).unwrap_or_default()
         }
         Action::Play(play) => match told(model, &play) {
             Some(action) => features::story::update(model, action),
@@ -152,7 +152,7 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
             Vec::new()
         }
         Action::Page(Page::Window(change)) => window::changed(model, change),
-        action => desk().map(|desk| desk.act(model, action)).unwrap_or_default(),
+        action => lazy_ui().map(|lazy_ui| lazy_ui.act(model, action)).unwrap_or_default(),
     }
 }
 

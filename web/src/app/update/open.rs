@@ -9,12 +9,11 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Dialog, Model, Notice};
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
 use crate::author::Author;
 use crate::branches::Branches;
-use crate::clerk::{Answer, Errand};
 use crate::film::Film;
 use crate::find::{self, Shown};
 use crate::inspect::Tab;
@@ -28,6 +27,7 @@ use crate::run::history::Watch;
 use crate::run::{Origin, Play, Player, Replay};
 use crate::saved::trail::Place;
 use crate::story::{self, Telling};
+use crate::worker::{Answer, Errand};
 
 /// What was asked for and has not begun.
 #[derive(Debug, Default)]
@@ -101,7 +101,7 @@ pub(super) fn show(
     match link {
         Ok(scenario) => {
             let effects = install(model, &scenario, origin);
-            if let Some(problem) = desk().and_then(|desk| desk.warning(&scenario)) {
+            if let Some(problem) = lazy_ui().and_then(|lazy_ui| lazy_ui.warning(&scenario)) {
                 let is_older = model.notice == Some(Notice::OlderRules);
                 model.notice = Some(Notice::Warning { problem, is_older });
             }

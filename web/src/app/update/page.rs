@@ -38,7 +38,7 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
             let current = Tab::ALL.iter().position(|tab| *tab == model.tab).unwrap_or(0);
             show_tab(model, Tab::ALL[(current + 1) % Tab::ALL.len()]);
         }
-        Page::Sheet(open) => model.sheet_open = open,
+        Page::TimelineData(open) => model.sheet_open = open,
         Page::Dialog(dialog) => return open_dialog(model, dialog),
         Page::ShowCode => return features::paper::show_code(model),
         Page::Print => return features::paper::print(model),

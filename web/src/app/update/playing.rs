@@ -6,7 +6,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::update::say;
 use crate::playback::update as playback;
 use crate::run::{Play, Run};
@@ -24,8 +24,8 @@ pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     } else if model.run.player.playing {
         let Model { run, search, notice, .. } = model;
         playback::advance(run, now_ms, |run: &mut Run, to_us| {
-            let Some(desk) = desk() else { return Goal::Moment(Moment::after(to_us)) };
-            let (goal, stopped) = desk.goal(run, search, to_us);
+            let Some(lazy_ui) = lazy_ui() else { return Goal::Moment(Moment::after(to_us)) };
+            let (goal, stopped) = lazy_ui.goal(run, search, to_us);
             if let Some(stopped) = stopped {
                 *notice = Some(Notice::Search(stopped));
             }

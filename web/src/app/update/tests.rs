@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::raft::Field;
 use lockstep_core::lab::raft::view::RoleView;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{ENGINE_VERSION, MOST_BRANCHES, Scenario};
+use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::Rules;
 
@@ -13,7 +13,6 @@ use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model, Notice, Preferences, Theme};
 use crate::app::update::update;
 use crate::branches;
-use crate::clerk::carry_out;
 use crate::inspect::Tab;
 use crate::interventions::{Action as Act, Command, Tool};
 use crate::labs;
@@ -22,6 +21,7 @@ use crate::run::speed::Speed;
 use crate::run::{Origin, Play, Reason, Replay, Selection, Surroundings};
 use crate::timeline::ruler::horizon_us;
 use crate::words::Language;
+use crate::worker::carry_out;
 
 pub(crate) fn page() -> Model {
     Model::new(Preferences::default(), Surroundings::default())
@@ -368,7 +368,10 @@ fn what_is_selected_is_what_is_inspected() {
 #[test]
 fn where_less_motion_is_asked_for_the_stage_steps() {
     let mut model = page();
-    act(&mut model, [Action::Page(Page::Window(Window::Calm(true))), Action::Play(Play::Start)]);
+    act(
+        &mut model,
+        [Action::Page(Page::Window(Window::FaultFree(true))), Action::Play(Play::Start)],
+    );
     let mut times: Vec<u64> = (0..=120)
         .map(|frame| {
             update(&mut model, Action::Frame(f64::from(frame) * 16.0));
@@ -399,7 +402,7 @@ fn a_run_that_reaches_a_limit_stops_there_and_says_why() {
 #[test]
 fn a_run_with_more_branches_than_a_link_holds_is_not_shared() {
     let mut model = page();
-    for _ in 0..MOST_BRANCHES + 2 {
+    for _ in 0..MAX_BRANCHES + 2 {
         seek(&mut model, 300_000);
         act(&mut model, [Action::Select(Some(Selection::Node(NodeId(0))))]);
         act(&mut model, [Action::from(Command::Pause)]);

@@ -48,7 +48,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
 fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
     let was_told = model.story.as_ref().is_some_and(|telling| !telling.from_laboratory);
     let is_told = match view {
-        Some(View::Laboratory | View::Sheet) => false,
+        Some(View::Laboratory | View::TimelineData) => false,
         // The entry does not say: a story is told again where stories are preferred.
         Some(View::Dialog) | None => {
             let is_one = matches!(place.origin, Origin::Gallery(_))

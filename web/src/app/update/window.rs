@@ -29,8 +29,8 @@ pub(crate) fn changed(model: &mut Model, change: Window) -> Vec<Effect> {
             model.run.window.broad = broad;
             return Vec::new();
         }
-        Window::Calm(calm) => {
-            model.run.window.calm = calm;
+        Window::FaultFree(reduced_motion) => {
+            model.run.window.reduced_motion = reduced_motion;
             return Vec::new();
         }
         Window::Dark(dark) => model.run.window.dark = dark,

@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::labs::{LabPage, page as page_of};
 use crate::ui::Page;
 use crate::words::Language;
@@ -53,13 +53,13 @@ pub fn use_page() -> Context {
 /// The whole page: a run that is told as a story, or the laboratory.
 pub fn page(model: &Model, page: &Context) -> Html {
     if let Some(telling) = &model.story {
-        let printer = desk().filter(|_| model.run.window.prints && model.find.shown.is_none());
-        let handout = printer.and_then(|desk| desk.handout(model, telling, page));
+        let printer = lazy_ui().filter(|_| model.run.window.prints && model.find.shown.is_none());
+        let handout = printer.and_then(|lazy_ui| lazy_ui.handout(model, telling, page));
         return handout.unwrap_or_else(|| story::page(model, telling, page));
     }
     // Whoever opens a link does not want to see another run first.
-    match desk().filter(|_| !model.arrivals.is_visited()) {
-        Some(desk) => desk.laboratory(model, page),
+    match lazy_ui().filter(|_| !model.arrivals.is_visited()) {
+        Some(lazy_ui) => lazy_ui.laboratory(model, page),
         // It comes at once.
         None => html! {
             <div class="page">

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Model, Notice, SAFE_LINK};
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, paper};
 use crate::quiz;
 use crate::quiz::QuizWord;
@@ -27,7 +27,7 @@ pub(crate) fn shown(model: &Model, page: &Context) -> Html {
             };
         }
         let nothing = || html! { <div class="notices" role="status" /> };
-        return desk().map_or_else(nothing, |desk| desk.notice(model, page));
+        return lazy_ui().map_or_else(nothing, |lazy_ui| lazy_ui.notice(model, page));
     };
     html! {
         <div class="notices" role="alert">

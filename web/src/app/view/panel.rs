@@ -75,7 +75,7 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
                 { breakpoints::list(search, run, &searches) }
             </>
         },
-        Tab::Clients => clients::list(run, search.fate.as_deref(), &own),
+        Tab::Clients => clients::list(run, search.operation_outcome.as_deref(), &own),
     };
     let compared = model.branches.compared.as_ref().filter(|_| tab == Tab::Clients);
     let language = page.language;
@@ -104,7 +104,7 @@ fn alarms(model: &Model) -> Vec<Tab> {
     // Only the store's clients have their history drawn.
     let has_store = model.run.session.config().lab().has_store();
     let shown = if has_store { Tab::Clients } else { Tab::Checks };
-    let clients = judged.and_then(Judged::conviction).map(|_| shown);
+    let clients = judged.and_then(Judged::violation).map(|_| shown);
     checks.into_iter().chain(clients).collect()
 }
 
@@ -129,7 +129,7 @@ fn handle(page: &Context, open: bool) -> Html {
             class="handle"
             aria-expanded={open.to_string()}
             aria-controls="panel"
-            onclick={page.on::<MouseEvent>(Action::Page(Page::Sheet(!open)))}
+            onclick={page.on::<MouseEvent>(Action::Page(Page::TimelineData(!open)))}
         >
             { icon(path) }
             <span>{ page.word(word) }</span>

@@ -24,7 +24,8 @@ pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Optio
     let (language, nothing_in_hand) = (page.language, Interventions::default());
     let draw = |run: &Run, step: &Caption| {
         let interventions = &nothing_in_hand;
-        let shown = Shown { run, step: Some(step), interventions, sheet: None, ..model.shown() };
+        let shown =
+            Shown { run, step: Some(step), interventions, timeline_data: None, ..model.shown() };
         stage_card::picture(&shown, page)
     };
     let say = |run: &Run, telling: &Telling| story::texts(run, telling, language);

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page, notice};
 use crate::geometry::room::LEAST_SCALE;
 use crate::interventions;
@@ -62,7 +62,7 @@ fn charts(model: &Model, page: &Context) -> Html {
 /// The drawing in its room, with what the lab adds to it. Where all of it would be too small to be
 /// read, it is larger than the room and scrolls, unless the reader asks for the whole.
 pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
-    let menu = desk().map(|desk| desk.menu(model, page)).unwrap_or_default();
+    let menu = lazy_ui().map(|lazy_ui| lazy_ui.menu(model, page)).unwrap_or_default();
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
     let width =
@@ -109,7 +109,7 @@ fn drawn(
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let own = Additions {
-        divide: desk().and_then(|desk| desk.divide(shown.run)),
+        divide: lazy_ui().and_then(|lazy_ui| lazy_ui.divide(shown.run)),
         backdrop: lab.backdrop(shown, &of_lab),
         cast: lab.cast(shown, &of_lab),
         marks,
@@ -124,12 +124,12 @@ fn drawn(
 
 /// The shares of futures, or what can be tapped to answer. An author sees which answer is right.
 fn marked(model: &Model, page: &Context) -> Html {
-    if let Some(shares) = desk().and_then(|desk| desk.shares(model)) {
+    if let Some(shares) = lazy_ui().and_then(|lazy_ui| lazy_ui.shares(model)) {
         return shares;
     }
     match &model.story {
         Some(_) if model.author.writes() => {
-            desk().and_then(|desk| desk.right(model, page)).unwrap_or_default()
+            lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).unwrap_or_default()
         }
         Some(telling) => marks(telling, &model.run),
         None => Html::default(),

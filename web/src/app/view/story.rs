@@ -5,9 +5,9 @@ use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open, Page};
-use crate::app::desk::Form;
+use crate::app::lazy_ui::Form;
 use crate::app::model::{Model, Theme};
-use crate::app::parts::desk;
+use crate::app::parts::lazy_ui;
 use crate::app::view::header::logo;
 use crate::app::view::{Context, notice, stage_card};
 use crate::find::{self, Shown};
@@ -23,12 +23,12 @@ use crate::words::{Language, Word};
 
 /// The page.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
-    if let Some(finder) = desk().and_then(|desk| desk.finder(model, page)) {
+    if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
         let bar = bar(model, telling, page);
         return html! { <div class="page told asking">{ bar }{ finder }</div> };
     }
-    if let Some(form) = desk().and_then(|desk| desk.form(model, page)) {
+    if let Some(form) = lazy_ui().and_then(|lazy_ui| lazy_ui.form(model, page)) {
         return written(model, telling, page, form);
     }
     let (run, own) = (&model.run, page.of(Action::Story));
@@ -42,14 +42,14 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         run.window.projector.then_some("large"),
     );
     let (names, language) = (run.session.names(), page.language);
-    let say = |choice: &Choice| Some(desk()?.choice(language, names, choice));
-    let happened = || Some(desk()?.happened(language, &open));
-    let tour = || desk().map(|desk| desk.tour(model, language, &open)).unwrap_or_default();
-    let claims = || desk()?.claims(model, language, &open);
+    let say = |choice: &Choice| Some(lazy_ui()?.choice(language, names, choice));
+    let happened = || Some(lazy_ui()?.happened(language, &open));
+    let tour = || lazy_ui().map(|lazy_ui| lazy_ui.tour(model, language, &open)).unwrap_or_default();
+    let claims = || lazy_ui()?.claims(model, language, &open);
     let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
-    let lanes = || desk().map(|desk| desk.lanes(model, page)).unwrap_or_default();
+    let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
-    let instead = desk().and_then(|desk| desk.futures(model, page)).unwrap_or_default();
+    let instead = lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
         say: &say,
@@ -77,7 +77,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
                 { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
                 { notice::shown(model, page) }
             </main>
-            { desk().map(|desk| desk.dialog(model, page)).unwrap_or_default() }
+            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
         </div>
     }
 }
@@ -97,7 +97,7 @@ fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html
                 { course }
                 { notice::shown(model, page) }
             </main>
-            { desk().map(|desk| desk.dialog(model, page)).unwrap_or_default() }
+            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
         </div>
     }
 }
@@ -111,7 +111,7 @@ pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> Str
     }
     let origin = telling.story.map_or(model.run.origin, Origin::Gallery);
     let first = language.telling(TellWord::First);
-    desk().map_or(first, |desk| desk.question(language, origin)).to_owned()
+    lazy_ui().map_or(first, |lazy_ui| lazy_ui.question(language, origin)).to_owned()
 }
 
 /// What is asked in a line of its own.
@@ -120,7 +120,7 @@ fn asked(run: &Run, telling: &Telling, language: Language) -> Option<String> {
         Question { words: Words::Written(words), .. } => Some(language.text(words).to_owned()),
         Question { words: Words::Usual, answer } => {
             let lab = run.session.config().lab();
-            desk().map(|desk| desk.asks(language, lab, answer))
+            lazy_ui().map(|lazy_ui| lazy_ui.asks(language, lab, answer))
         }
         _ => None,
     }
@@ -160,7 +160,7 @@ fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
             { for answers }
             if is_free {
                 <div class="foot-row">
-                    { desk().map(|desk| desk.what_if(model, page)).unwrap_or_default() }
+                    { lazy_ui().map(|lazy_ui| lazy_ui.what_if(model, page)).unwrap_or_default() }
                 </div>
             }
         </div>
@@ -225,7 +225,7 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
                     { tag.to_ascii_uppercase() }
                 </button>
                 if has_tools {
-                    { desk().map(|desk| desk.tools(model, page)).unwrap_or_default() }
+                    { lazy_ui().map(|lazy_ui| lazy_ui.tools(model, page)).unwrap_or_default() }
                 }
                 { tool(page.word(theme), paths::THEME, Page::OtherTheme) }
                 if has_tools {

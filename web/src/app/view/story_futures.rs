@@ -5,17 +5,17 @@ use lockstep_core::lab::odds::Outcome;
 use yew::prelude::*;
 
 use crate::app::action::Action;
-use crate::app::desk::Instead;
 use crate::app::features::futures::here;
+use crate::app::lazy_ui::Instead;
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::clerk::futures::Question;
 use crate::futures::form::from_when;
 use crate::futures::told::{self, Lines};
 use crate::futures::update::failure;
 use crate::search::compose::fact;
 use crate::story::course::{self, Extent};
 use crate::story::{Detour, Telling};
+use crate::worker::futures::Question;
 
 /// From one node's line to the next, in pixels: there is room for their names.
 const PITCH: f64 = 13.0;

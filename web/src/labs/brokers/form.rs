@@ -4,13 +4,13 @@
 use lockstep_core::broker::bug::Bug;
 use lockstep_core::broker::message::Order;
 use lockstep_core::broker::record::Draft;
-use lockstep_core::broker::ring::MOST_BROKERS;
+use lockstep_core::broker::ring::MAX_BROKERS;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::brokers::BrokerConfig;
-use lockstep_core::lab::brokers::config::{MOST_CLIENTS, TIMES, WORK_US};
+use lockstep_core::lab::brokers::config::{MAX_CLIENTS, TIMES, WORK_US};
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::raft::config::LONGEST_TEXT;
-use lockstep_core::lab::raft::{Field, OwnConfig, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;
@@ -78,9 +78,9 @@ impl QueueBlank {
     /// What it is read as.
     const fn blank(self) -> Blank {
         let (measure, low, high) = match self {
-            Self::Brokers => (Measure::Count, 1, MOST_BROKERS as i64),
-            Self::Members => (Measure::Count, 0, MOST_BROKERS as i64),
-            Self::Consumers | Self::Producers => (Measure::Count, 0, MOST_CLIENTS as i64),
+            Self::Brokers => (Measure::Count, 1, MAX_BROKERS as i64),
+            Self::Members => (Measure::Count, 0, MAX_BROKERS as i64),
+            Self::Consumers | Self::Producers => (Measure::Count, 0, MAX_CLIENTS as i64),
             Self::Load => (Measure::Time, 1_000, 60_000_000),
             Self::WorkMin | Self::WorkMax => {
                 (Measure::Time, WORK_US.low.cast_signed(), WORK_US.high.cast_signed())
@@ -101,7 +101,7 @@ pub struct QueueForm {
 }
 
 impl QueueForm {
-    fn of(config: &RaftConfig, own: &BrokerConfig) -> Self {
+    fn of(config: &LabConfig, own: &BrokerConfig) -> Self {
         let count = |count: u8| i64::from(count);
         let time = u64::cast_signed;
         let values = [
@@ -175,7 +175,7 @@ impl LabQuiz for BrokersForm {
         GUESSED.map(AnyBug::Broker).into()
     }
 
-    fn to_find(&self, bug: AnyBug, _: u64) -> RaftConfig {
+    fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
         let mut config = self.usual();
         config.plant(bug).expect("it is a bug of this lab");
         config
@@ -188,15 +188,15 @@ impl LabForm for BrokersForm {
     }
 
     /// Producers put a message now and then: there is something to see.
-    fn usual(&self) -> RaftConfig {
-        RaftConfig { load_us: Some(100 * MILLISECOND_US), ..RaftConfig::usual(Lab::Brokers) }
+    fn usual(&self) -> LabConfig {
+        LabConfig { load_us: Some(100 * MILLISECOND_US), ..LabConfig::usual(Lab::Brokers) }
     }
 
-    fn written(&self, config: &RaftConfig) -> Option<Own> {
+    fn written(&self, config: &LabConfig) -> Option<Own> {
         config.brokers().map(|own| Own::new(QueueForm::of(config, own)))
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()> {
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
         let form = new_run.own::<QueueForm>()?;
         let (own, load_us) = form.config()?;
         (config.own, config.load_us) = (OwnConfig::Brokers(own), load_us);
@@ -308,12 +308,12 @@ pub struct PutForm {
     /// How long the work takes, in milliseconds; nothing for as long as usual.
     pub work: String,
     /// What the consumer does with it.
-    pub fate: Fate,
+    pub work_outcome: WorkOutcome,
 }
 
 /// What a consumer does with a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Fate {
+pub enum WorkOutcome {
     /// It does the work.
     #[default]
     Works,
@@ -325,7 +325,7 @@ pub enum Fate {
     Kills,
 }
 
-impl Fate {
+impl WorkOutcome {
     /// Every one, in the order in which they are offered.
     pub const ALL: [Self; 4] = [Self::Works, Self::FailsOnce, Self::Fails, Self::Kills];
 }
@@ -334,8 +334,8 @@ impl PutForm {
     /// One message without a group.
     #[must_use]
     pub fn of(producer: NodeId) -> Self {
-        let (group, work, fate) = (String::new(), String::new(), Fate::default());
-        Self { producer, body: "job".to_owned(), group, times: "1".to_owned(), work, fate }
+        let (group, work, work_outcome) = (String::new(), String::new(), WorkOutcome::default());
+        Self { producer, body: "job".to_owned(), group, times: "1".to_owned(), work, work_outcome }
     }
 
     /// What the producer is asked; nothing while something is wrong with it.
@@ -359,12 +359,12 @@ impl PutForm {
             body: self.body.clone(),
             group: (!group.is_empty()).then_some(group),
             work_us,
-            fails: match self.fate {
-                Fate::FailsOnce => 1,
-                Fate::Fails => u8::MAX,
-                Fate::Works | Fate::Kills => 0,
+            fails: match self.work_outcome {
+                WorkOutcome::FailsOnce => 1,
+                WorkOutcome::Fails => u8::MAX,
+                WorkOutcome::Works | WorkOutcome::Kills => 0,
             },
-            kills: self.fate == Fate::Kills,
+            kills: self.work_outcome == WorkOutcome::Kills,
         };
         let fits = is_short(&draft.body)
             && draft.group.as_ref().is_none_or(is_short)

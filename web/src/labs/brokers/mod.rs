@@ -10,7 +10,7 @@ pub(crate) mod view;
 pub(crate) mod words;
 
 use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::raft::view::{MessageKind, MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
 use lockstep_core::lab::registry::messages::OwnMessageView;
 use lockstep_core::lab::{Lab, Names, NodeName, Session};
 use lockstep_core::sim::process::NodeId;
@@ -40,7 +40,7 @@ pub struct BrokersPage;
 /// What the queue lab adds to the page.
 pub static BROKERS: BrokersPage = BrokersPage;
 
-fn own(view: &RaftView) -> &QueueView {
+fn own(view: &LabView) -> &QueueView {
     view.queue().expect("it is a queue lab")
 }
 
@@ -73,7 +73,7 @@ impl LabStage for BrokersPage {
 }
 
 impl LabPage for BrokersPage {
-    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+    fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let view = own(view);
         (language.queue_headline(view), language.queue_remark(view))
     }
@@ -137,7 +137,7 @@ impl LabPage for BrokersPage {
         })
     }
 
-    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         view::all_figures(language, own(view))
     }
 

@@ -13,7 +13,7 @@ use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
 use crate::inspect::Tab;
 use crate::interventions::{Action as Act, Command, Deed, Tool};
-use crate::labs::brokers::form::{Fate, PutForm, QueueForm};
+use crate::labs::brokers::form::{PutForm, QueueForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::{named, own};
 use crate::new_run::NewRun;
@@ -85,7 +85,7 @@ fn what_is_typed_is_what_the_producer_is_to_put() {
         group: " shop ".to_owned(),
         times: "3".to_owned(),
         work: "250".to_owned(),
-        fate: Fate::FailsOnce,
+        work_outcome: WorkOutcome::FailsOnce,
         ..form.clone()
     };
     let Some(Order::Put(draft, 3)) = typed.order() else { panic!("it can be put") };

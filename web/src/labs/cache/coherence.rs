@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::cache::event::{CacheEvent, CellMark};
+use lockstep_core::cache::event::{CacheEvent, CellLandmark};
 use lockstep_core::cache::message::Transaction;
 use lockstep_core::cache::note::Note;
 use lockstep_core::cache::operation::Operation;
@@ -15,7 +15,7 @@ use lockstep_core::cache::table::{Cell, Interconnect, Variant, cache_cell};
 use lockstep_core::lab::about::About;
 use lockstep_core::lab::cache::view::VariantView;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::sheet::about;
+use lockstep_core::lab::timeline_data::about;
 use lockstep_core::lab::{Event, What};
 use lockstep_core::raft;
 use lockstep_core::sim::order::arrange;
@@ -38,9 +38,9 @@ pub enum Look {
         of_directory: bool,
     },
     /// A cell is looked at.
-    Cell(CellMark),
+    Cell(CellLandmark),
     /// The story of the gallery is wanted that shows a cell.
-    Example(CellMark),
+    Example(CellLandmark),
     /// What other runs have shown of the tables is to be forgotten.
     Forget,
     /// A processor is asked to do something.

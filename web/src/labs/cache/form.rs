@@ -1,15 +1,15 @@
 //! What a new run of the cache lab is set up with, as it is typed; and what a processor of a run
 //! that is under way is asked, as a person puts it together.
 
-use lockstep_core::cache::address::{Address, Line, MOST_LINES, MOST_WORDS, Word};
+use lockstep_core::cache::address::{Address, Line, MAX_LINES, MAX_WORDS, Word};
 use lockstep_core::cache::operation::Operation;
 use lockstep_core::cache::table::Interconnect;
 use lockstep_core::cache::workload::{Pattern, Workload};
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::cache::config::{CACHES, MOST_HOMES, MOST_ZIPF_HUNDREDTHS, THINK_US};
+use lockstep_core::lab::cache::config::{CACHES, MAX_HOMES, MAX_ZIPF_HUNDREDTHS, THINK_US};
 use lockstep_core::lab::cache::{CacheConfig, planted};
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, OwnConfig, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
 use lockstep_core::sim::process::NodeId;
 
 use yew::prelude::*;
@@ -38,7 +38,7 @@ impl LabQuiz for CachesForm {
 
     /// Few caches and lines, and processors that do only what they are asked: under load most of
     /// these bugs show at once.
-    fn to_find(&self, bug: AnyBug, seed: u64) -> RaftConfig {
+    fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
         let AnyBug::Cache(bug) = bug else { return self.usual() };
         let cache = CacheConfig {
             caches: 3,
@@ -47,24 +47,24 @@ impl LabQuiz for CachesForm {
             bugs: vec![bug],
             ..CacheConfig::default()
         };
-        RaftConfig { own: OwnConfig::Cache(cache), ..RaftConfig::usual(Lab::Cache) }
+        LabConfig { own: OwnConfig::Cache(cache), ..LabConfig::usual(Lab::Cache) }
     }
 }
 
 impl LabForm for CachesForm {
-    fn usual(&self) -> RaftConfig {
-        let mut config = RaftConfig::usual(Lab::Cache);
+    fn usual(&self) -> LabConfig {
+        let mut config = LabConfig::usual(Lab::Cache);
         if let Some(cache) = config.cache_mut() {
             cache.workload.pattern = Pattern::ReadMostly;
         }
         config
     }
 
-    fn written(&self, config: &RaftConfig) -> Option<Own> {
+    fn written(&self, config: &LabConfig) -> Option<Own> {
         config.cache().map(|cache| Own::new(CacheForm::of(cache)))
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()> {
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
         let cache = new_run.own::<CacheForm>()?;
         config.own = OwnConfig::Cache(cache.config()?);
         Some(())
@@ -150,12 +150,12 @@ impl CacheBlank {
     pub const fn bounds(self) -> (i64, i64) {
         match self {
             Self::Caches => (CACHES.low.cast_signed(), CACHES.high.cast_signed()),
-            Self::Homes => (1, MOST_HOMES as i64),
-            Self::Lines => (1, MOST_LINES as i64),
-            Self::Words => (1, MOST_WORDS as i64),
+            Self::Homes => (1, MAX_HOMES as i64),
+            Self::Lines => (1, MAX_LINES as i64),
+            Self::Words => (1, MAX_WORDS as i64),
             Self::Writes => (0, 100),
             Self::Think => (THINK_US.low.cast_signed(), THINK_US.high.cast_signed()),
-            Self::Zipf => (0, MOST_ZIPF_HUNDREDTHS as i64),
+            Self::Zipf => (0, MAX_ZIPF_HUNDREDTHS as i64),
         }
     }
 }

@@ -5,7 +5,7 @@ use lockstep_core::check::{Check, Evidence, Failure};
 use lockstep_core::lab::cache::planted::Area;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::scenario::gallery::Story;
 
@@ -88,8 +88,8 @@ impl LabWords for CacheWords {
         true
     }
 
-    fn mark(&self, _: Language, mark: OwnMark) -> String {
-        if let OwnMark::Cell(mark) = mark { cell_name(mark) } else { String::new() }
+    fn mark(&self, _: Language, mark: OwnLandmark) -> String {
+        if let OwnLandmark::Cell(mark) = mark { cell_name(mark) } else { String::new() }
     }
 
     fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {

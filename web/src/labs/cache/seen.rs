@@ -5,7 +5,7 @@
 //! the tables. In another variant's table they count as well where the very same is done in them.
 //! What only a broken rule has led to does not count: it is no part of the protocol.
 
-use lockstep_core::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::cache::state::{CacheState, DirectoryState};
 use lockstep_core::cache::table::{Variant, is_same_cell};
 use lockstep_core::lab::cache::view::SeenView;
@@ -37,11 +37,11 @@ impl Seen {
     /// Whether a cell of a variant's table was seen: in this variant or in one in which the same is
     /// done there.
     #[must_use]
-    pub fn has(&self, variant: Variant, mark: CellMark) -> bool {
+    pub fn has(&self, variant: Variant, mark: CellLandmark) -> bool {
         let (state, event) = mark.numbers();
         let row = match mark {
-            CellMark::Cache(..) => usize::from(state),
-            CellMark::Directory(..) => CacheState::ALL.len() + usize::from(state),
+            CellLandmark::Cache(..) => usize::from(state),
+            CellLandmark::Directory(..) => CacheState::ALL.len() + usize::from(state),
         };
         (0..).zip(&self.0).any(|(number, rows)| {
             rows[row] & 1 << event != 0 && is_same_cell(mark, Variant::numbered(number), variant)
@@ -107,12 +107,12 @@ mod tests {
         let mut seen = Seen::default();
         assert!(seen.add(Variant::MESI, &view(0b11, 1)));
         assert!(!seen.add(Variant::MESI, &view(0b01, 1)), "nothing new");
-        let store = CellMark::Cache(CacheState::I, CacheEvent::Store);
-        let read = CellMark::Directory(DirectoryState::I, DirectoryEvent::GetS);
+        let store = CellLandmark::Cache(CacheState::I, CacheEvent::Store);
+        let read = CellLandmark::Directory(DirectoryState::I, DirectoryEvent::GetS);
         assert!([store, read].into_iter().all(|mark| seen.has(Variant::MESI, mark)));
         assert!(seen.has(Variant::MSI, store));
         assert!(!seen.has(Variant::MSI, read), "MSI's home answers otherwise");
-        assert!(!seen.has(Variant::MESI, CellMark::Cache(CacheState::S, CacheEvent::Store)));
+        assert!(!seen.has(Variant::MESI, CellLandmark::Cache(CacheState::S, CacheEvent::Store)));
     }
 
     #[test]
@@ -123,8 +123,8 @@ mod tests {
         seen.add(Variant::numbered(11), &view(0x8000, 0));
         assert_eq!(Seen::of_text(&seen.text()), seen);
         let mut other = Seen::of_text("2:4 z:1 77:1 3 2:,zz,-1 :");
-        assert!(!other.has(Variant::MESI, CellMark::Cache(CacheState::I, CacheEvent::Store)));
+        assert!(!other.has(Variant::MESI, CellLandmark::Cache(CacheState::I, CacheEvent::Store)));
         other.join(&seen);
-        assert!(other.has(Variant::MESI, CellMark::Cache(CacheState::I, CacheEvent::Store)));
+        assert!(other.has(Variant::MESI, CellLandmark::Cache(CacheState::I, CacheEvent::Store)));
     }
 }

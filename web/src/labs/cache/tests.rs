@@ -1,13 +1,13 @@
 //! What a person can look at in the cache lab, without a browser.
 
 use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::cache::operation::Operation;
 use lockstep_core::cache::state::{CacheState, DirectoryState};
 use lockstep_core::cache::table::Variant;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -104,13 +104,16 @@ fn to_follow_a_transaction_is_to_look_at_its_line_and_its_messages_stand_out_on_
 #[test]
 fn a_cell_leads_back_and_forth_to_where_it_was_carried_out() {
     let mut model = upgrade(150_000);
-    let mark = CellMark::Cache(CacheState::S, CacheEvent::Store);
-    act(&mut model, [Action::Search(search::Action::Previous(Landmark::Own(OwnMark::Cell(mark))))]);
+    let mark = CellLandmark::Cache(CacheState::S, CacheEvent::Store);
+    act(
+        &mut model,
+        [Action::Search(search::Action::Previous(Landmark::Own(OwnLandmark::Cell(mark))))],
+    );
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (80_000, "SM_AD"));
     let lost_by = CacheEvent::Invalidate;
-    let lost = CellMark::Cache(CacheState::S, lost_by);
-    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(OwnMark::Cell(lost))))]);
+    let lost = CellLandmark::Cache(CacheState::S, lost_by);
+    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(OwnLandmark::Cell(lost))))]);
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 1)), (100_000, "I"));
     let last = moves_of(&model.run).last().expect("something has happened");
@@ -155,22 +158,22 @@ fn caches_and_homes_are_crashed_paused_and_cut_off_as_servers_are() {
 #[test]
 fn a_cell_that_this_run_has_not_come_to_opens_the_story_that_has() {
     let mut model = upgrade(1_000);
-    let mark = CellMark::Cache(CacheState::MI_A, CacheEvent::ForwardGetM);
+    let mark = CellLandmark::Cache(CacheState::MI_A, CacheEvent::ForwardGetM);
     act(&mut model, [of_lab(Look::Example(mark))]);
     settle(&mut model);
     let story = Story::Cache(CacheStory::EvictionRace);
     assert_eq!(model.run.origin, Origin::Gallery(story));
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (48_000, "II_A"));
     assert_eq!(model.run.selection, Some(Selection::Node(NodeId(0))));
-    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(OwnMark::Cell(mark))));
-    let never = CellMark::Cache(CacheState::EI_A, CacheEvent::ForwardGetM);
+    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(OwnLandmark::Cell(mark))));
+    let never = CellLandmark::Cache(CacheState::EI_A, CacheEvent::ForwardGetM);
     assert_eq!(act(&mut model, [of_lab(Look::Example(never))]), [], "no story shows it");
 }
 
 #[test]
 fn what_was_seen_is_kept_over_runs_until_it_is_to_be_forgotten() {
     let mut model = upgrade(150_000);
-    let store = CellMark::Cache(CacheState::S, CacheEvent::Store);
+    let store = CellLandmark::Cache(CacheState::S, CacheEvent::Store);
     assert!(seen(&model).has(Variant::MESI, store));
     let kept = model.labs.seen.clone();
     seek(&mut model, 1_000);
@@ -197,8 +200,8 @@ fn what_a_broken_rule_has_shown_does_not_count_and_another_protocol_counts_for_i
     let last = "{ \"at\": \"80ms\"";
     let switch = "{ \"at\": \"60ms\", \"set\": \"exclusive\", \"to\": false }, ";
     let switched = seen_in(last, &format!("{switch}{last}"));
-    let store = CellMark::Cache(CacheState::S, CacheEvent::Store);
-    let read = CellMark::Directory(DirectoryState::I, DirectoryEvent::GetS);
+    let store = CellLandmark::Cache(CacheState::S, CacheEvent::Store);
+    let read = CellLandmark::Directory(DirectoryState::I, DirectoryEvent::GetS);
     assert!(switched.has(Variant::MSI, store));
     assert!(!switched.has(Variant::MSI, read), "that was MESI's");
     // Where the rule is broken later, what was shown before counts.

@@ -1,8 +1,8 @@
 //! The cache lab: which line is chosen, what is followed, what a processor is asked to do.
 
-use lockstep_core::cache::event::CellMark;
+use lockstep_core::cache::event::CellLandmark;
 use lockstep_core::lab::cache::cells::CellExample;
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -35,7 +35,7 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
             focus.second_table = of_directory;
             focus.mark = None;
         }
-        Look::Cell(cell) => focus.mark = Some(OwnMark::Cell(cell)),
+        Look::Cell(cell) => focus.mark = Some(OwnLandmark::Cell(cell)),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),
         Look::Forget => {
             changed.labs.seen = String::new();
@@ -49,14 +49,14 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
 }
 
 /// The story that shows a cell, at that moment, with the line and the node that it is about.
-fn example(run: &Run, cell: CellMark) -> Option<Request> {
+fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let cache = run.scene.view.cache()?;
     let example = CellExample::of(variant(&cache.variant), cell)?;
     let story = Story::Cache(example.story);
     let cursor = Some(Cursor { branch: example.branch.into(), at: example.at });
     let scenario = Scenario { cursor, ..story.scenario() };
-    let of_directory = matches!(cell, CellMark::Directory(..));
-    let mark = Some(OwnMark::Cell(cell));
+    let of_directory = matches!(cell, CellLandmark::Directory(..));
+    let mark = Some(OwnLandmark::Cell(cell));
     let focus = Focus { line: example.line, second_table: of_directory, mark, ..Focus::default() };
     Some(Request::Open(Box::new(scenario), story, focus, example.node))
 }

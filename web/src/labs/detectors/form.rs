@@ -5,7 +5,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::detectors::DetectorConfig;
 use lockstep_core::lab::detectors::config::NODES;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, OwnConfig, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
 use yew::prelude::*;
 
 use crate::interventions::numbers;
@@ -56,7 +56,7 @@ impl LabQuiz for DetectorsForm {
         GUESSED.map(AnyBug::Detector).into()
     }
 
-    fn to_find(&self, bug: AnyBug, _: u64) -> RaftConfig {
+    fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
         let mut config = self.usual();
         config.plant(bug).expect("it is a bug of this lab");
         config
@@ -68,16 +68,16 @@ impl LabForm for DetectorsForm {
         true
     }
 
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::usual(Lab::Detectors)
+    fn usual(&self) -> LabConfig {
+        LabConfig::usual(Lab::Detectors)
     }
 
-    fn written(&self, config: &RaftConfig) -> Option<Own> {
+    fn written(&self, config: &LabConfig) -> Option<Own> {
         let nodes = config.detectors().map_or(0, |own| own.nodes);
         Some(Own::new(COUNT.write(nodes.into())))
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()> {
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
         let nodes = new_run.own::<String>()?;
         let nodes = u8::try_from(COUNT.read(nodes).ok()?).ok()?;
         // Settings and bugs are typed and ticked as those of every lab are.

@@ -13,7 +13,7 @@ pub(crate) mod words;
 use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::detectors::DetectorsView;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::raft::view::{MessageKind, MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
 use lockstep_core::lab::registry::messages::OwnMessageView;
 use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::raft::note::Note;
@@ -43,12 +43,12 @@ pub struct DetectorsPage;
 /// What this lab adds to the page.
 pub static DETECTORS: DetectorsPage = DetectorsPage;
 
-fn own(view: &RaftView) -> &DetectorsView {
+fn own(view: &LabView) -> &DetectorsView {
     view.detectors().expect("it is a lab of failure detectors")
 }
 
 /// With more messages than this on their way, only the first of each kind says anything.
-const MOST_SAYING: usize = 6;
+const MAX_SAYING: usize = 6;
 
 impl LabStage for DetectorsPage {
     fn lab(&self) -> Lab {
@@ -73,7 +73,7 @@ impl LabStage for DetectorsPage {
 }
 
 impl LabPage for DetectorsPage {
-    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+    fn head(&self, language: Language, view: &LabView) -> (String, String) {
         language.detector_situation(&own(view).situation)
     }
 
@@ -113,7 +113,7 @@ impl LabPage for DetectorsPage {
         let Some(OwnMessageView::Speech(speech)) = &message.own else { return None };
         let all = &shown.run.scene.view.messages;
         let first = || all.iter().find(|other| other.own == message.own).map(|first| first.id);
-        if all.len() > MOST_SAYING && first() != Some(message.id) {
+        if all.len() > MAX_SAYING && first() != Some(message.id) {
             return None;
         }
         match speech.accused.as_slice() {
@@ -133,7 +133,7 @@ impl LabPage for DetectorsPage {
         })
     }
 
-    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         view::all_figures(language, own(view))
     }
 

@@ -11,7 +11,6 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
-use crate::clerk::Errand;
 use crate::interventions::{Command, Deed};
 use crate::labs;
 use crate::labs::detectors::own;
@@ -23,6 +22,7 @@ use crate::new_run::lab::form;
 use crate::run::Selection;
 use crate::table::Own;
 use crate::words::Language;
+use crate::worker::Errand;
 
 /// A node crashes, and is found out by one detector after the other.
 const CRASH: &str = r#"{ "lockstep": 1, "lab": "detectors", "until": "6s",
@@ -81,7 +81,7 @@ fn a_sweep_grows_while_it_is_wanted() {
     let begun = act(SweepAction::Begin);
     assert!(matches!(begun.as_slice(), [Effect::Ask(Errand::Sweep { .. }, _), ..]), "{begun:?}");
     act(SweepAction::Part("timeout 150 200000 12\n".to_owned(), 12));
-    assert!(act(SweepAction::Stop).contains(&Effect::DismissClerk));
+    assert!(act(SweepAction::Stop).contains(&Effect::DismissWorker));
     act(SweepAction::Part("late".to_owned(), 24));
     assert_eq!(
         (model.labs.sweep.text.as_str(), model.labs.sweep.percent),

@@ -5,7 +5,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::generals::GeneralsConfig;
 use lockstep_core::lab::generals::config::HOUR_US;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, OwnConfig, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
 use yew::prelude::*;
 
 use crate::interventions::numbers;
@@ -35,7 +35,7 @@ impl LabQuiz for GeneralsForm {
         Bug::ALL.map(AnyBug::Generals).into()
     }
 
-    fn to_find(&self, bug: AnyBug, _: u64) -> RaftConfig {
+    fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
         let mut config = self.usual();
         config.plant(bug).expect("it is a bug of this lab");
         config
@@ -43,16 +43,16 @@ impl LabQuiz for GeneralsForm {
 }
 
 impl LabForm for GeneralsForm {
-    fn usual(&self) -> RaftConfig {
-        RaftConfig::usual(Lab::Generals)
+    fn usual(&self) -> LabConfig {
+        LabConfig::usual(Lab::Generals)
     }
 
-    fn written(&self, config: &RaftConfig) -> Option<Own> {
+    fn written(&self, config: &LabConfig) -> Option<Own> {
         let hour_us = config.generals().map_or(0, |generals| generals.hour_us);
         Some(Own::new(HOUR.write(hour_us.cast_signed())))
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()> {
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
         let hour = new_run.own::<String>()?;
         let hour_us = HOUR.read(hour).ok()?.unsigned_abs();
         // Settings and bugs are typed and ticked as those of every lab are.

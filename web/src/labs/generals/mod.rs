@@ -9,7 +9,7 @@ pub(crate) mod words;
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::generals::GeneralView;
-use lockstep_core::lab::raft::view::{MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageView};
 use lockstep_core::lab::registry::messages::OwnMessageView;
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::raft::participant::Timer;
@@ -23,7 +23,7 @@ use crate::interventions::{Command, Deed, fire, selected_node};
 use crate::labs::{Action, LabPage, Shown};
 use crate::run::{Reason, Run};
 use crate::ui::Page;
-use crate::ui::icons::state_mark;
+use crate::ui::icons::state_icon;
 use crate::ui::kinds::Group;
 use crate::words::{Language, Word};
 
@@ -40,7 +40,7 @@ pub static GENERALS: GeneralsPage = GeneralsPage;
 /// The width and height of a general's card.
 const CARD: (f64, f64) = (230.0, 100.0);
 
-fn own(view: &RaftView) -> &[GeneralView] {
+fn own(view: &LabView) -> &[GeneralView] {
     view.generals().expect("it is a lab of generals")
 }
 
@@ -70,7 +70,7 @@ impl LabStage for GeneralsPage {
 }
 
 impl LabPage for GeneralsPage {
-    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+    fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let [headline, remark] = language.generals_situation(own(view));
         (headline.to_owned(), remark.to_owned())
     }
@@ -79,7 +79,7 @@ impl LabPage for GeneralsPage {
         use LaneState::{Attacking, Down, StayingBack, Waiting};
         let item = |state| {
             let word = page.language.lane_state(state);
-            html! { <li key={word}>{ state_mark(state) }{ word }</li> }
+            html! { <li key={word}>{ state_icon(state) }{ word }</li> }
         };
         html! {
             <ul class="legend" aria-label={page.word(Word::Legend)}>

@@ -9,7 +9,7 @@ use crate::labs::{Action, Shown, timers};
 use crate::run;
 use crate::run::Selection;
 use crate::ui::Page;
-use crate::ui::icons::{state_class, state_mark};
+use crate::ui::icons::{state_class, state_icon};
 use crate::words::Language;
 use crate::words::number::tenths;
 
@@ -75,7 +75,7 @@ pub(super) fn inspected(shown: &Shown<'_>, page: &Page<Action>, general: &Genera
     };
     html! {
         <div class="inspect">
-            { inspect::title(page, state_mark(state), general.name.to_string(), word) }
+            { inspect::title(page, state_icon(state), general.name.to_string(), word) }
             <dl class="facts words">{ for page.language.generals_known(general).map(fact) }</dl>
             { timers(shown.run, page, general.node) }
         </div>

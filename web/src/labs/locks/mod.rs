@@ -11,7 +11,7 @@ pub(crate) mod view;
 pub mod words;
 
 use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::raft::view::{RaftView, ServerView};
+use lockstep_core::lab::raft::view::{LabView, ServerView};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub struct LocksPage;
 /// What the lock lab adds to the page.
 pub static LOCKS: LocksPage = LocksPage;
 
-fn own(view: &RaftView) -> &LocksView {
+fn own(view: &LabView) -> &LocksView {
     view.locks().expect("it is a lock lab")
 }
 
@@ -70,7 +70,7 @@ impl LabStage for LocksPage {
 }
 
 impl LabPage for LocksPage {
-    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+    fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let view = own(view);
         (language.lock_headline(view), language.lock_remark(view))
     }
@@ -91,7 +91,7 @@ impl LabPage for LocksPage {
         (tab == Tab::Clients).then(|| view::panel(page, own(&shown.run.scene.view)))
     }
 
-    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         view::figures::all(language, own(view))
     }
 

@@ -2,7 +2,7 @@
 //! deadlocks are dealt with.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::config::MOST_GROUPS;
+use lockstep_core::lab::locks::config::MAX_GROUPS;
 use lockstep_core::lock::Resource;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -96,7 +96,7 @@ impl Parts<'_> {
         };
         let control = html! {
             <select class="field" name="groups" aria-describedby="about-groups" {onchange}>
-                { for (1..=MOST_GROUPS).map(option) }
+                { for (1..=MAX_GROUPS).map(option) }
             </select>
         };
         self.described("about-groups".to_owned(), name, control, (None, None), effect.to_owned())

@@ -2,12 +2,12 @@
 
 use lockstep_core::lab::landmark::Landmark;
 use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::marks::LockMark;
+use lockstep_core::lab::locks::landmarks::LockLandmark;
 use lockstep_core::lab::locks::view::LockerView;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::raft::{Field, RaftConfig};
-use lockstep_core::lab::registry::OwnMark;
+use lockstep_core::lab::raft::{Field, LabConfig};
+use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Event, Lab, What};
 use lockstep_core::lock::note::Note;
 use lockstep_core::lock::setting::Setting;
@@ -34,7 +34,7 @@ const CLIENT: NodeId = NodeId(3);
 
 /// Three servers and three clients, one of which goes on and on; seen up to 2 s.
 fn locks() -> Model {
-    let mut config = RaftConfig::of_locks();
+    let mut config = LabConfig::of_locks();
     let script = "lock stock x; work 20ms; repeat after 30ms".parse().expect("it reads");
     config.locks_mut().expect("it is a lock lab").scripts = vec![(0, script)];
     let scenario = Scenario { config, until_us: 5_000_000, ..Scenario::default() };
@@ -140,7 +140,7 @@ fn playing_stops_where_a_deadlock_is_found() {
     let mut model = page();
     let scenario = Scenario { config: form(Lab::Locks).usual(), ..Scenario::default() };
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
-    let deadlock = Landmark::Own(OwnMark::Lock(LockMark::Deadlock));
+    let deadlock = Landmark::Own(OwnLandmark::Lock(LockLandmark::Deadlock));
     act(&mut model, [Action::Search(search::Action::Breakpoint(deadlock.into()))]);
     act(&mut model, [Action::Play(Play::Speed(Speed::near(10.0))), Action::Play(Play::Start)]);
     settle(&mut model);

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::cache::config::CACHES;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, RaftConfig};
+use lockstep_core::lab::raft::{Field, LabConfig};
 use lockstep_core::lab::system::SystemConfig;
 use lockstep_core::lab::system::config::{MACHINES, Size};
 use lockstep_core::lab::{Lab, Session};
@@ -65,8 +65,8 @@ impl LabQuiz for SystemForm {
     }
 
     /// The same shop for every bug. Packing takes so long that orders are delivered twice.
-    fn to_find(&self, bug: AnyBug, _: u64) -> RaftConfig {
-        let mut config = RaftConfig::usual(Lab::System);
+    fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
+        let mut config = LabConfig::usual(Lab::System);
         if let (Some(own), Ok(order)) = (config.system_mut(), SLOW_ORDER.parse()) {
             own.locks.scripts = vec![(own.size().workers, order)];
             own.queue.work_us = (700_000, 700_000);
@@ -77,11 +77,11 @@ impl LabQuiz for SystemForm {
 }
 
 impl LabForm for SystemForm {
-    fn usual(&self) -> RaftConfig {
-        RaftConfig { load_us: Some(500_000), ..RaftConfig::usual(Lab::System) }
+    fn usual(&self) -> LabConfig {
+        LabConfig { load_us: Some(500_000), ..LabConfig::usual(Lab::System) }
     }
 
-    fn written(&self, config: &RaftConfig) -> Option<Own> {
+    fn written(&self, config: &LabConfig) -> Option<Own> {
         let mut rest = config.system()?.clone();
         // Bugs are ticked as those of every lab are.
         rest.bugs.clear();
@@ -93,7 +93,7 @@ impl LabForm for SystemForm {
         Some(Own::new(Typed { texts: [workers, shops].map(|count| count.to_string()), rest }))
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut RaftConfig) -> Option<()> {
+    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
         let typed = new_run.own::<Typed>()?;
         let (before, size) = (typed.rest.size(), typed.size(config.servers)?);
         let own = config.system_mut()?;

@@ -141,7 +141,7 @@ pub(super) fn alone(session: &Session, room: Room, lab: Lab) -> Layout {
     match lab {
         Lab::Raft => Layout::new(names.servers, 0, room),
         Lab::Cache => {
-            Layout { lodgers: names.homes.into(), ..STAGES.of(lab).layout(session, room) }
+            Layout { colocated: names.homes.into(), ..STAGES.of(lab).layout(session, room) }
         }
         Lab::Brokers => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::brokers::QueueView;
 use lockstep_core::lab::raft::kind::MessageKind;
-use lockstep_core::lab::raft::view::{MessageView, RaftView};
+use lockstep_core::lab::raft::view::{LabView, MessageView};
 use lockstep_core::lab::registry::messages::OwnMessageView;
 use lockstep_core::lab::system::lanes;
 use lockstep_core::lab::{Lab, NodeName};
@@ -63,14 +63,14 @@ pub(super) fn aspect(layout: &Layout, line: u8) -> u8 {
 }
 
 /// Leaves in a view what the lab on the stage would see of it.
-pub(super) fn stage(layout: &Layout, view: &mut RaftView) {
+pub(super) fn stage(layout: &Layout, view: &mut LabView) {
     // What a cache says to the home on its own machine never enters the network.
     view.messages.retain(|message| message.id.from != message.id.to);
     let lab = layout.lab;
     if lab == Lab::System {
         return;
     }
-    let nodes = own(view).shop.nodes.iter().take(layout.bodies() - layout.lodgers);
+    let nodes = own(view).shop.nodes.iter().take(layout.bodies() - layout.colocated);
     let cast: Vec<NodeName> = nodes.map(|(name, _)| *name).collect();
     let is_there = |(from, to): &(NodeName, NodeName)| cast.contains(from) && cast.contains(to);
     let is_shown = |layer| layer == lab || layer == Lab::Raft && lab.has_raft();

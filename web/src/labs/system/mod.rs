@@ -15,7 +15,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::raft::view::{MessageKind, MessageView, RaftView, ServerView};
+use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView, ServerView};
 use lockstep_core::lab::system::SystemView;
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::process::NodeId;
@@ -44,7 +44,7 @@ pub struct SystemPage;
 /// What this lab adds to the page.
 pub static SYSTEM: SystemPage = SystemPage;
 
-fn own(view: &RaftView) -> &SystemView {
+fn own(view: &LabView) -> &SystemView {
     view.system().expect("it is the whole system")
 }
 
@@ -78,7 +78,7 @@ impl LabStage for SystemPage {
         layers::aspect(layout, line)
     }
 
-    fn stage(&self, layout: &Layout, view: &mut RaftView) {
+    fn stage(&self, layout: &Layout, view: &mut LabView) {
         layers::stage(layout, view);
     }
 
@@ -92,7 +92,7 @@ impl LabStage for SystemPage {
 }
 
 impl LabPage for SystemPage {
-    fn head(&self, language: Language, view: &RaftView) -> (String, String) {
+    fn head(&self, language: Language, view: &LabView) -> (String, String) {
         (language.headline(&view.situation), language.shop_remark(&own(view).shop))
     }
 
@@ -145,7 +145,7 @@ impl LabPage for SystemPage {
         })
     }
 
-    fn figures(&self, language: Language, view: &RaftView) -> Vec<Figure> {
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         view::panel::all_figures(language, view)
     }
 

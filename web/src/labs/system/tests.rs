@@ -1,7 +1,7 @@
 //! What the page shows of the whole system, without a browser.
 
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::RaftConfig;
+use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::lab::system::config::Size;
 use lockstep_core::lab::system::lanes;
 use lockstep_core::lab::{Lab, NodeName};
@@ -47,7 +47,7 @@ fn a_crash_is_read_down_one_card() {
 
 #[test]
 fn every_node_has_a_card_of_its_own_within_the_drawing() {
-    let mut config = RaftConfig::of_system();
+    let mut config = LabConfig::of_system();
     for (machines, workers, shops) in [(2, 1, 5), (2, 5, 1), (3, 2, 1), (4, 2, 2), (5, 1, 2)] {
         config.resize_system(Size { machines, workers, shops });
         for (form, open) in

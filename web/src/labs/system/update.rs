@@ -33,7 +33,7 @@ pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
             return run.focus.traced.map(|_| Request::Inspect);
         }
     };
-    let cast = layout.bodies() - layout.lodgers;
+    let cast = layout.bodies() - layout.colocated;
     run.selection.take_if(|one| matches!(one, Selection::Node(node) if node.index() >= cast));
     // Lines and transactions mean something else in each layer.
     if layout.lab != run.scene.layout.lab {
@@ -68,9 +68,9 @@ fn give_script(run: &Run) -> Result<Deed, Reason> {
 }
 
 /// The next timer of a [lodger](Timer::split) on the selected node runs out now.
-fn time_out(run: &Run, lodger: usize) -> Result<Deed, Reason> {
+fn time_out(run: &Run, layer: usize) -> Result<Deed, Reason> {
     let node = selected_node(run)?;
-    let own = run.session.timers(node).into_iter().filter(|(timer, _)| timer.split().0 == lodger);
+    let own = run.session.timers(node).into_iter().filter(|(timer, _)| timer.split().0 == layer);
     let next = own.min_by_key(|(_, countdown)| countdown.due_us).map(|(timer, _)| timer);
     let choice = fire(run, node, next.unwrap_or(Timer::Work))?;
     next.map(|_| Deed::Make(choice)).ok_or(Reason::NoTimer)

@@ -160,7 +160,7 @@ impl Asked<'_> {
     fn outcome(&self) -> [String; 2] {
         let Self { language, about: [of, number, _], answer, .. } = *self;
         let request = say!(language, "request {number} of {of}", "permintaan ke-{number} {of}");
-        let fate = match answer {
+        let ending = match answer {
             NOTHING => say!(language, "is not made", "tidak diajukan"),
             "committed" => {
                 say!(language, "is committed, but not answered", "ter-commit, tetapi tak dijawab")
@@ -171,7 +171,7 @@ impl Asked<'_> {
         };
         [
             say!(language, "What became of {request}?", "Bagaimana nasib {request}?"),
-            format!("{request} {fate}"),
+            format!("{request} {ending}"),
         ]
     }
 

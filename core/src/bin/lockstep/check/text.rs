@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use lockstep_core::check::coherence::{self, Memory, Shape};
 use lockstep_core::check::linearizability::format::{Failed, Times, Told};
 use lockstep_core::check::linearizability::origin::{Unwritten, Written};
-use lockstep_core::check::linearizability::{Conviction, Model, Operation};
+use lockstep_core::check::linearizability::{Model, Operation, Violation};
 use lockstep_core::check::total_queue::Report;
 use lockstep_core::raft::store::Text;
 
@@ -16,7 +16,7 @@ use super::clock::Clock;
 /// it has one. Writes that failed stand there if they explain a value that was seen.
 pub(super) fn window<M: Written>(
     Told { history, failed, times, .. }: &Told<M>,
-    found: &Conviction,
+    found: &Violation,
     unwritten: &[Unwritten],
     object: &str,
 ) -> String {
@@ -102,24 +102,24 @@ fn answered<M: Model>(operation: &Operation<M>, answer: &str, clock: Clock) -> S
 }
 
 /// The most elements that are named.
-const MOST_NAMED: usize = 20;
+const MAX_NAMED: usize = 20;
 
 /// Names the unknown fields that were left out, if there are any.
 pub(super) fn unknown_fields(names: &BTreeSet<String>) -> Option<String> {
-    let quoted = names.iter().take(MOST_NAMED).map(|name| format!("`{}`", name.escape_debug()));
+    let quoted = names.iter().take(MAX_NAMED).map(|name| format!("`{}`", name.escape_debug()));
     let list = quoted.collect::<Vec<_>>().join(", ");
     match names.len() {
         0 => None,
         1 => Some(format!("the unknown field {list}")),
-        2..=MOST_NAMED => Some(format!("the unknown fields {list}")),
-        count => Some(format!("the unknown fields {list} and {} more", count - MOST_NAMED)),
+        2..=MAX_NAMED => Some(format!("the unknown fields {list}")),
+        count => Some(format!("the unknown fields {list} and {} more", count - MAX_NAMED)),
     }
 }
 
 /// What became of the elements of a queue.
 pub(super) fn counted(report: &Report) -> String {
     let named = |elements: &[Text]| {
-        let first: Vec<&str> = elements.iter().take(MOST_NAMED).map(|element| &**element).collect();
+        let first: Vec<&str> = elements.iter().take(MAX_NAMED).map(|element| &**element).collect();
         let more = elements.len() - first.len();
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
         format!("{} ({}{more})", elements.len(), first.join(", "))
@@ -137,10 +137,7 @@ pub(super) fn counted(report: &Report) -> String {
 }
 
 /// What shows that a history is not coherent.
-pub(super) fn contradiction(
-    history: &[Operation<Memory>],
-    found: &coherence::Conviction,
-) -> String {
+pub(super) fn contradiction(history: &[Operation<Memory>], found: &coherence::Violation) -> String {
     let least = if found.is_least { "" } else { " (there may be something shorter)" };
     let what = match found.shape {
         Shape::Unordered => "those with * have no order together",

@@ -62,13 +62,13 @@ fn jump(line: &Value) -> String {
     }
     if let Some(by) = line.get("decided_by").filter(|by| !by.is_null()) {
         let [took, limit] = ["took_us", "limit_us"].map(|field| by[field].as_u64().map(duration));
-        let fate = took.map_or_else(|| "was lost".to_owned(), |took| format!("took {took}"));
+        let ending = took.map_or_else(|| "was lost".to_owned(), |took| format!("took {took}"));
         let [below, above] = match limit {
             Some(limit) => [format!("Up to {limit}"), "Longer".to_owned()],
             None => ["Where it arrives", "Where it is lost"].map(str::to_owned),
         };
         let [shorter, longer] = [&by["shorter"], &by["longer"]].map(share);
-        lines.push(format!("Most hung on {}, which {fate}.", words(&by["what"])));
+        lines.push(format!("Most hung on {}, which {ending}.", words(&by["what"])));
         lines.push(format!("{below}: {shorter}. {above}: {longer}."));
     }
     lines.extend(line["link"].as_str().map(|link| format!("The other end: {link}")));

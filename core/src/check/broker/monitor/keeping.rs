@@ -2,7 +2,7 @@
 
 use super::BrokerMonitor;
 use crate::broker::keeper::Keeper;
-use crate::broker::ring::MOST_BROKERS;
+use crate::broker::ring::MAX_BROKERS;
 use crate::broker::setting::Features;
 use crate::broker::setup::HEARTBEAT_US;
 use crate::check::Now;
@@ -19,7 +19,7 @@ const ALLOWANCE_US: u64 = 3 * HEARTBEAT_US;
 #[derive(Clone, Debug)]
 pub(super) struct Keeping {
     /// By broker: how often it had restarted by its last heartbeat, and when that came.
-    heard: [(u32, Option<u64>); MOST_BROKERS],
+    heard: [(u32, Option<u64>); MAX_BROKERS],
     /// Since when the keeper runs, and how it is set.
     able: Option<(u64, Features)>,
     /// The shortest grace under which brokers were ever watched.

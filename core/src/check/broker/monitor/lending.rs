@@ -190,7 +190,8 @@ impl BrokerMonitor {
     /// A message is delivered again. If all was well since the delivery before, whoever has it by
     /// that one must have had its time, wherever the message belongs by now.
     fn judge_holder(&mut self, id: Id, (before, lent): (Lent, Lent), now: Now) {
-        let Some(peace) = self.calm.peace.filter(|peace| peace.since_us <= before.delivered_us)
+        let Some(peace) =
+            self.fault_free.peace.filter(|peace| peace.since_us <= before.delivered_us)
         else {
             return;
         };

@@ -5,10 +5,10 @@ use super::reviewing::Nodes;
 use crate::broker::member::Broker;
 use crate::broker::node::Node;
 use crate::broker::record::Id;
-use crate::broker::ring::MOST_BROKERS;
+use crate::broker::ring::MAX_BROKERS;
 use crate::broker::setup::HEARTBEAT_US;
 use crate::check::broker::BrokerCheck;
-use crate::check::broker::calm::{Look, Putting, is_connected};
+use crate::check::broker::fault_free::{Look, Putting, is_connected};
 use crate::check::broker::message::Message;
 use crate::check::{Assumption, Now};
 use crate::sim::process::{NodeId, Process};
@@ -43,7 +43,7 @@ impl BrokerMonitor {
     }
 
     /// A calm has lasted for a while.
-    pub(super) fn judge_calm<P: Process>(
+    pub(super) fn judge_fault_free<P: Process>(
         &mut self,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
@@ -61,7 +61,7 @@ impl BrokerMonitor {
             {
                 let asked = (id, put, producer.attempts().unwrap_or(0));
                 let members = producer.members().len();
-                look.putting.push(Putting::new(asked, members, self.calm.before.as_ref()));
+                look.putting.push(Putting::new(asked, members, self.fault_free.before.as_ref()));
             }
             let Some(consumer) = one.consumer() else { continue };
             look.asking.extend(consumer.pending_acks().map(|(one, delivery)| (id, one, delivery)));
@@ -84,7 +84,7 @@ impl BrokerMonitor {
             .iter()
             .all(|node| node.up || of(&node.process).is_none_or(|one| one.broker().is_none()));
         if !is_whole && brokers.iter().any(waits) {
-            (self.calm.before, self.tracked) = (None, None);
+            (self.fault_free.before, self.tracked) = (None, None);
             return;
         }
         // Nobody can answer for a message that no broker has any more.
@@ -96,18 +96,18 @@ impl BrokerMonitor {
             look.backlog.clear_free();
         }
         let missing = self.forgetful();
-        if self.calm.is_copying(brokers.iter().map(|(_, broker)| broker.uncopied()).sum()) {
-            self.calm.before = None;
+        if self.fault_free.is_copying(brokers.iter().map(|(_, broker)| broker.uncopied()).sum()) {
+            self.fault_free.before = None;
             return;
         }
         // Losses before the calm may hold a stream up for long, or a new connection.
         let is_late = |due_us: u64| due_us > now.moment.time_us + SECOND_US / 2;
         if world.flights().any(|flight| is_late(flight.due_us)) || !is_connected(world) {
-            self.calm.before = None;
+            self.fault_free.before = None;
             return;
         }
-        if let Some(before) = self.calm.before.take() {
-            self.calm.was_judged = true;
+        if let Some(before) = self.fault_free.before.take() {
+            self.fault_free.was_judged = true;
             let idles = look.idle.iter().any(|one| before.idle.contains(one));
             let passed_over = look.backlog.passed_over(&before.backlog, idles, &self.delivered);
             if let Some((id, owner)) = passed_over {
@@ -128,7 +128,7 @@ impl BrokerMonitor {
                 self.fail(missing, BrokerCheck::InPlace, Vec::new(), id, now);
             }
         }
-        self.calm.before = Some(look);
-        self.delivered = [None; MOST_BROKERS];
+        self.fault_free.before = Some(look);
+        self.delivered = [None; MAX_BROKERS];
     }
 }

@@ -10,7 +10,7 @@ use super::fingerprint::Fingerprint;
 use super::global::Global;
 use super::known::Known;
 use super::local::{Flight, Local};
-use super::{LINES, MOST_CACHES, Model};
+use super::{LINES, MAX_CACHES, Model};
 use crate::cache::address::{Line, Word};
 use crate::cache::bus::Bus;
 use crate::cache::controller::CacheController;
@@ -22,7 +22,7 @@ use crate::sim::process::NodeId;
 
 /// Every order of three caches: at which place each of them comes, and what is no cache after them.
 /// Those of two come first.
-const ORDERS: [[u8; MOST_CACHES + 1]; 6] =
+const ORDERS: [[u8; MAX_CACHES + 1]; 6] =
     [[0, 1, 2, 3], [1, 0, 2, 3], [0, 2, 1, 3], [1, 2, 0, 3], [2, 0, 1, 3], [2, 1, 0, 3]];
 
 /// Both orders of two lines.
@@ -78,7 +78,7 @@ pub(super) trait Coded {
 
 /// An order of caches and one of lines.
 pub(super) struct Order {
-    caches: [u8; MOST_CACHES + 1],
+    caches: [u8; MAX_CACHES + 1],
     lines: [u8; LINES],
 }
 
@@ -243,7 +243,7 @@ fn encode_home(home: &Home, order: &Order, into: &mut Fingerprint) {
             into.push(own.open.map_or(0, |grant| encode_grant(grant, order)));
         }
         let all = (0..).map(NodeId).zip(home.tenancies());
-        let mut tenancies = [0; MOST_CACHES];
+        let mut tenancies = [0; MAX_CACHES];
         for (cache, tenancy) in all {
             let place = usize::try_from(order.place(cache)).expect("it is small");
             let heard = u64::from(tenancy.heard_us.is_some());
@@ -294,7 +294,7 @@ const fn kind(request: Request) -> u64 {
 /// leases numbers tell whether an answer is late: what counts is which of them are the same, and
 /// their order.
 #[derive(Default)]
-struct Ranks([u64; MOST_CACHES]);
+struct Ranks([u64; MAX_CACHES]);
 
 impl Ranks {
     fn note(&mut self, code: &Code) {

@@ -3,7 +3,7 @@
 use super::fingerprint::Fingerprint;
 use super::known::Known;
 use super::local::Local;
-use super::{LINES, MOST_CACHES};
+use super::{LINES, MAX_CACHES};
 use crate::cache::address::{Line, Word};
 use crate::cache::controller::{CacheController, CachedLine};
 use crate::cache::home::HomeLine;
@@ -12,7 +12,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// The most messages that can be on their way at once.
-const MOST_FLIGHTS: usize = 24;
+const MAX_FLIGHTS: usize = 24;
 
 /// What must not be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +34,7 @@ pub enum Violation {
 /// The messages that are on their way, by their numbers; of each channel in order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Flights {
-    numbers: [u16; MOST_FLIGHTS],
+    numbers: [u16; MAX_FLIGHTS],
     count: u8,
 }
 
@@ -57,7 +57,7 @@ impl Flights {
         let place = usize::from(place);
         let number = self.numbers[place];
         self.numbers.copy_within(place + 1.., place);
-        self.numbers[MOST_FLIGHTS - 1] = 0;
+        self.numbers[MAX_FLIGHTS - 1] = 0;
         self.count -= 1;
         number.into()
     }
@@ -72,7 +72,7 @@ impl Flights {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Global {
     /// The states of the caches, and then that of their home or their bus.
-    pub(super) locals: [u32; MOST_CACHES + 1],
+    pub(super) locals: [u32; MAX_CACHES + 1],
     /// How many caches there are.
     pub(super) caches: u8,
     /// How many lines.
@@ -82,7 +82,7 @@ pub(super) struct Global {
     /// What was written last to each line; nothing, while what may be lost was not seen.
     pub(super) truth: [Option<Word>; LINES],
     /// What each cache may still read once, its copy being invalidated.
-    pub(super) once: [Option<Word>; MOST_CACHES],
+    pub(super) once: [Option<Word>; MAX_CACHES],
     /// Who has crashed.
     pub(super) down: NodeSet,
     /// Who uses copies though its lease is over, as a planted bug has it.

@@ -4,7 +4,7 @@ use super::Cells;
 use crate::cache::address::Line;
 use crate::cache::bus::Bus;
 use crate::cache::controller::CacheController;
-use crate::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use crate::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use crate::cache::home::Home;
 use crate::cache::message::{Message, Request, What};
 use crate::cache::note::Note;
@@ -134,7 +134,8 @@ impl Local {
                     cells.sees_directory(*from, *event);
                 }
                 Effect::Note(Note::Stalled {
-                    cell: Some(CellMark::Cache(state, event)), ..
+                    cell: Some(CellLandmark::Cache(state, event)),
+                    ..
                 }) => {
                     cells.sees_cache(*state, *event);
                 }

@@ -80,7 +80,7 @@ use crate::cache::table::Interconnect;
 use crate::sim::time::SECOND_US;
 
 /// The most caches that there are.
-pub const MOST_CACHES: usize = 3;
+pub const MAX_CACHES: usize = 3;
 /// The most lines.
 pub const LINES: usize = 2;
 

@@ -221,6 +221,6 @@ fn scripts_are_done_in_the_order_in_which_they_were_ordered() {
     bench.order(Order::Stop);
     let ask = bench.reply(RELEASED).ask();
     assert!(matches!(ask, Ask::Acquire { resource, .. } if *resource == *"c"), "the next one");
-    (0..MOST_WAITING).for_each(|_| assert!(bench.run("lock d x")));
+    (0..MAX_WAITING).for_each(|_| assert!(bench.run("lock d x")));
     assert!(!bench.run("lock d x"), "too much waits already");
 }

@@ -9,8 +9,8 @@ use super::transaction::{Mishap, Why};
 use super::*;
 use crate::lock::bug::Bug;
 use crate::lock::command::{Action, Answer, Call, Cause, Command, Refusal};
-use crate::lock::parcel::{Access, Parcel, Verdict};
 use crate::lock::party::Party;
+use crate::lock::payload::{Access, Payload, Verdict};
 use crate::raft::message::{Message, Reply};
 use crate::raft::note::Note as RaftNote;
 use crate::raft::participant::Participant;
@@ -30,7 +30,7 @@ impl StateMachine for Nothing {
     type Answer = Answer;
     type Party = Party;
     type Ask = Order;
-    type Parcel = Parcel;
+    type Parcel = Payload;
     type Steward = ();
     type Note = Note;
 
@@ -80,7 +80,7 @@ impl Wanted {
     /// How it came to the vault, if it did once: its number, and what it wanted.
     fn access(&self) -> (u64, Access) {
         match &self.sent[..] {
-            [(VAULT, Message::Parcel(Parcel::Access { number, access }))] => {
+            [(VAULT, Message::Parcel(Payload::Access { number, access }))] => {
                 (*number, access.clone())
             }
             sent => panic!("an access was expected: {sent:?}"),
@@ -225,7 +225,7 @@ impl Bench {
     }
 
     fn judge_number(&mut self, number: u64, verdict: Verdict) -> &Wanted {
-        let message = Message::Parcel(Parcel::Judged { number, verdict });
+        let message = Message::Parcel(Payload::Judged { number, verdict });
         self.event(|party, context| party.receive(VAULT, message, context))
     }
 

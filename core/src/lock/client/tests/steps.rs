@@ -152,7 +152,7 @@ fn the_vault_is_asked_again_with_the_same_number_until_it_answers() {
 fn a_token_unheard_of_is_shown_again_a_few_times() {
     let mut bench = Bench::holding(7, "lock a x; read");
     let (number, unheard) = (1, Verdict::Unheard { told: 6 });
-    for time in 1..MOST_UNHEARD {
+    for time in 1..MAX_UNHEARD {
         let wanted = bench.judge_number(number, unheard);
         assert_eq!(wanted.delay_us(Timer::Retry), Some(RETRY_US));
         let asks: Vec<Ask> = wanted.calls().into_iter().map(|(_, _, _, call)| call.ask).collect();

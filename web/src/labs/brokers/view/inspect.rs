@@ -16,7 +16,7 @@ use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown, timers};
 use crate::ui::Page;
-use crate::ui::icons::state_mark;
+use crate::ui::icons::state_icon;
 
 /// A node of this lab.
 pub(in crate::labs::brokers) fn of_node(
@@ -68,7 +68,7 @@ impl Inside<'_> {
         let word = self.page.language.lane_state(state);
         html! {
             <div class="inspect">
-                { inspect::title(self.page, state_mark(state), name, word) }
+                { inspect::title(self.page, state_icon(state), name, word) }
                 <dl class="facts words">{ for facts }</dl>
                 { more }
                 { timers(self.shown.run, self.page, node) }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::interventions::asking;
 use crate::labs::Action;
-use crate::labs::brokers::form::{Fate, PutForm};
+use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::words::QueueWord;
 use crate::ui::Page;
@@ -24,7 +24,9 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
         name => matches!(name, NodeName::Producer(_)),
     });
     let producers = producers.map(|(node, name)| (node.0, name.to_string()));
-    let fates = (0..).zip(Fate::ALL).map(|(nth, fate)| (nth, language.queue_fate(fate).to_owned()));
+    let outcomes = (0..)
+        .zip(WorkOutcome::ALL)
+        .map(|(nth, work_outcome)| (nth, language.queue_outcome(work_outcome).to_owned()));
     let changed = |change: fn(&mut PutForm, String)| {
         let (dispatch, form) = (page.dispatch.clone(), form.clone());
         Callback::from(move |text: String| {
@@ -59,8 +61,8 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
             { asking::text(word(QueueWord::WorkTime), &form.work, small, changed(
                 |form, text| form.work = text,
             )) }
-            { asking::choice(word(QueueWord::Consumer), form.fate as u8, fates, chosen(
-                |form, nth| form.fate = Fate::ALL[usize::from(nth) % Fate::ALL.len()],
+            { asking::choice(word(QueueWord::Consumer), form.work_outcome as u8, outcomes, chosen(
+                |form, nth| form.work_outcome = WorkOutcome::ALL[usize::from(nth) % WorkOutcome::ALL.len()],
             )) }
         </>
     };

@@ -114,7 +114,7 @@ pub(in crate::labs::brokers) fn followed(
         ];
         html! { <dl class="facts words">{ for all.map(fact) }</dl> }
     });
-    let hops = hops(shown.sheet, shown.run, id);
+    let hops = hops(shown.timeline_data, shown.run, id);
     html! {
         <div class="inspect trail" data-transaction={name.clone()}>
             <div class="inspect-title">

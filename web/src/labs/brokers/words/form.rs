@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::raft::Field;
 
-use crate::labs::brokers::form::{Fate, QueueBlank};
+use crate::labs::brokers::form::{QueueBlank, WorkOutcome};
 use crate::words::{Language, choose};
 
 impl Language {
@@ -119,12 +119,15 @@ impl Language {
     }
 
     /// What a consumer does with a message.
-    pub(in crate::labs::brokers) const fn queue_fate(self, fate: Fate) -> &'static str {
-        match fate {
-            Fate::Works => choose!(self, "does the work", "mengerjakannya"),
-            Fate::FailsOnce => choose!(self, "fails once", "gagal sekali"),
-            Fate::Fails => choose!(self, "always fails", "selalu gagal"),
-            Fate::Kills => choose!(self, "crashes over it", "mati karenanya"),
+    pub(in crate::labs::brokers) const fn queue_outcome(
+        self,
+        work_outcome: WorkOutcome,
+    ) -> &'static str {
+        match work_outcome {
+            WorkOutcome::Works => choose!(self, "does the work", "mengerjakannya"),
+            WorkOutcome::FailsOnce => choose!(self, "fails once", "gagal sekali"),
+            WorkOutcome::Fails => choose!(self, "always fails", "selalu gagal"),
+            WorkOutcome::Kills => choose!(self, "crashes over it", "mati karenanya"),
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::labs::cache::view::{node, state_text, words_said};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown, timers};
 use crate::ui::Page;
-use crate::ui::icons::state_mark;
+use crate::ui::icons::state_icon;
 use crate::words::Word;
 
 /// A cache, a home or the bus.
@@ -94,7 +94,7 @@ fn of_cache(
     };
     html! {
         <div class="inspect">
-            { inspect::title(page, state_mark(lane), one.name.to_string(), &remark) }
+            { inspect::title(page, state_icon(lane), one.name.to_string(), &remark) }
             <dl class="facts words">
                 { for facts }
                 { for one.leases.iter().map(lease) }
@@ -233,7 +233,7 @@ fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &Hom
         <div class="inspect">
             { inspect::title(
                 page,
-                state_mark(state),
+                state_icon(state),
                 home.name.to_string(),
                 language.stage(StageWord::Directory),
             ) }
@@ -260,7 +260,7 @@ fn of_bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, bus: &BusVi
     ];
     html! {
         <div class="inspect">
-            { inspect::title(page, state_mark(state), "bus".to_owned(), "") }
+            { inspect::title(page, state_icon(state), "bus".to_owned(), "") }
             <dl class="facts words">{ for facts }</dl>
             { lines(page, cache.lines.iter()) }
             { timers(shown.run, page, bus.node) }

@@ -78,9 +78,9 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
 }
 
 /// More messages than this say what they say only where their transaction stands out.
-const MOST_SAYING: usize = 14;
+const MAX_SAYING: usize = 14;
 /// The words of a longer line are not written on a message.
-const MOST_WORDS_SAID: usize = 2;
+const MAX_WORDS_SAID: usize = 2;
 
 /// The transaction that a message belongs to.
 pub(crate) fn transaction(run: &Run, message: &MessageView) -> Option<Transaction> {
@@ -96,13 +96,13 @@ pub(crate) fn says(
     lit: Option<Transaction>,
 ) -> Option<AttrValue> {
     let about = message.coherence()?;
-    let many = shown.run.scene.view.messages.len() > MOST_SAYING;
+    let many = shown.run.scene.view.messages.len() > MAX_SAYING;
     if many && (lit.is_none() || transaction(shown.run, message) != lit) {
         return None;
     }
     let text = match &about.words {
         // More would cover the messages beside it; whoever selects it reads them.
-        Some(words) if words.split(' ').count() <= MOST_WORDS_SAID => {
+        Some(words) if words.split(' ').count() <= MAX_WORDS_SAID => {
             format!("{} {}={words}", about.says, about.name)
         }
         _ => format!("{} {}", about.says, about.name),

@@ -2,7 +2,7 @@
 //! carry out. It fills in as transitions are seen; a cell that is pressed says what is done in it,
 //! and leads to a moment of the run in which it was.
 
-use lockstep_core::cache::event::{CacheEvent, CellMark, DirectoryEvent};
+use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::cache::state::DirectoryState;
 use lockstep_core::cache::table::{
     Cell, Variant, cache_cell, cache_cell_is_own, cache_cell_is_reached, directory_cell,
@@ -10,7 +10,7 @@ use lockstep_core::cache::table::{
 };
 use lockstep_core::lab::cache::CacheView;
 use lockstep_core::lab::cache::cells::CellExample;
-use lockstep_core::lab::landmark::{Landmark, OwnMark};
+use lockstep_core::lab::landmark::{Landmark, OwnLandmark};
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ enum Sight {
 }
 
 /// A cell: which, what is in it, and where it was seen.
-type Square = (CellMark, Entry, Sight);
+type Square = (CellLandmark, Entry, Sight);
 
 /// A row: the name of a state, and a cell for each column.
 struct Row {
@@ -61,12 +61,12 @@ struct Table {
 
 /// Whether any run comes to this. A processor waits for one line at a time, and meanwhile asks
 /// nothing more of it.
-const fn can_come(mark: CellMark) -> bool {
+const fn can_come(mark: CellLandmark) -> bool {
     use CacheEvent::{Load, Replacement, Store};
     match mark {
-        CellMark::Cache(state, Load | Store | Replacement) if state.awaits_copy() => false,
-        CellMark::Cache(state, event) => cache_cell_is_reached(state, event),
-        CellMark::Directory(state, event) => directory_cell_is_reached(state, event),
+        CellLandmark::Cache(state, Load | Store | Replacement) if state.awaits_copy() => false,
+        CellLandmark::Cache(state, event) => cache_cell_is_reached(state, event),
+        CellLandmark::Directory(state, event) => directory_cell_is_reached(state, event),
     }
 }
 
@@ -83,7 +83,7 @@ impl Table {
         })
     }
 
-    fn entry(&self, mark: CellMark) -> Option<(&Entry, Sight)> {
+    fn entry(&self, mark: CellLandmark) -> Option<(&Entry, Sight)> {
         let mut cells = self.rows.iter().flat_map(|row| &row.cells);
         cells.find(|(other, ..)| *other == mark).map(|(_, entry, sight)| (entry, *sight))
     }
@@ -104,7 +104,7 @@ impl Table {
 
 /// Where a cell was seen: its bit says whether in this run. What that has shown of the protocol is
 /// remembered already.
-fn sight(here: &[u32], seen: &Seen, variant: Variant, mark: CellMark) -> Sight {
+fn sight(here: &[u32], seen: &Seen, variant: Variant, mark: CellLandmark) -> Sight {
     let (state, event) = mark.numbers();
     let is_here = here.get(usize::from(state)).is_some_and(|bits| bits & 1 << event != 0);
     match (is_here, seen.has(variant, mark)) {
@@ -126,7 +126,7 @@ fn of_caches(variant: Variant, here: &[u32], seen: &Seen) -> Table {
                     next: next.name(),
                 },
             };
-            let mark = CellMark::Cache(state, event);
+            let mark = CellLandmark::Cache(state, event);
             (mark, entry, sight(here, seen, variant, mark))
         };
         Row { state: state.name(), cells: CacheEvent::ALL.map(cell).into() }
@@ -146,7 +146,7 @@ fn of_directories(variant: Variant, here: &[u32], seen: &Seen) -> Table {
                     next: next.name(),
                 },
             };
-            let mark = CellMark::Directory(state, event);
+            let mark = CellLandmark::Directory(state, event);
             (mark, entry, sight(here, seen, variant, mark))
         };
         Row { state: state.name(), cells: DirectoryEvent::ALL.map(cell).into() }
@@ -262,7 +262,7 @@ pub(crate) fn whose(page: &Page<Action>, cache: &CacheView, of_directory: bool) 
 
 /// The table itself: small cells, which say more when they are pressed, or large ones, which say
 /// all.
-fn matrix(page: &Page<Action>, table: &Table, chosen: Option<CellMark>, large: bool) -> Html {
+fn matrix(page: &Page<Action>, table: &Table, chosen: Option<CellLandmark>, large: bool) -> Html {
     let column = |name: &&'static str| {
         html! { <th key={*name} scope="col"><span>{ *name }</span></th> }
     };
@@ -303,7 +303,7 @@ fn matrix(page: &Page<Action>, table: &Table, chosen: Option<CellMark>, large: b
 }
 
 /// A cell in which something is.
-fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellMark>, large: bool) -> Html {
+fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellLandmark>, large: bool) -> Html {
     let (mark, entry, sight) = square;
     let stall = page.language.stage(StageWord::Stall);
     let (sign, class, what) = match entry {
@@ -338,7 +338,7 @@ fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellMark>, large: b
 }
 
 /// Whether a cell was seen, in words.
-fn sight_name(page: &Page<Action>, mark: CellMark, sight: Sight) -> &'static str {
+fn sight_name(page: &Page<Action>, mark: CellLandmark, sight: Sight) -> &'static str {
     match sight {
         Sight::Here => page.language.stage(StageWord::Seen),
         Sight::Astray => page.language.seen_astray(),
@@ -381,10 +381,10 @@ fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Tab
         _ => return html! { <p class="remark">{ page.language.press_a_cell() }</p> },
     };
     let own = match mark {
-        CellMark::Cache(state, event) => cache_cell_is_own(variant, state, event),
-        CellMark::Directory(state, event) => directory_cell_is_own(variant, state, event),
+        CellLandmark::Cache(state, event) => cache_cell_is_own(variant, state, event),
+        CellLandmark::Directory(state, event) => directory_cell_is_own(variant, state, event),
     };
-    let landmark = Landmark::Own(OwnMark::Cell(mark));
+    let landmark = Landmark::Own(OwnLandmark::Cell(mark));
     let way = |name, action| {
         html! {
             <button
@@ -422,7 +422,7 @@ fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Tab
 }
 
 /// The way to the story that shows what this run has not, or that none does.
-fn example(page: &Page<Action>, variant: Variant, mark: CellMark) -> Html {
+fn example(page: &Page<Action>, variant: Variant, mark: CellLandmark) -> Html {
     let Some(example) = CellExample::of(variant, mark) else {
         return html! { <p class="remark">{ page.language.no_story() }</p> };
     };

@@ -29,12 +29,14 @@ pub(crate) fn is_open(shown: &Shown<'_>, transaction: Transaction) -> bool {
 /// The transaction that is followed, message by message.
 pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     let Some(transaction) = shown.run.focus.followed else { return Html::default() };
-    let hops = hops(shown.sheet, shown.run, transaction);
+    let hops = hops(shown.timeline_data, shown.run, transaction);
     let line = hops.first().and_then(|hop| hop.about).map(|about| about.line);
     let condition = match (is_open(shown, transaction), line) {
         (true, _) => page.language.stage(StageWord::Underway),
         (false, Some(_)) => page.language.stage(StageWord::Finished),
-        (false, None) if shown.sheet.is_none() => page.language.timeline(TimelineWord::Dense),
+        (false, None) if shown.timeline_data.is_none() => {
+            page.language.timeline(TimelineWord::Dense)
+        }
         (false, None) => "",
     };
     let about = line.map_or_else(String::new, |line| format!(" {}", Line(line)));

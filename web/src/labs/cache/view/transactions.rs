@@ -71,14 +71,14 @@ pub(crate) fn list(
 /// Those that came to their end last before the cursor, the last first, as far as the timeline has
 /// them; and that which is followed, if it is over.
 fn lately(shown: &Shown<'_>) -> Vec<(Transaction, u8)> {
-    let Some(sheet) = shown.sheet else { return Vec::new() };
+    let Some(timeline_data) = shown.timeline_data else { return Vec::new() };
     let open = |transaction| is_open(shown, transaction);
-    let mut over = trail::finished(sheet, shown.run.scene.steps(), FINISHED, open);
+    let mut over = trail::finished(timeline_data, shown.run.scene.steps(), FINISHED, open);
     let followed = shown.run.focus.followed.filter(|one| !open(*one));
     if let Some(transaction) = followed
         && !over.iter().any(|(one, _)| *one == transaction)
         && let Some(about) =
-            hops(Some(sheet), shown.run, transaction).first().and_then(|hop| hop.about)
+            hops(Some(timeline_data), shown.run, transaction).first().and_then(|hop| hop.about)
     {
         over.insert(0, (transaction, about.line));
     }

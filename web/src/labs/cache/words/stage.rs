@@ -2,7 +2,7 @@
 //!
 //! States, events and messages are called what the primer calls them, in every language.
 
-use lockstep_core::cache::event::CellMark;
+use lockstep_core::cache::event::CellLandmark;
 use lockstep_core::cache::state::CacheState;
 use lockstep_core::lab::cache::view::CacheView;
 
@@ -348,9 +348,9 @@ impl Language {
 
 /// The name of a cell of a table: a state, and what happens in it.
 #[must_use]
-pub fn cell_name(mark: CellMark) -> String {
+pub fn cell_name(mark: CellLandmark) -> String {
     match mark {
-        CellMark::Cache(state, event) => format!("{} × {}", state.name(), event.name()),
-        CellMark::Directory(state, event) => format!("{} × {}", state.name(), event.name()),
+        CellLandmark::Cache(state, event) => format!("{} × {}", state.name(), event.name()),
+        CellLandmark::Directory(state, event) => format!("{} × {}", state.name(), event.name()),
     }
 }

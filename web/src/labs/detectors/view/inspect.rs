@@ -15,7 +15,7 @@ use crate::labs::detectors::view::chart::{chart, key};
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown, timers};
 use crate::ui::Page;
-use crate::ui::icons::state_mark;
+use crate::ui::icons::state_icon;
 
 /// How a node is, as its lane says it.
 fn state(node: &NodeView) -> LaneState {
@@ -65,7 +65,7 @@ pub(in crate::labs::detectors) fn of_node(
     let tell = page.on::<MouseEvent>(Action::from(Regard::Tell(node, order)));
     let state = state(own);
     let title =
-        inspect::title(page, state_mark(state), own.name.to_string(), language.lane_state(state));
+        inspect::title(page, state_icon(state), own.name.to_string(), language.lane_state(state));
     let charts = own.thinks.iter();
     let charts = charts.map(|thought| chart(page, thought, own.now_us, &view.features));
     Some(html! {

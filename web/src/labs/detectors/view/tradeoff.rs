@@ -23,12 +23,12 @@ const TOP: f64 = 10.0;
 /// The axes have a place for each doubling, from here on.
 const SHORTEST_US: f64 = 10_000.0;
 const DOUBLINGS: f64 = 13.0;
-const MOST_MISTAKES: f64 = 16.0;
+const MAX_MISTAKES: f64 = 16.0;
 
 /// Where a dot lies: times and mistakes both by their logarithm, none at the bottom.
 fn place(dot: &Dot) -> (f64, f64) {
     let across = (real(dot.found_us.max(1)) / SHORTEST_US).log2() / DOUBLINGS;
-    let along = real(dot.mistakes + 1).log2() / MOST_MISTAKES;
+    let along = real(dot.mistakes + 1).log2() / MAX_MISTAKES;
     let x = LEFT + (WIDTH - LEFT - 8.0) * across.clamp(0.0, 1.0);
     (x, BOTTOM - (BOTTOM - TOP) * along.clamp(0.0, 1.0))
 }
@@ -75,7 +75,7 @@ fn axes(language: Language) -> Html {
         html! { <text key={text} {x} y={tenths(BOTTOM + 14.0)}>{ language.decimal(text) }</text> }
     };
     let mistakes = |(doubling, text): (f64, &'static str)| {
-        let y = tenths(BOTTOM - (BOTTOM - TOP) * doubling / MOST_MISTAKES + 4.0);
+        let y = tenths(BOTTOM - (BOTTOM - TOP) * doubling / MAX_MISTAKES + 4.0);
         html! { <text key={text} class="left" x={tenths(LEFT - 6.0)} {y}>{ text }</text> }
     };
     let times = [(0.0, "10 ms"), (3.322, "0.1 s"), (6.644, "1 s"), (9.966, "10 s")];

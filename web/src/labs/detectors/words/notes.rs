@@ -1,6 +1,6 @@
 //! What nodes that watch each other say of what they do: one sentence for each kind of note.
 
-use lockstep_core::detector::membership::MOST_SCORE;
+use lockstep_core::detector::membership::MAX_SCORE;
 use lockstep_core::detector::message::Order;
 use lockstep_core::detector::note::{Evidence, Note};
 use lockstep_core::detector::opinion::{Detector, Opinion};
@@ -93,9 +93,9 @@ impl Language {
                 let times = score + 1;
                 say!(
                     self,
-                    "{node} doubts itself, {score} of {MOST_SCORE}: its periods last {times} times \
+                    "{node} doubts itself, {score} of {MAX_SCORE}: its periods last {times} times \
                      as long ({by}).",
-                    "{node} meragukan dirinya, {score} dari {MOST_SCORE}: periodenya {times} kali \
+                    "{node} meragukan dirinya, {score} dari {MAX_SCORE}: periodenya {times} kali \
                      sepanjang biasanya ({by}).",
                 )
             }

@@ -1,6 +1,6 @@
 //! What is written in the picture of the lab of failure detectors.
 
-use lockstep_core::detector::membership::MOST_SCORE;
+use lockstep_core::detector::membership::MAX_SCORE;
 use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::NodeName;
 
@@ -17,7 +17,7 @@ impl Language {
 
     /// After a node's name, while Lifeguard has made it slower to accuse others.
     pub(in crate::labs::detectors) fn doubts(self, score: u8) -> String {
-        say!(self, "doubts itself: {score} of {MOST_SCORE}", "ragu diri: {score} dari {MOST_SCORE}")
+        say!(self, "doubts itself: {score} of {MAX_SCORE}", "ragu diri: {score} dari {MAX_SCORE}")
     }
 
     /// How many detectors think so.

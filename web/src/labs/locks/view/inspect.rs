@@ -3,7 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::fate::Turn;
+use lockstep_core::lab::locks::operation_outcome::Turn;
 use lockstep_core::lab::locks::view::{
     BeliefView, CollectorView, EdgeView, LockerView, ResourceView, ShelfView, VaultView,
 };
@@ -18,7 +18,7 @@ use crate::labs::{Action, Shown, timers};
 use crate::run;
 use crate::run::Play;
 use crate::ui::Page;
-use crate::ui::icons::state_mark;
+use crate::ui::icons::state_icon;
 use crate::words::Word;
 
 /// A client, the vault or the collector.
@@ -113,13 +113,13 @@ fn of_client(
         <div class="inspect">
             { inspect::title(
                 page,
-                state_mark(state),
+                state_icon(state),
                 client.name.to_string(),
                 graph::doing(page.language, client),
             ) }
             { script(page, client) }
             { held(page, client) }
-            { fate(shown, page, client.name) }
+            { operation_outcome(shown, page, client.name) }
             <dl class="facts words">{ for facts }</dl>
             { waits_for(page, locks, client.name) }
             { timers(shown.run, page, client.node) }
@@ -190,8 +190,8 @@ fn held(page: &Page<Action>, client: &LockerView) -> Html {
 }
 
 /// What became of what it wanted in its last transaction, and ways there.
-fn fate(shown: &Shown<'_>, page: &Page<Action>, client: NodeName) -> Html {
-    let turns = shown.run.session.lock_fate(client);
+fn operation_outcome(shown: &Shown<'_>, page: &Page<Action>, client: NodeName) -> Html {
+    let turns = shown.run.session.lock_outcome(client);
     let item = |(place, turn): (usize, &Turn)| {
         let go = run::Action::Play(Play::Seek(turn.at_us));
         html! {
@@ -258,7 +258,7 @@ fn of_vault(page: &Page<Action>, vault: &VaultView) -> Html {
         <div class="inspect">
             { inspect::title(
                 page,
-                state_mark(state),
+                state_icon(state),
                 page.language.lock(LockWord::Vault).to_owned(),
                 page.language.lock(fencing),
             ) }
@@ -314,7 +314,7 @@ fn of_collector(
         <div class="inspect">
             { inspect::title(
                 page,
-                state_mark(state),
+                state_icon(state),
                 page.language.lock(LockWord::Collector).to_owned(),
                 "",
             ) }

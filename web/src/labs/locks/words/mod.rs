@@ -2,9 +2,9 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
-pub(crate) mod fate;
 pub(crate) mod fixed;
 pub(crate) mod notes;
+pub(crate) mod operation_outcome;
 pub(crate) mod queries;
 pub(crate) mod run;
 pub(crate) mod scripts;

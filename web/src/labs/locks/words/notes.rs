@@ -22,7 +22,7 @@ impl Language {
             | Note::DeadlockFound { .. }
             | Note::Overtook { .. }
             | Note::Void { .. }
-            | Note::CycleGathered { .. } => self.steward_note(names, node, note),
+            | Note::CycleGathered { .. } => self.leader_task_note(names, node, note),
             Note::Began { .. }
             | Note::Ended { .. }
             | Note::GaveUp { .. }
@@ -94,7 +94,7 @@ impl Language {
         }
     }
 
-    fn steward_note(self, names: Names, node: NodeName, note: &Note) -> String {
+    fn leader_task_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match note {
             Note::TimedOut { owner } => {
                 let owner = owner_name(*owner, names);

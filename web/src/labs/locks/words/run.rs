@@ -1,6 +1,6 @@
 //! What is said in the form of a new run of the lock lab, and where a script is written.
 
-use lockstep_core::lab::locks::config::MOST_RESOURCES;
+use lockstep_core::lab::locks::config::MAX_RESOURCES;
 use lockstep_core::lab::raft::Field;
 
 use crate::labs::locks::form::{NameFault, Snippet};
@@ -25,8 +25,8 @@ impl Language {
         let name = choose!(self, "resources", "sumber daya").to_owned();
         let effect = say!(
             self,
-            "Up to {MOST_RESOURCES} names of small letters and digits, with blanks between them.",
-            "Sampai {MOST_RESOURCES} nama dari huruf kecil dan angka, dipisah spasi.",
+            "Up to {MAX_RESOURCES} names of small letters and digits, with blanks between them.",
+            "Sampai {MAX_RESOURCES} nama dari huruf kecil dan angka, dipisah spasi.",
         );
         [name, effect]
     }
@@ -36,7 +36,7 @@ impl Language {
     pub fn name_fault(self, fault: &NameFault) -> String {
         match fault {
             NameFault::Count => {
-                say!(self, "Must be 1–{MOST_RESOURCES} names.", "Harus 1–{MOST_RESOURCES} nama.")
+                say!(self, "Must be 1–{MAX_RESOURCES} names.", "Harus 1–{MAX_RESOURCES} nama.")
             }
             NameFault::NotAName(name) => say!(
                 self,

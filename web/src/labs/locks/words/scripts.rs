@@ -1,6 +1,6 @@
 //! What can be wrong with a script of a lock client.
 
-use lockstep_core::lock::script::{Expected, LONGEST_TIME_US, MOST_STEPS, Problem, ScriptError};
+use lockstep_core::lock::script::{Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError};
 
 use crate::words::{Language, choose, say};
 
@@ -57,7 +57,7 @@ impl Language {
                     .to_owned()
             }
             Problem::TooManySteps => {
-                say!(self, "more than {MOST_STEPS} steps", "lebih dari {MOST_STEPS} langkah")
+                say!(self, "more than {MAX_STEPS} steps", "lebih dari {MAX_STEPS} langkah")
             }
         }
     }

@@ -7,7 +7,7 @@ use lockstep_core::lab::locks::situation::{Going, LockSituation};
 use lockstep_core::lock::client::Doing;
 use lockstep_core::lock::client::transaction::Why;
 use lockstep_core::lock::command::{Cause, Refusal};
-use lockstep_core::lock::parcel::Verdict;
+use lockstep_core::lock::payload::Verdict;
 use lockstep_core::lock::policy::Victim;
 
 use crate::words::{Language, choose, say};

@@ -1,7 +1,7 @@
 //! The side panel: a node with all its layers, and the shop's books.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::raft::view::RaftView;
+use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::lab::system::view::{ItemView, OrderView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub(crate) fn inside(
 }
 
 /// How much of each item is sold, and the figures of all layers.
-pub(crate) fn all_figures(language: Language, view: &RaftView) -> Vec<Figure> {
+pub(crate) fn all_figures(language: Language, view: &LabView) -> Vec<Figure> {
     let sold = |item: &ItemView| {
         (format!("{}: {}", item.name, language.system(SystemWord::Sold)), item.sold.to_string())
     };

@@ -1,6 +1,6 @@
 //! What a card says, as short lines: the most telling first, since the rest may find no room.
 
-use lockstep_core::lab::raft::view::{RaftView, RoleView};
+use lockstep_core::lab::raft::view::{LabView, RoleView};
 use lockstep_core::lab::system::SystemView;
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::sim::process::NodeId;
@@ -39,7 +39,7 @@ pub(super) fn listed(names: impl Iterator<Item = NodeName>) -> String {
 #[derive(Clone, Copy)]
 pub(crate) struct Card<'a> {
     pub(crate) language: Language,
-    pub(crate) view: &'a RaftView,
+    pub(crate) view: &'a LabView,
     pub(crate) system: &'a SystemView,
     pub(crate) node: NodeId,
     pub(crate) name: NodeName,

@@ -1,0 +1,236 @@
+//! Profiles: what weather each planted bug needs.
+//!
+//! A bug that shows only after a crash in the right millisecond, in a cluster with the right switch
+//! on, would hide from even weather for days. Its profile says which switches its rule belongs to
+//! and which faults come near it, and makes those frequent; the rest stays as it was drawn. Where
+//! and when anything happens is left to chance: a profile is a climate, not a script.
+
+use super::fault::Fault;
+use super::profile::{FaultProfile, USUAL_STEPS};
+use super::rng::Rng;
+use crate::raft::bug::Bug;
+use crate::raft::setting::{Reads, Setting};
+use crate::sim::bounds::Bounds;
+use crate::sim::time::MILLISECOND_US;
+
+/// Within so many seeds a planted bug is convicted, whatever seed is the first: most take fewer
+/// than twenty, the three that need a leader's whole career some five hundred on average, so that
+/// one run of this many in a hundred million shows none.
+pub const MAX_SEEDS: u64 = 10_000;
+
+/// Makes a climate one in which this bug is likely to show.
+pub(in crate::lab) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    match bug {
+        Bug::VoteTwice | Bug::VoteNotPersisted | Bug::VoteForStaleLog | Bug::VoteDespiteLeader => {
+            lean_to_elections(bug, profile, rng);
+        }
+        Bug::LeaderDropsEntries
+        | Bug::NoConsistencyCheck
+        | Bug::CommitUnmatched
+        | Bug::CommitOldTerm
+        | Bug::AnswerBeforeSync
+        | Bug::TruncateAlways
+        | Bug::CommitGoesBack => lean_to_logs(bug, profile, rng),
+        Bug::CountWhenSent => profile.favour(&[Fault::CrashLeader, Fault::Isolate]),
+        Bug::HeartbeatsIgnored | Bug::CommitNeedsEntries => {
+            // Nobody asks for anything, so that nothing but heartbeats is sent for a while.
+            let features = &mut profile.config.features;
+            (features.check_quorum, features.pre_vote) = (false, false);
+            profile.config.load_us = None;
+            profile.keep(Setting::CheckQuorum);
+            profile.keep(Setting::PreVote);
+            profile.only(&[Fault::Operate, Fault::CrashLeader]);
+            profile.settle();
+        }
+        Bug::PreVoteRaisesTerm | Bug::OneFollowerEnough => {
+            let features = &mut profile.config.features;
+            (features.pre_vote, features.check_quorum) = (true, true);
+            profile.favour(&[Fault::Isolate, Fault::Partition]);
+        }
+        Bug::TransferNeverEnds => profile.favour(&[Fault::SlowTransfer, Fault::Crash]),
+        Bug::NewcomerVotesAtOnce => {
+            profile.config.features.catch_up = true;
+            profile.favour(&[Fault::Reconfigure, Fault::Crash]);
+        }
+        Bug::WaitsForAll => {
+            profile.aim.loses_one = true;
+            profile.settle();
+        }
+        Bug::NoStepDown | Bug::SilentToOldLeader => {
+            profile.favour(&[Fault::Isolate, Fault::Campaign, Fault::Partition]);
+        }
+        Bug::ReadWithoutQuorum
+        | Bug::ReadBeforeCommit
+        | Bug::LeaseAfterTransfer
+        | Bug::OneReadWaits => {
+            lean_to_reads(bug, profile, rng);
+        }
+        Bug::ChangeBeforeCommit
+        | Bug::TwoChangesAtOnce
+        | Bug::CountNewMajorityOnly
+        | Bug::CountLearners
+        | Bug::JointNotLeft => lean_to_changes(bug, profile, rng),
+        Bug::SnapshotForgetsSessions | Bug::SnapshotForgetsMembers | Bug::SnapshotDropsLog => {
+            lean_to_snapshots(bug, profile, rng);
+        }
+    }
+}
+
+fn lean_to_elections(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    match bug {
+        Bug::VoteNotPersisted => {
+            profile.favour(&[Fault::Campaign, Fault::PowerFailure, Fault::Crash]);
+            profile.be_quick(rng);
+        }
+        Bug::VoteDespiteLeader => {
+            profile.config.features.check_quorum = true;
+            profile.config.features.pre_vote = rng.once_in(4);
+            profile.keep(Setting::CheckQuorum);
+            profile.favour(&[Fault::Campaign, Fault::Cut]);
+        }
+        _ => profile.favour(&[Fault::Campaign, Fault::Cut]),
+    }
+}
+
+fn lean_to_logs(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    match bug {
+        Bug::CommitUnmatched => profile.favour(&[Fault::Isolate, Fault::Campaign]),
+        Bug::CommitOldTerm => {
+            // Figure 8: leaders that come and go, take an entry each, and never get far.
+            let config = &mut profile.config;
+            config.features.blank_entry = false;
+            config.features.pipeline = 1;
+            (config.servers, config.voters) = (rng.pick(&[3, 5, 5]), 0);
+            config.clients = 3;
+            config.most_entries = 1;
+            config.load_us = Some(rng.scale(1, 4) * MILLISECOND_US);
+            config.request_timeout_us = rng.scale(16, 64) * MILLISECOND_US;
+            profile.keep(Setting::BlankEntry);
+            profile.only(&[Fault::CrashLeader, Fault::Campaign, Fault::Isolate, Fault::Ring]);
+            profile.gap = rng.scale(4, 64);
+            profile.be_quick(rng);
+        }
+        Bug::AnswerBeforeSync => {
+            profile.config.sync_max_us = rng.between(10, 60) * MILLISECOND_US;
+            profile.favour(&[Fault::CrashUnsynced, Fault::PowerFailure, Fault::CrashLeader]);
+            profile.be_quick(rng);
+        }
+        Bug::TruncateAlways | Bug::CommitGoesBack => {
+            profile.favour(&[Fault::Delay, Fault::Deliver, Fault::CrashLeader]);
+            profile.config.network.reorder = rng.probability(500);
+        }
+        _ => profile.favour(&[Fault::CrashLeader, Fault::Isolate]),
+    }
+}
+
+fn lean_to_reads(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    let config = &mut profile.config;
+    config.clients = rng.small(2, 3);
+    config.load_us = Some(rng.scale(1, 8) * MILLISECOND_US);
+    let reads = match bug {
+        Bug::LeaseAfterTransfer => Reads::Lease,
+        _ => Reads::ReadIndex,
+    };
+    config.features.reads = reads;
+    match bug {
+        Bug::LeaseAfterTransfer => {
+            // What tells the other to campaign must come late, and who hears of it must not be the
+            // leader.
+            config.features.check_quorum = true;
+            config.features.blank_entry = true;
+            config.heartbeat_us = config.election_min_us / 3;
+            config.load_us = Some(rng.scale(8, 64) * MILLISECOND_US);
+            config.voters = 0;
+            profile.keep(Setting::CheckQuorum);
+            profile.only(&[Fault::SlowTransfer, Fault::Isolate]);
+            profile.gap = rng.scale(64, 512);
+            let election_us = profile.config.election_max_us;
+            profile.lasts_us = Bounds::new(election_us / 4, election_us);
+        }
+        Bug::ReadWithoutQuorum => {
+            config.features.check_quorum = rng.once_in(4);
+            profile.favour(&[Fault::Isolate, Fault::Partition]);
+        }
+        Bug::OneReadWaits => {
+            profile.favour(&[Fault::CrashLeader]);
+            profile.settle();
+        }
+        _ => profile.favour(&[Fault::CrashLeader, Fault::Campaign, Fault::Transfer]),
+    }
+    profile.keep(Setting::Reads);
+}
+
+/// Changes of membership, one after the other, under leaders that come and go.
+fn lean_to_changes(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    let features = &mut profile.config.features;
+    features.catch_up = rng.once_in(4);
+    let joint = matches!(bug, Bug::CountNewMajorityOnly | Bug::JointNotLeft);
+    features.joint_consensus = joint || rng.once_in(3);
+    profile.config.servers = rng.small(3, 6);
+    profile.config.voters = rng.small(2, profile.config.servers);
+    profile.keep(Setting::JointConsensus);
+    let faults = [Fault::Reconfigure, Fault::Isolate, Fault::Partition, Fault::Campaign];
+    if bug == Bug::ChangeBeforeCommit {
+        // Leaders that begin a change and get nowhere, and no clients that would help them.
+        let features = &mut profile.config.features;
+        (features.blank_entry, features.joint_consensus) = (false, false);
+        profile.config.voters = rng.small(4, 5).min(profile.config.servers);
+        profile.config.load_us = Some(rng.scale(64, 512) * MILLISECOND_US);
+        profile.keep(Setting::BlankEntry);
+        profile.only(&[Fault::SplitChange, Fault::Campaign]);
+        profile.gap = rng.scale(4, 64);
+    } else {
+        if bug == Bug::JointNotLeft {
+            profile.settle();
+        }
+        profile.favour(&faults);
+    }
+}
+
+fn lean_to_snapshots(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    profile.config.features.snapshot_every = rng.scale(1, 8);
+    profile.keep(Setting::SnapshotEvery);
+    match bug {
+        Bug::SnapshotForgetsSessions => {
+            profile.config.features.sessions = true;
+            profile.config.features.retries = true;
+            profile.config.network.duplicate = rng.probability(500);
+            profile.config.network.reorder = rng.probability(500);
+            profile.favour(&[Fault::Operate, Fault::CrashLeader, Fault::Duplicate, Fault::Delay]);
+        }
+        Bug::SnapshotForgetsMembers => {
+            profile.config.features.catch_up = rng.once_in(4);
+            profile.keep(Setting::JointConsensus);
+            profile.favour(&[Fault::Reconfigure, Fault::Crash, Fault::Isolate, Fault::Campaign]);
+        }
+        _ => {
+            profile.config.network.reorder = rng.probability(500);
+            profile.favour(&[Fault::Pause, Fault::Delay, Fault::Clog, Fault::CrashLeader]);
+        }
+    }
+}
+
+impl FaultProfile {
+    /// What is down comes back soon: while what was promised before still matters.
+    fn be_quick(&mut self, rng: &mut Rng) {
+        let election_us = self.config.election_min_us;
+        self.lasts_us = Bounds::new(election_us / 64, rng.scale(election_us / 4, election_us * 2));
+    }
+
+    /// What shows only when all is left in peace gets the chance to, soon.
+    pub(in crate::lab) fn settle(&mut self) {
+        self.fault_free = true;
+        self.steps = self.steps.min(USUAL_STEPS / 4);
+    }
+
+    /// Nothing else happens.
+    pub(in crate::lab) fn only(&mut self, faults: &[Fault]) {
+        self.weights = [0; Fault::MAX];
+        self.favour(faults);
+    }
+
+    /// A setting stays as it is.
+    fn keep(&mut self, kept: Setting) {
+        self.settable.retain(|(setting, _)| *setting != kept);
+    }
+}

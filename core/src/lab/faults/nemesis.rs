@@ -1,0 +1,356 @@
+//! The director: takes a run forward and, now and then, does something to it.
+//!
+//! It sees the whole world, as somebody does who means ill: it can crash the server that leads, or
+//! one whose disk is behind, and lose the very message that is on its way. Faults come between any
+//! two steps, also in the middle of a microsecond. What passes by itself (a server comes back, a
+//! link heals) is put down for later when it begins.
+//!
+//! Some states last for a few steps only: a change of members, a line on its way, a handover. In
+//! some climates a fault lies in wait until a node is in one, and then is aimed at that node.
+//!
+//! What it did is all that it leaves behind: choices in the order of their moments, from which the
+//! same run follows again.
+
+use super::fault::Fault;
+use super::profile::FaultProfile;
+use super::rng::Rng;
+use super::trial::first_failure;
+use super::trouble::Sequel;
+use crate::check::Check;
+use crate::lab::machine::Machine;
+use crate::lab::session::MAX_STEPS;
+use crate::lab::{Choice, LabMonitor, Timed};
+use crate::raft::Participant;
+use crate::sim::bounds::Bounds;
+use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::network::{LinkSettings, MessageId, Transport};
+use crate::sim::process::NodeId;
+use crate::sim::random::Probability;
+use crate::sim::run::{Goal, Run as AnyRun};
+use crate::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
+
+/// The most choices of a run, while the weather lasts.
+const MAX_CHOICES: usize = 600;
+/// How many troubles in a row may come to nothing in a run in which nothing else is left to happen.
+const MAX_IN_VAIN: u32 = 100;
+/// The most steps of a calm stretch: more than a cluster may take to settle.
+const MAX_FAULT_FREE_STEPS: u64 = 100_000;
+
+pub(in crate::lab) type Run = AnyRun<Participant<Machine>, LabMonitor>;
+
+/// Why a run stopped for the director.
+enum Stop {
+    /// It has taken the steps it was to take, or nothing is left to happen.
+    Steps,
+    /// Something that was put down for later is due.
+    Due,
+    /// A check failed.
+    Failed,
+}
+
+/// Which failures end a run before its time.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::lab) enum Ending {
+    /// The first of any check.
+    AnyFailure,
+    /// That of this check.
+    Failure(Check),
+    /// None.
+    None,
+}
+
+impl Ending {
+    pub(in crate::lab) fn has_come(self, run: &Run) -> bool {
+        match self {
+            Self::AnyFailure => first_failure(run).is_some(),
+            Self::Failure(check) => run.monitor.failures().any(|(failed, _)| failed == check),
+            Self::None => false,
+        }
+    }
+}
+
+/// Why a choice is made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::lab) enum Purpose {
+    /// The run's author has set it down.
+    Script,
+    /// Chance has drawn it.
+    Fault,
+    /// It undoes what chance has drawn.
+    End,
+}
+
+pub(in crate::lab) struct Nemesis {
+    pub(in crate::lab) profile: FaultProfile,
+    pub(in crate::lab) rng: Rng,
+    choices: Vec<Timed>,
+    /// Why it made each of the last of them: all but those that the run came with.
+    purposes: Vec<Purpose>,
+    /// What is to be done later, and when, in microseconds.
+    later: Vec<(u64, Choice, Purpose)>,
+    /// When the first of that is due; `u64::MAX` for never.
+    due_us: u64,
+    /// Which failures end the run.
+    ending: Ending,
+    /// Whether what an author has done stays so. Then nothing is mended in the end, and every fault
+    /// has to pass by itself.
+    pub(super) keeps_script: bool,
+    /// The node that the next fault is aimed at, if it has lain in wait for one.
+    pub(super) prey: Option<NodeId>,
+}
+
+impl Nemesis {
+    pub(in crate::lab) const fn new(profile: FaultProfile, rng: Rng) -> Self {
+        Self {
+            profile,
+            rng,
+            choices: Vec::new(),
+            purposes: Vec::new(),
+            later: Vec::new(),
+            due_us: u64::MAX,
+            ending: Ending::AnyFailure,
+            keeps_script: false,
+            prey: None,
+        }
+    }
+
+    /// One that goes on with somebody else's run.
+    pub(super) fn going_on(profile: FaultProfile, rng: Rng, sequel: Sequel<'_>) -> Self {
+        let ahead = sequel.ahead.unwrap_or_default();
+        let put_down = |(at, choice): &Timed| (at.time_us, choice.clone(), Purpose::Script);
+        Self {
+            choices: sequel.made.to_vec(),
+            later: ahead.iter().map(put_down).collect(),
+            due_us: ahead.first().map_or(u64::MAX, |(at, _)| at.time_us),
+            ending: sequel.ending,
+            keeps_script: sequel.ahead.is_some(),
+            ..Self::new(profile, rng)
+        }
+    }
+
+    /// Every choice of the run.
+    pub(super) fn into_choices(self) -> Vec<Timed> {
+        self.choices
+    }
+
+    /// The choices that it made itself, and those that were still to come where the run ended.
+    pub(super) fn into_new_choices(mut self) -> Vec<(Timed, Purpose)> {
+        let made = self.choices.split_off(self.choices.len() - self.purposes.len());
+        self.later.retain(|(_, choice, _)| self.profile.config.allows(choice));
+        self.later.sort_by_key(|(due_us, ..)| *due_us);
+        let timed = |(due_us, choice, purpose)| ((Moment::before(due_us), choice), purpose);
+        made.into_iter().zip(self.purposes).chain(self.later.into_iter().map(timed)).collect()
+    }
+
+    /// Takes a run to its end.
+    pub(super) fn direct(&mut self, run: &mut Run) {
+        let faults = self.profile.steps;
+        let mut next = self.gap();
+        let mut in_vain = 0;
+        while run.world.steps() < faults {
+            let before = run.world.steps();
+            match self.go(run, next.min(faults)) {
+                Stop::Failed => return,
+                Stop::Due => self.catch_up(run),
+                Stop::Steps if self.purposes.len() < MAX_CHOICES && in_vain < MAX_IN_VAIN => {
+                    if self.profile.aim.ambushes && self.rng.once_in(2) {
+                        self.prey = self.lie_in_wait(run);
+                    }
+                    if self.ending.has_come(run) {
+                        return;
+                    }
+                    if run.world.steps() < faults {
+                        self.trouble(run);
+                    }
+                    self.prey = None;
+                    in_vain = if run.world.steps() == before { in_vain + 1 } else { 0 };
+                    next = run.world.steps() + self.gap();
+                }
+                Stop::Steps if run.world.steps() < next => break,
+                Stop::Steps => next = faults,
+            }
+        }
+        if !self.profile.fault_free || self.ending.has_come(run) {
+            return;
+        }
+        if self.keeps_script { self.let_pass(run) } else { self.end_faults(run) }
+    }
+
+    /// How many steps pass until the next fault. Troubles do not come singly.
+    fn gap(&mut self) -> u64 {
+        let mean = if self.rng.once_in(3) { 4 } else { self.profile.gap };
+        self.rng.between(1, 2 * mean)
+    }
+
+    /// Takes the run forward to this many steps.
+    fn go(&self, run: &mut Run, steps: u64) -> Stop {
+        let goal = Goal::Moment(Moment::before(self.due_us));
+        while run.world.steps() < steps {
+            if run.step(&self.choices, goal).is_none() {
+                return if self.due_us < u64::MAX { Stop::Due } else { Stop::Steps };
+            }
+            if self.ending.has_come(run) {
+                return Stop::Failed;
+            }
+        }
+        Stop::Steps
+    }
+
+    /// Takes the run forward until a step leaves a node exposed, or as far as to the next fault.
+    fn lie_in_wait(&self, run: &mut Run) -> Option<NodeId> {
+        let (goal, faults) =
+            (Goal::Moment(Moment::before(self.due_us)), self.profile.config.lab().fault_model());
+        for _ in 0..self.profile.gap {
+            let stepped = run.step(&self.choices, goal).filter(|_| !self.ending.has_come(run))?;
+            let node =
+                stepped.node.filter(|node| faults.is_exposed(&run.world.node(*node).process));
+            if node.is_some() {
+                return node;
+            }
+        }
+        None
+    }
+
+    /// Makes a choice now.
+    pub(in crate::lab) fn act(&mut self, run: &mut Run, choice: Choice) {
+        let restarts = matches!(choice, Choice::Restart(_));
+        let purpose = if restarts { Purpose::End } else { Purpose::Fault };
+        self.act_at(run, Moment::START, choice, purpose);
+    }
+
+    fn act_at(&mut self, run: &mut Run, moment: Moment, choice: Choice, purpose: Purpose) {
+        if !self.profile.config.allows(&choice) {
+            // Somebody has set up a run without anybody of whom weather takes for granted that they
+            // are there: clients, say.
+            return;
+        }
+        let moment = moment.max(run.world.moment());
+        self.choices.push((moment, choice));
+        self.purposes.push(purpose);
+        let stepped = run.step(&self.choices, Goal::Moment(Moment::after(moment.time_us)));
+        assert!(stepped.is_some() && run.applied() == self.choices.len(), "a choice is made now");
+    }
+
+    /// Puts a choice down for later, if the run will come so far.
+    pub(in crate::lab) fn later(&mut self, run: &Run, after_us: u64, choice: Choice) {
+        let due_us = run.world.now_us() + after_us;
+        if due_us > LONGEST_RUN_US {
+            return;
+        }
+        self.due_us = self.due_us.min(due_us);
+        let fires = matches!(choice, Choice::Fire { .. });
+        self.later.push((due_us, choice, if fires { Purpose::Fault } else { Purpose::End }));
+    }
+
+    /// Puts a choice down for when something that begins now has passed.
+    pub(in crate::lab) fn passes(&mut self, run: &Run, choice: Choice) {
+        let after_us = self.lasts_us();
+        self.later(run, after_us, choice);
+    }
+
+    pub(in crate::lab) fn lasts_us(&mut self) -> u64 {
+        let Bounds { low, high } = self.profile.lasts_us;
+        self.rng.scale(low.max(1), high.max(low).max(1))
+    }
+
+    /// Makes the choices that are due.
+    fn catch_up(&mut self, run: &mut Run) {
+        let due_us = self.due_us;
+        while let Some(place) = self.later.iter().position(|(at_us, ..)| *at_us <= due_us) {
+            let (_, choice, purpose) = self.later.remove(place);
+            self.act_at(run, Moment::before(due_us), choice, purpose);
+        }
+        self.due_us = self.later.iter().map(|(at_us, ..)| *at_us).min().unwrap_or(u64::MAX);
+    }
+
+    /// Something happens to the run, if what was drawn can happen now.
+    fn trouble(&mut self, run: &mut Run) {
+        let Some(place) = self.rng.weighted(&self.profile.weights) else { return };
+        if let Some(fault) = Fault::all().nth(place) {
+            self.inject(run, fault);
+        }
+    }
+
+    /// Lets all happen that was put down for later, and the run settle.
+    fn let_pass(&mut self, run: &mut Run) {
+        while !self.later.is_empty() {
+            let Stop::Due = self.go(run, MAX_STEPS) else { return };
+            self.catch_up(run);
+        }
+        self.settle(run);
+    }
+
+    /// Undoes all that was done to the run, and lets it go on: whether the cluster comes to itself
+    /// is judged by how it does then.
+    fn end_faults(&mut self, run: &mut Run) {
+        self.later.clear();
+        self.due_us = u64::MAX;
+        let held: Vec<MessageId> = run
+            .world
+            .flights()
+            .filter(|flight| flight.held_us.is_some())
+            .map(|flight| flight.id)
+            .collect();
+        // A connection would break.
+        let streams = self.profile.config.transport == Transport::Streams;
+        for id in held {
+            self.act(run, if streams { Choice::Deliver(id) } else { Choice::Lose(id) });
+        }
+        self.act(run, Choice::HealAll);
+        self.act(run, Choice::Network(self.fault_free_network()));
+        for node in (0..self.nodes()).map(NodeId) {
+            let state = run.world.node(node);
+            let (up, paused) = (state.up, state.paused);
+            if state.clock.rate_ppm() != TRUE_RATE_PPM {
+                self.act(run, Choice::ClockRate { node, rate_ppm: TRUE_RATE_PPM });
+            }
+            let faults = self.profile.config.lab().fault_model();
+            let is_spared = faults.spares(&self.profile.config, node);
+            if !up && is_spared && self.profile.leaves_dead {
+                continue;
+            }
+            if !up {
+                self.act(run, Choice::Restart(node));
+            } else if paused {
+                self.act(run, Choice::Resume(node));
+            }
+        }
+        if self.profile.aim.loses_one
+            && let Some(node) = self.profile.config.lab().fault_model().dispensable(self, run)
+        {
+            self.act(run, Choice::Crash(node));
+        }
+        self.settle(run);
+    }
+
+    /// Takes the run forward until the cluster has settled, or was found not to, and some more.
+    fn settle(&self, run: &mut Run) {
+        let most = run.world.steps() + MAX_FAULT_FREE_STEPS;
+        let longer_us = self.profile.rests_us;
+        let mut until_us = run.world.now_us() + longer_us;
+        while run.world.steps() < most && !self.ending.has_come(run) {
+            if run.monitor.is_settling() {
+                until_us = run.world.now_us() + longer_us;
+            }
+            if run.step(&self.choices, Goal::Moment(Moment::before(until_us))).is_none() {
+                return;
+            }
+        }
+    }
+
+    fn fault_free_network(&self) -> LinkSettings {
+        let delay_min_us = self.profile.config.network.delay_min_us;
+        LinkSettings {
+            delay_min_us,
+            delay_max_us: delay_min_us + 2 * MILLISECOND_US,
+            loss: Probability::NEVER,
+            duplicate: Probability::NEVER,
+            reorder: Probability::NEVER,
+        }
+    }
+
+    /// How many nodes there are.
+    pub(in crate::lab) fn nodes(&self) -> u8 {
+        self.profile.config.names().count()
+    }
+}

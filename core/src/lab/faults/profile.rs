@@ -1,0 +1,317 @@
+//! Climates: what kind of weather a run has, drawn before it begins.
+//!
+//! Weather in which everything happens a little is all alike: crashes hide what a partition would
+//! have shown, and what needs twenty of one kind and none of another never comes. So each run has a
+//! climate of its own: whole kinds of faults are switched off by a coin, the rest get weights that
+//! differ by orders of magnitude (swarm testing: Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012).
+//! The cluster is drawn in the same spirit: its size, its timeouts, what is switched on.
+//!
+//! Nothing here looks at a run.
+
+use super::bias::lean;
+use super::fault::Fault;
+use super::rng::{Apart, Rng};
+use super::{AnyBug, Demand};
+use crate::lab::numbered::AnySetting;
+use crate::lab::raft::LabConfig;
+use crate::raft::setting::{Features, Reads, Setting};
+use crate::sim::bounds::Bounds;
+use crate::sim::network::LinkSettings;
+use crate::sim::random::Probability;
+use crate::sim::time::MILLISECOND_US;
+
+/// How many steps a run takes, more or less.
+pub const USUAL_STEPS: u64 = 4_000;
+
+/// What the weather of one run is like.
+#[derive(Clone, Debug)]
+pub(in crate::lab) struct FaultProfile {
+    pub(in crate::lab) config: LabConfig,
+    /// How often each kind of fault comes, by its place, relative to the others.
+    pub(in crate::lab) weights: [u64; Fault::MAX],
+    /// How many steps lie between two faults, on average.
+    pub(in crate::lab) gap: u64,
+    /// How many steps the weather lasts.
+    pub(in crate::lab) steps: u64,
+    /// Whether a calm stretch follows, so that it can be seen whether the cluster comes to itself.
+    pub(in crate::lab) fault_free: bool,
+    /// How long a fault lasts that passes by itself, at least and at most, in microseconds.
+    pub(in crate::lab) lasts_us: Bounds,
+    /// By how much a clock may run fast or slow, in parts per million; the slow side is capped.
+    pub(in crate::lab) drift_ppm: u64,
+    /// Which settings change in mid-run, and the greatest value of each.
+    pub(in crate::lab) settable: Vec<(Setting, u64)>,
+    /// The same of those that only this lab has, with the least value of each, too.
+    pub(in crate::lab) own_settable: Vec<(AnySetting, Bounds)>,
+    /// How long a message takes at most where a link is clogged, in microseconds.
+    pub(in crate::lab) slowest_us: u64,
+    /// Whether the network may lose messages in this run.
+    pub(in crate::lab) loses: bool,
+    /// How long a run goes on in peace once all has settled, in microseconds.
+    pub(in crate::lab) rests_us: u64,
+    /// Whether clients that are down stay so when all else is left in peace.
+    pub(in crate::lab) leaves_dead: bool,
+    /// Whether clients of a store only read.
+    pub(in crate::lab) only_reads: bool,
+    /// How faults are aimed besides.
+    pub(in crate::lab) aim: Aim,
+}
+
+/// Two rare things seldom meet by chance. These make them meet, by the state of the nodes.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::lab) struct Aim {
+    /// Whether faults lie in wait for a node that [is exposed](super::FaultModel::is_exposed).
+    pub(in crate::lab) ambushes: bool,
+    /// Whether one node is lost for good when all else is mended.
+    pub(in crate::lab) loses_one: bool,
+    /// Whether messages are doubled though requests must not be: then only the others are.
+    pub(in crate::lab) spares_requests: bool,
+}
+
+/// How long a run goes on once the cluster has settled, in election timeouts.
+const FAULT_FREE_TIMEOUTS: u64 = 2;
+
+impl FaultProfile {
+    pub(in crate::lab) fn draw(rng: &mut Rng, demand: Demand) -> Self {
+        // What shows a bug that is planted may show one that nobody knows of.
+        let mut apart = rng.apart(Apart::NearBug);
+        let near = demand.bug.or_else(|| {
+            let bugs: Vec<AnyBug> = AnyBug::all().filter(|bug| bug.lab() == demand.lab).collect();
+            apart.once_in(8).then(|| apart.pick(&bugs))
+        });
+        let mut profile = Self::draw_near(rng, Demand { bug: near, ..demand });
+        profile.aim.ambushes = rng.apart(Apart::Ambush).once_in(2);
+        if profile.aim.ambushes && profile.aim.spares_requests {
+            profile.weights[Fault::Duplicate.place()] = rng.apart(Apart::Double).scale(1, 64);
+        }
+        profile.aim.loses_one |= demand.bug.is_none() && rng.apart(Apart::LoseOne).once_in(4);
+        let mut disks = rng.apart(Apart::SlowDisks);
+        if demand.bug.is_none() && disks.once_in(10) {
+            let sync_max_us = disks.scale(20, 2_000) * MILLISECOND_US;
+            let sync_min_us = sync_max_us / disks.pick(&[1, 2, 10]);
+            let slow = LabConfig { sync_min_us, sync_max_us, ..profile.config.clone() };
+            // A lab without disks refuses the setting.
+            if slow.check().is_ok() {
+                profile.config = slow;
+            }
+        }
+        if let Some(bug) = demand.bug {
+            profile.config.plant(bug).expect("a bug is planted in its lab");
+        }
+        profile
+    }
+
+    /// A climate in which this bug would be likely to show.
+    pub(in crate::lab) fn draw_near(rng: &mut Rng, demand: Demand) -> Self {
+        let own = demand.lab.fault_model();
+        if let Some(profile) = own.draw(rng, demand) {
+            return profile;
+        }
+        let config = draw_config(rng);
+        let mut weights = [0; Fault::MAX];
+        for weight in weights.iter_mut().take(Fault::OF_RAFT.len()) {
+            *weight = if rng.once_in(2) { 0 } else { rng.scale(1, 64) };
+        }
+        let fault_free = rng.once_in(3);
+        let heartbeat_us = config.heartbeat_us;
+        let longest_us = rng.scale(config.election_max_us / 2, config.election_max_us * 8);
+        let mut profile = Self {
+            weights,
+            gap: rng.scale(6, 250),
+            steps: if fault_free { rng.between(1_000, USUAL_STEPS) } else { USUAL_STEPS },
+            fault_free,
+            lasts_us: Bounds::new(heartbeat_us / 8, longest_us),
+            drift_ppm: rng.scale(1_000, 1_000_000),
+            settable: Vec::new(),
+            own_settable: Vec::new(),
+            slowest_us: 4 * config.election_max_us,
+            loses: true,
+            rests_us: {
+                // Now and then long enough for somebody to ask in vain.
+                let asks = rng.apart(Apart::AskInVain).once_in(3);
+                let asks_us = if asks { 3 * config.request_timeout_us } else { 0 };
+                FAULT_FREE_TIMEOUTS * config.election_max_us + asks_us
+            },
+            leaves_dead: rng.apart(Apart::LeaveDead).once_in(3),
+            only_reads: rng.apart(Apart::OnlyRead).once_in(8),
+            aim: Aim::default(),
+            config,
+        };
+        if profile.only_reads {
+            profile.config.load_us = None;
+            profile.favour(&[Fault::Operate]);
+        }
+        profile.draw_settable(rng);
+        own.add(&mut profile, rng);
+        match demand.bug {
+            Some(AnyBug::Raft(bug)) => lean(bug, &mut profile, rng),
+            Some(bug) => own.lean(bug, &mut profile, rng),
+            None => {}
+        }
+        if !demand.wild {
+            own.be_sound(&mut profile);
+            profile.be_sound();
+        } else if rng.once_in(8) {
+            profile.weights[Fault::DestroyDisk.place()] = rng.scale(1, 16);
+        }
+        profile
+    }
+
+    /// Weather for a cluster that somebody has set up: nothing of it changes.
+    pub(in crate::lab) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
+        let mut profile = Self::draw(rng, Demand { lab: config.lab(), wild, bug: None });
+        profile.config = config.clone();
+        (profile.settable, profile.own_settable) = (Vec::new(), Vec::new());
+        if std::mem::take(&mut profile.aim).spares_requests {
+            profile.never(Fault::Duplicate);
+        }
+        let longest_us = rng.scale(config.election_max_us / 2, config.election_max_us * 8);
+        profile.lasts_us = Bounds::new(config.heartbeat_us / 8, longest_us);
+        profile.slowest_us = 4 * config.election_max_us;
+        profile.rests_us = profile.rests_us.max(FAULT_FREE_TIMEOUTS * config.election_max_us);
+        if !wild {
+            config.lab().fault_model().be_sound(&mut profile);
+            profile.be_sound();
+            profile.config = config.clone();
+        }
+        profile
+    }
+
+    fn draw_settable(&mut self, rng: &mut Rng) {
+        for setting in Setting::ALL {
+            if rng.once_in(2) {
+                let most = match setting {
+                    Setting::SnapshotEvery => 60,
+                    _ => setting.bounds().high,
+                };
+                self.settable.push((setting, most));
+            }
+        }
+    }
+
+    /// Takes out whatever would take away what a check rests on.
+    fn be_sound(&mut self) {
+        let features = &mut self.config.features;
+        if features.reads == Reads::Lease {
+            // A lease trusts clocks, and that nobody votes while the leader is heard (§6.4.1).
+            features.check_quorum = true;
+            self.never(Fault::Drift);
+            self.never(Fault::Jump);
+        }
+        let features = self.config.features;
+        if !features.sessions {
+            // A command that arrives twice is carried out twice (§6.3).
+            self.config.features.retries = false;
+            self.config.network.duplicate = Probability::NEVER;
+            self.never(Fault::Duplicate);
+            self.aim.spares_requests = true;
+        }
+        let leases = features.reads == Reads::Lease;
+        self.settable.retain_mut(|(setting, most)| match setting {
+            Setting::CheckQuorum => !leases,
+            Setting::Reads => {
+                *most = if leases { 2 } else { 1 };
+                true
+            }
+            Setting::Sessions => false,
+            Setting::Retries => features.sessions,
+            _ => true,
+        });
+    }
+
+    /// Switches a kind of fault off.
+    pub(in crate::lab) fn never(&mut self, fault: Fault) {
+        self.weights[fault.place()] = 0;
+    }
+
+    /// Makes some kinds of faults about as frequent as all others together.
+    pub(in crate::lab) fn favour(&mut self, faults: &[Fault]) {
+        let others: u64 = self.weights.iter().sum();
+        for fault in faults {
+            self.weights[fault.place()] = 4 + others / faults.len() as u64;
+        }
+    }
+
+    /// Whether the network may double messages in this run.
+    pub(in crate::lab) fn doubles(&self) -> bool {
+        self.weights[Fault::Duplicate.place()] > 0 && !self.aim.spares_requests
+    }
+}
+
+fn draw_config(rng: &mut Rng) -> LabConfig {
+    let servers = if rng.once_in(8) { rng.small(1, 9) } else { rng.pick(&[3, 3, 4, 5, 5, 5]) };
+    let election_min_us = rng.between(40, 120) * MILLISECOND_US;
+    let election_max_us = election_min_us + election_min_us * rng.between(50, 100) / 100;
+    let sync_min_us = rng.between(0, 2) * MILLISECOND_US;
+    // A slow disk, now and then.
+    let slowest_ms = if rng.once_in(6) { 60 } else { 8 };
+    let sync_span_us = rng.scale(1, slowest_ms) * MILLISECOND_US;
+    LabConfig {
+        servers,
+        clients: rng.small(1, 3),
+        election_min_us,
+        election_max_us,
+        heartbeat_us: election_min_us / rng.between(3, 8),
+        most_entries: rng.pick(&[1, 2, 16]),
+        network: draw_network(rng, election_min_us),
+        sync_min_us,
+        sync_max_us: sync_min_us + sync_span_us,
+        request_timeout_us: rng.scale(50, 400) * MILLISECOND_US,
+        retry_us: rng.scale(4, 32) * MILLISECOND_US,
+        load_us: Some(rng.scale(1, 128) * MILLISECOND_US),
+        features: draw_features(rng),
+        voters: if rng.once_in(3) { rng.small(1, servers) } else { 0 },
+        ..LabConfig::default()
+    }
+}
+
+/// A network that lets a cluster live, most of the time.
+fn draw_network(rng: &mut Rng, election_min_us: u64) -> LinkSettings {
+    let often = Often { times: 2, loss: 250 };
+    network_of(rng, Bounds::new(MILLISECOND_US, election_min_us / 4), often)
+}
+
+/// How often a network has each weakness, once in so many, and how much it may lose.
+pub(in crate::lab) struct Often {
+    pub(in crate::lab) times: u64,
+    /// The most that is lost, in thousandths.
+    pub(in crate::lab) loss: u64,
+}
+
+/// A network whose delays are spread by so much, in microseconds.
+pub(in crate::lab) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> LinkSettings {
+    let delay_min_us = rng.scale(1, 2 * MILLISECOND_US);
+    let delay_max_us = delay_min_us + rng.scale(spread_us.low, spread_us.high);
+    // Where all delays are alike, much happens in the same microsecond.
+    let delay_max_us = if rng.once_in(12) { delay_min_us } else { delay_max_us };
+    let mut maybe = |most| {
+        if rng.once_in(often.times) { rng.probability(most) } else { Probability::NEVER }
+    };
+    LinkSettings {
+        delay_min_us,
+        delay_max_us,
+        loss: maybe(often.loss),
+        duplicate: maybe(250),
+        reorder: maybe(250),
+    }
+}
+
+fn draw_features(rng: &mut Rng) -> Features {
+    // The plain protocol, everything, or each by a coin of its own.
+    match rng.between(0, 5) {
+        0 => Features::default(),
+        1 => Features { snapshot_every: rng.scale(3, 64), ..Features::full() },
+        _ => Features {
+            pre_vote: rng.once_in(2),
+            check_quorum: rng.once_in(2),
+            blank_entry: rng.once_in(2),
+            joint_consensus: rng.once_in(2),
+            catch_up: rng.once_in(2),
+            snapshot_every: if rng.once_in(2) { rng.scale(2, 64) } else { 0 },
+            pipeline: if rng.once_in(2) { rng.between(2, 8) } else { 1 },
+            reads: rng.pick(&[Reads::Log, Reads::ReadIndex, Reads::Lease]),
+            sessions: rng.once_in(2),
+            retries: rng.once_in(2),
+        },
+    }
+}

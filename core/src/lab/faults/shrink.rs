@@ -1,0 +1,176 @@
+//! Shrinking: leaving out of a run whatever its conviction does not need.
+//!
+//! The choices are shrunk by delta debugging (Zeller and Hildebrandt, TSE 2002): halves are left
+//! out, then quarters, down to single choices, until no single one can go. Then the cluster is made
+//! plainer, piece by piece: no loss, fewer servers, a switch off. Each attempt is a replay, which
+//! is cheap, and is kept if the run is still convicted *of the same*: a shrunk run that breaks
+//! something else would answer another question.
+
+use super::trial::{Trial, Violation};
+use crate::check::Check;
+use crate::lab::Names;
+use crate::lab::raft::LabConfig;
+use crate::lab::renaming::renamed;
+use crate::raft::setting::{Features, Setting};
+use crate::sim::random::Probability;
+use crate::sim::time::{MILLISECOND_US, Moment};
+
+/// How many steps the replays have together with which a run is shrunk, at most: some seconds.
+const MAX_STEPS: u64 = 5_000_000;
+
+/// Shrinks a run that is convicted. What is left is convicted of the same, at its end.
+#[must_use]
+pub fn shrink(trial: Trial, violation: Violation) -> Trial {
+    let mut shrinker = Shrinker { best: trial, check: violation.check, left: MAX_STEPS };
+    shrinker.end_at(violation.moment);
+    loop {
+        let before = shrinker.best.clone();
+        shrinker.shrink_choices();
+        shrinker.shrink_cluster();
+        shrinker.round_moments();
+        if shrinker.best == before || shrinker.left == 0 {
+            return shrinker.best;
+        }
+    }
+}
+
+/// A run that is being shrunk.
+pub(in crate::lab) struct Shrinker {
+    best: Trial,
+    check: Check,
+    /// How many steps replays may still have.
+    left: u64,
+}
+
+impl Shrinker {
+    /// Keeps an attempt if it is still convicted of the same.
+    fn keep_if_failing(&mut self, attempt: Trial) -> bool {
+        if self.left == 0 || attempt == self.best || attempt.config.check().is_err() {
+            return false;
+        }
+        let (moment, steps) = attempt.replay(self.check, self.left);
+        self.left = self.left.saturating_sub(steps + 1);
+        match moment {
+            Some(moment) => {
+                self.best = attempt;
+                self.end_at(moment);
+                true
+            }
+            None => false,
+        }
+    }
+
+    /// What comes after the conviction has no part in it.
+    fn end_at(&mut self, moment: Moment) {
+        self.best.end = moment;
+        self.best.choices.retain(|(at, _)| *at < moment);
+    }
+
+    fn shrink_choices(&mut self) {
+        let mut length = self.best.choices.len().div_ceil(2);
+        while length > 0 {
+            let mut shrunk = false;
+            // From the end: what comes late is most likely to be in vain.
+            let mut end = self.best.choices.len();
+            while end > 0 && self.left > 0 {
+                let start = end.saturating_sub(length);
+                let mut attempt = self.best.clone();
+                attempt.choices.drain(start..end);
+                shrunk |= self.keep_if_failing(attempt);
+                end = start.min(self.best.choices.len());
+            }
+            // With single choices, again until none can go.
+            length = if length == 1 && shrunk { 1 } else { length / 2 };
+        }
+    }
+
+    fn shrink_cluster(&mut self) {
+        let lab = self.best.config.lab();
+        if lab.has_raft() {
+            while self.best.config.clients > 1 && self.try_size(0, 1) {}
+            while self.best.config.servers > 1 && self.try_size(1, 0) {}
+        }
+        for change in PLAINER {
+            self.try_with(change);
+        }
+        lab.fault_model().shrink(self);
+        if lab.has_raft() {
+            for setting in Setting::ALL {
+                let usual = Features::default().get(setting);
+                self.try_with(|config| config.features.set(setting, usual));
+            }
+        }
+    }
+
+    /// The configuration of the best run so far.
+    pub(in crate::lab) const fn config(&self) -> &LabConfig {
+        &self.best.config
+    }
+
+    /// Tries with another configuration. What choices say of what is gone goes too. `true`: the run
+    /// is convicted of the same.
+    pub(in crate::lab) fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
+        let mut attempt = self.best.clone();
+        let from = attempt.config.names();
+        change(&mut attempt.config);
+        let to = attempt.config.names();
+        let kept = attempt.choices.into_iter();
+        let kept = kept.filter_map(|(at, choice)| Some((at, renamed(&choice, from, to)?)));
+        attempt.choices = kept.filter(|(_, choice)| attempt.config.allows(choice)).collect();
+        self.keep_if_failing(attempt)
+    }
+
+    /// Tries with fewer servers and clients. What choices say of those that are gone goes too.
+    fn try_size(&mut self, servers: u8, clients: u8) -> bool {
+        let mut attempt = self.best.clone();
+        // Each cluster gets the same share.
+        let servers = servers * attempt.config.groups();
+        let from = attempt.config.names();
+        if from.servers <= servers && servers > 0 {
+            return false;
+        }
+        let to = Names { servers: from.servers - servers, clients: from.clients - clients, ..from };
+        attempt.config.servers = to.servers;
+        attempt.config.clients = to.clients;
+        attempt.config.voters = attempt.config.voters.min(to.servers);
+        attempt.config.lab().fault_model().fit(&mut attempt.config);
+        let kept = attempt.choices.into_iter();
+        attempt.choices =
+            kept.filter_map(|(at, choice)| Some((at, renamed(&choice, from, to)?))).collect();
+        attempt.choices.retain(|(_, choice)| attempt.config.allows(choice));
+        self.keep_if_failing(attempt)
+    }
+
+    /// Whole milliseconds are easier to read, and make a shorter link.
+    fn round_moments(&mut self) {
+        for place in 0..self.best.choices.len() {
+            let Some((at, _)) = self.best.choices.get(place) else { return };
+            let floor = at.time_us / MILLISECOND_US * MILLISECOND_US;
+            for rounded in [floor, floor + MILLISECOND_US, at.time_us].map(Moment::before) {
+                let mut attempt = self.best.clone();
+                attempt.choices[place].0 = rounded;
+                let ascends = attempt.choices.is_sorted_by(|(one, _), (other, _)| one < other);
+                if ascends && self.keep_if_failing(attempt) {
+                    break;
+                }
+            }
+        }
+    }
+}
+
+/// What makes a cluster plainer, one thing at a time.
+const PLAINER: [fn(&mut LabConfig); 10] = [
+    |config| config.network.loss = Probability::NEVER,
+    |config| config.network.duplicate = Probability::NEVER,
+    |config| config.network.reorder = Probability::NEVER,
+    |config| config.network = LabConfig::usual(config.lab()).network,
+    |config| {
+        let usual = LabConfig::default();
+        (config.sync_min_us, config.sync_max_us) = (usual.sync_min_us, usual.sync_max_us);
+    },
+    |config| config.load_us = None,
+    |config| config.most_entries = LabConfig::default().most_entries,
+    |config| config.voters = 0,
+    |config| config.retry_us = LabConfig::default().retry_us,
+    |config| config.request_timeout_us = LabConfig::default().request_timeout_us,
+];

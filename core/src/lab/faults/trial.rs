@@ -1,0 +1,102 @@
+//! Trials: a run as what it follows from, played again to see what it is convicted of.
+
+use crate::check::Check;
+use crate::check::linearizability::Verdict;
+use crate::lab::linearizability::{BUDGET, Charge, HistoryJudge, Seen};
+use crate::lab::machine::Machine;
+use crate::lab::raft::LabConfig;
+use crate::lab::{LabMonitor, Timed};
+use crate::raft::Participant;
+use crate::sim::run::{Goal, Run};
+use crate::sim::time::Moment;
+
+/// What a run is convicted of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Violation {
+    /// The check that failed.
+    pub check: Check,
+    /// The moment at which it first shows.
+    pub moment: Moment,
+}
+
+/// All that a run follows from, and where it ends.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trial {
+    /// The configuration.
+    pub config: LabConfig,
+    /// The seed.
+    pub seed: u64,
+    /// Every choice.
+    pub choices: Vec<Timed>,
+    /// Where it ends.
+    pub end: Moment,
+}
+
+impl Trial {
+    /// Plays it. What it is convicted of, if anything: the check that failed first.
+    #[must_use]
+    pub fn violation(&self) -> Option<Violation> {
+        let (run, _) = self.play(u64::MAX, |run| first_failure(run).is_some());
+        first_failure(&run).or_else(|| judge_history(&self.config, &run))
+    }
+
+    /// Plays it, to see whether this check fails, and when.
+    #[must_use]
+    pub fn violates(&self, check: Check) -> Option<Moment> {
+        self.replay(check, u64::MAX).0
+    }
+
+    /// When a check fails, if it does within so many steps; and how many it took to see that.
+    pub(super) fn replay(&self, check: Check, most_steps: u64) -> (Option<Moment>, u64) {
+        if Some(check) == self.config.lab().part().history_check() {
+            let (run, steps) = self.play(most_steps, |_| false);
+            return (judge_history(&self.config, &run).map(|found| found.moment), steps);
+        }
+        let (run, steps) = self.play(most_steps, |run| failure_of(check, run).is_some());
+        (failure_of(check, &run), steps)
+    }
+
+    /// Plays it until it is enough, or over, or had so many steps; and counts them.
+    fn play(
+        &self,
+        most_steps: u64,
+        is_enough: impl Fn(&Run<Participant<Machine>, LabMonitor>) -> bool,
+    ) -> (Run<Participant<Machine>, LabMonitor>, u64) {
+        let mut run = self.config.begin(self.seed, false);
+        let mut steps = 0;
+        let goal = Goal::Moment(self.end);
+        while steps < most_steps && !is_enough(&run) && run.step(&self.choices, goal).is_some() {
+            steps += 1;
+        }
+        (run, steps)
+    }
+}
+
+fn failure_of(check: Check, run: &Run<Participant<Machine>, LabMonitor>) -> Option<Moment> {
+    run.monitor.failures().find(|(failed, _)| *failed == check).map(|(_, failure)| failure.moment)
+}
+
+/// The check that failed first.
+pub(in crate::lab) fn first_failure(
+    run: &Run<Participant<Machine>, LabMonitor>,
+) -> Option<Violation> {
+    let (check, failure) = run.monitor.failures().min_by_key(|(_, failure)| failure.step)?;
+    Some(Violation { check, moment: failure.moment })
+}
+
+/// Whether what the clients saw convicts the run. It does not where something else explains it.
+pub(in crate::lab) fn judge_history(
+    config: &LabConfig,
+    run: &Run<Participant<Machine>, LabMonitor>,
+) -> Option<Violation> {
+    let (seen, histories) = (Seen::of(config, run), config.lab().histories()?);
+    let check = config.lab().part().history_check()?;
+    if seen.excuse(histories).is_some() {
+        return None;
+    }
+    let verdict = HistoryJudge::of(histories, seen, BUDGET).finished();
+    let Verdict::NotLinearizable(violation) = verdict else { return None };
+    let Charge { violation, explained, .. } = histories.charge(seen, &violation);
+    let moment = Moment::before(violation.to + 1);
+    explained.is_none().then_some(Violation { check, moment })
+}

@@ -1,0 +1,341 @@
+//! The desk: all that the first seconds do without.
+//!
+//! The first program plays a run and draws it. Whatever a person does besides, most of what is said
+//! in words, and the page's API come a moment later, as one file (see
+//! [`parts`](crate::app::parts)).
+//! [`LazyUi`] is everything that the first program asks of it; until it is there, nothing is drawn in
+//! its places, and what was asked of it waits.
+
+use std::fmt::Debug;
+
+use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::scenario::Answer;
+use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
+use lockstep_core::sim::run::Goal;
+use yew::prelude::*;
+
+use crate::app::action::{Action, Open};
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::update::Before;
+use crate::app::view::Context;
+use crate::app::{features, update, view};
+use crate::author;
+use crate::futures::words::FutureWord;
+use crate::geometry::Lane;
+use crate::interventions;
+use crate::new_run;
+use crate::run::{Origin, Run};
+use crate::saved;
+use crate::saved::trail::Held;
+use crate::search::{Finding, Search};
+use crate::story::Telling;
+use crate::tour;
+use crate::words::{Language, Word};
+use lockstep_core::scenario::{Problem, Scenario};
+
+/// What the first program asks of the desk.
+pub trait LazyUi: Debug + Sync {
+    /// Carries out what the first program does not do by itself.
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
+
+    /// The lab whose run an action opens, if it opens one.
+    fn opens(&self, model: &Model, action: &Action) -> Option<Lab>;
+
+    /// Finds the first condition or query of a scenario that cannot be meant.
+    fn warning(&self, scenario: &Scenario) -> Option<Problem>;
+
+    /// Does something to the run.
+    fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect>;
+
+    /// Goes on comparing, in a frame.
+    fn compare(&self, model: &mut Model);
+
+    /// Goes on looking for what was asked for, in a frame.
+    fn work(&self, model: &mut Model) -> Vec<Effect>;
+
+    /// How far playing may go towards a time, and what stops it there.
+    fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>);
+
+    /// Looks, after every action, for what the page should now show and say.
+    fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect>;
+
+    /// Whether something is looked for.
+    fn is_looking(&self, model: &Model) -> bool;
+
+    /// What the browser is to be told of the run.
+    fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
+
+    /// An intervention on a story's timeline, in a word or two.
+    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String;
+
+    /// A run in the laboratory: the page with all that it has.
+    fn laboratory(&self, model: &Model, page: &Context) -> Html;
+
+    /// What a story asks.
+    fn question(&self, language: Language, origin: Origin) -> &'static str;
+
+    /// What is asked, as a question.
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
+
+    /// What a story shows of futures.
+    fn futures(&self, model: &Model, page: &Context) -> Option<Instead>;
+
+    /// What can happen from here, in the nodes.
+    fn shares(&self, model: &Model) -> Option<Html>;
+
+    /// The line across the stage between those who hear nothing of each other.
+    fn divide(&self, run: &Run) -> Option<Lane>;
+
+    /// A story as it is printed, if it has steps.
+    fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
+
+    /// The buttons that open the form in which a story is written, and print it.
+    fn tools(&self, model: &Model, page: &Context) -> Html;
+
+    /// The form, if it is open.
+    fn form(&self, model: &Model, page: &Context) -> Option<Form>;
+
+    /// What can be done to what is selected in a story.
+    fn what_if(&self, model: &Model, page: &Context) -> Html;
+
+    /// What stands in place of the story while another one is looked for.
+    fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// What has happened, on the page that welcomes.
+    fn happened(&self, language: Language, open: &Callback<Story>) -> Html;
+
+    /// The way into the tour, on the page that welcomes.
+    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html;
+
+    /// The claims that stand in place of the picture at the end of the tour.
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
+
+    /// The lanes of a story, pulled up: with their messages.
+    fn lanes(&self, model: &Model, page: &Context) -> Html;
+
+    /// What the page has to say.
+    fn notice(&self, model: &Model, page: &Context) -> Html;
+
+    /// The right answer in the picture, which only its author sees.
+    fn right(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// What can be done to a message, at the message.
+    fn menu(&self, model: &Model, page: &Context) -> Html;
+
+    /// The dialog that is open.
+    fn dialog(&self, model: &Model, page: &Context) -> Html;
+}
+
+/// The parts of a story's page while it is written.
+#[derive(Clone, Debug)]
+pub struct Form {
+    /// In place of the sentence.
+    pub strip: Html,
+    /// Beside the picture, what the class can be asked.
+    pub panel: Option<Html>,
+    /// Below the picture.
+    pub foot: Html,
+    /// The timeline.
+    pub course: Html,
+}
+
+/// What stands in the place of some parts of a story's page.
+#[derive(Clone, Debug, Default)]
+pub struct Instead {
+    /// The sentence.
+    pub sentence: Option<String>,
+    /// Below the picture.
+    pub foot: Option<Html>,
+    /// The timeline.
+    pub course: Option<Html>,
+}
+
+/// The desk.
+#[derive(Debug)]
+pub struct WholeLazyUi;
+
+/// See [`WholeLazyUi`].
+pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
+
+/// The lab of a link's run. What cannot be opened opens no lab.
+fn in_link(link: &str) -> Option<Lab> {
+    match ShortLink::read(link) {
+        Some(Ok(ShortLink { story, .. }) | Err(Unknown::Step { story, .. })) => {
+            Some(story.section().lab())
+        }
+        Some(Err(_)) => None,
+        None => Scenario::decode(link).ok().map(|scenario| scenario.config.lab()),
+    }
+}
+
+impl LazyUi for WholeLazyUi {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        update::seldom(model, action)
+    }
+
+    fn opens(&self, model: &Model, action: &Action) -> Option<Lab> {
+        match action {
+            Action::Open(open) => match open {
+                Open::Story(story) => Some(story.section().lab()),
+                Open::Lab(lab) => Some(*lab),
+                Open::Link(link) | Open::Visit(None, link) | Open::Read(Ok(link)) => in_link(link),
+                Open::Visit(Some(state), _) => in_link(&Held::of_text(state)?.place.link),
+                _ => None,
+            },
+            Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),
+            Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
+            Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
+            _ => None,
+        }
+    }
+
+    fn warning(&self, scenario: &Scenario) -> Option<Problem> {
+        scenario.warnings().into_iter().next()
+    }
+
+    fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect> {
+        features::interventions::make(model, choice)
+    }
+
+    fn compare(&self, model: &mut Model) {
+        crate::branches::update::go_on_comparing(&mut model.branches, &mut model.run);
+    }
+
+    fn work(&self, model: &mut Model) -> Vec<Effect> {
+        features::search::work(model)
+    }
+
+    fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>) {
+        crate::search::update::goal(run, search, to_us)
+    }
+
+    fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect> {
+        update::settle(model, before, effects)
+    }
+
+    fn is_looking(&self, model: &Model) -> bool {
+        update::is_looking(model)
+    }
+
+    fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect> {
+        features::trail::follow(model, woken)
+    }
+
+    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String {
+        language.choice_label(names, choice)
+    }
+
+    fn laboratory(&self, model: &Model, page: &Context) -> Html {
+        view::laboratory(model, page)
+    }
+
+    fn question(&self, language: Language, origin: Origin) -> &'static str {
+        match origin {
+            Origin::Gallery(story) => language.story_question(story),
+            Origin::Link => language.word(Word::FromLink),
+            Origin::File => language.word(Word::FromFile),
+            Origin::Own => language.word(Word::OwnRun),
+        }
+    }
+
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String {
+        match answer {
+            Answer::Run(query) => language.question(lab, query),
+            Answer::Decided(_) => language.futures(FutureWord::WhenDecided).to_owned(),
+            Answer::Possible(query) => language.possible(&language.question(lab, query)),
+            // Its author has found words for it.
+            Answer::Written { .. } => String::new(),
+        }
+    }
+
+    fn futures(&self, model: &Model, page: &Context) -> Option<Instead> {
+        view::story_futures::instead(model, model.story.as_ref()?, page)
+    }
+
+    fn shares(&self, model: &Model) -> Option<Html> {
+        let (asked, is_revealed) = features::futures::here(model)?;
+        asked.query().map(|_| crate::futures::shares::in_nodes(asked, is_revealed, &model.run))
+    }
+
+    fn divide(&self, run: &Run) -> Option<Lane> {
+        crate::stage::divide::divide(&run.scene.view, run.session.names(), &run.scene.layout)
+    }
+
+    fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
+        view::paper::handout(model, telling, page)
+    }
+
+    fn tools(&self, model: &Model, page: &Context) -> Html {
+        let pencil = author::panel::pencil(&model.author, &page.of(Action::Author));
+        html! { <>{ pencil }{ view::paper::printer(page) }</> }
+    }
+
+    fn form(&self, model: &Model, page: &Context) -> Option<Form> {
+        let (author, run) = (&model.author, &model.run);
+        if !author.writes() {
+            return None;
+        }
+        let own = page.of(Action::Author);
+        let (names, language) = (run.session.names(), page.language);
+        let say = |choice: &Choice| Some(language.choice_label(names, choice));
+        let asking = author.asking.as_ref();
+        Some(Form {
+            strip: author::view::strip(author, run, &own),
+            panel: asking.map(|asking| author::panel::panel(author, asking, run, &own)),
+            foot: author::view::foot(author, run, &own),
+            course: author::course::course(author, run, &own, &say),
+        })
+    }
+
+    fn what_if(&self, model: &Model, page: &Context) -> Html {
+        let Some(telling) = &model.story else { return Html::default() };
+        let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
+        let signs = view::lab_page(model).signs(page.language);
+        let offer = view::story_futures::offer(model, telling, page);
+        let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
+        let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
+        html! { <>{ of_tour.unwrap_or_default() }{ row }</> }
+    }
+
+    fn finder(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::finder::finder(model, page)
+    }
+
+    fn happened(&self, language: Language, open: &Callback<Story>) -> Html {
+        crate::story::questions::happened(language, open)
+    }
+
+    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html {
+        tour::view::entry(&model.tour, language, open)
+    }
+
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
+        tour::view::claims(model.story.as_ref()?, &model.run, language, open)
+    }
+
+    fn lanes(&self, model: &Model, page: &Context) -> Html {
+        view::timeline_card::lanes(model, page)
+    }
+
+    fn notice(&self, model: &Model, page: &Context) -> Html {
+        let said = model.notice.as_ref().filter(|_| !view::dialogs::speaks(model));
+        view::notice::bar(model, said, page)
+    }
+
+    fn right(&self, model: &Model, page: &Context) -> Option<Html> {
+        let asking = model.author.asking.as_ref()?;
+        author::panel::mark(asking, &model.run, &page.of(Action::Author))
+    }
+
+    fn menu(&self, model: &Model, page: &Context) -> Html {
+        let own = page.of(Action::Interventions);
+        let offer = |command| features::interventions::offer(model, command, page.language);
+        let menu = interventions::view::menu(&model.interventions, &model.run, &own, offer);
+        html! { <>{ for menu }</> }
+    }
+
+    fn dialog(&self, model: &Model, page: &Context) -> Html {
+        view::dialogs::open(model, page)
+    }
+}

@@ -1,0 +1,13 @@
+// Starts the program of web/src/worker.rs in its web worker. Requests that arrive before it has loaded are queued.
+const waiting = [];
+const keep = ({ data }) => waiting.push(data);
+addEventListener("message", keep);
+try {
+  const program = await import("./lockstep-worker.js");
+  await program.default({ module_or_path: new URL("./lockstep-worker_bg.wasm", import.meta.url) });
+} catch (error) {
+  // Thrown from here, it would only be a promise that failed: the page hears of errors alone.
+  setTimeout(() => { throw error; });
+}
+removeEventListener("message", keep);
+for (const data of waiting) dispatchEvent(new MessageEvent("message", { data }));
