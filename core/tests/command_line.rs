@@ -6,8 +6,8 @@ use std::io::Read;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use lockstep_core::cache::bug::Bug;
 use lockstep_core::lab::Lab;
+use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario, log_line};
 use lockstep_core::sim::choice::Choice;
@@ -624,4 +624,16 @@ fn a_released_link_exits_with_0_though_its_checks_have_changed() {
     );
     assert!(text(&output.stderr).contains("version: answered, no_unexpected;"));
     assert_eq!(code(&run(&["run", link, "--engine", &ENGINE_VERSION.to_string()])), Some(1));
+}
+
+#[test]
+fn the_released_paths_of_stories_still_open() {
+    for (released, now) in [
+        ("scenario/gallery/leader-crash", "raft/stories/leader-crash"),
+        ("lab/locks/stories/lock-phantom", "locks/stories/lock-phantom"),
+    ] {
+        let link = printed(&["link", &format!("core/src/{released}.json")]);
+        assert_eq!(link, printed(&["link", &format!("src/labs/{now}.json")]));
+    }
+    assert!(complaint(&["link", "mine/leader-crash.json"]).contains("no file of that name"));
 }

@@ -231,7 +231,7 @@ test("Raft's connections are drawn as well", () =>
     assert.equal(await broken.count(), 2);
   }));
 
-const story = async (name) => JSON.parse(await readFile(new URL(`../../core/src/lab/cache/stories/${name}.json`, import.meta.url)));
+const story = async (name) => JSON.parse(await readFile(new URL(`../../core/src/labs/cache/stories/${name}.json`, import.meta.url)));
 
 test("what is broken is said first, with the values that show it", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {

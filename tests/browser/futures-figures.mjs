@@ -10,12 +10,12 @@ const [, , url, slower = "1", executablePath = "/usr/bin/chromium"] = process.ar
 const ROUNDS = 3;
 const SLICE_MS = 4;
 const stories = [
-  "lab/locks/stories/lock-near-miss",
-  "lab/brokers/stories/queue-twice-by-chance",
-  "lab/detectors/stories/detector-unlucky-heartbeats",
-  "scenario/gallery/write-just-too-late",
-  "scenario/gallery/write-in-the-minority",
-  "scenario/gallery/fatal-restart",
+  "labs/locks/stories/lock-near-miss",
+  "labs/brokers/stories/queue-twice-by-chance",
+  "labs/detectors/stories/detector-unlucky-heartbeats",
+  "labs/raft/stories/write-just-too-late",
+  "labs/raft/stories/write-in-the-minority",
+  "labs/raft/stories/fatal-restart",
 ];
 
 const server = await chromium.launchServer({ executablePath, host: "127.0.0.1", args: ["--no-sandbox", "--disable-gpu"] });

@@ -22,7 +22,7 @@ const says = (page, part, text) => page.locator(part, { hasText: text }).waitFor
 for (const [form, window] of Object.entries({ projector, phone })) {
   test(`a student taps when a deadlock was decided, and sees the other end (${form})`, () =>
     withPage({ ...window, fresh: true }, async (page) => {
-      await openFile(page, "lab/locks/stories/lock-deadlock-decided", true);
+      await openFile(page, "labs/locks/stories/lock-deadlock-decided", true);
       await page.locator(".dot").nth(3).click();
       const line = page.getByRole("slider", { name: "When was it decided?" });
       const { width } = await line.boundingBox();
@@ -45,7 +45,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
 
   test(`a student marks who can be elected, and sees one such future (${form})`, () =>
     withPage({ ...window, fresh: true }, async (page) => {
-      await openFile(page, "scenario/gallery/who-can-be-elected", true);
+      await openFile(page, "labs/raft/stories/who-can-be-elected", true);
       for (const node of ["n1", "n5"]) await page.locator(`[data-node="${node}"]`).click();
       await press(page, "Check my guess");
       await says(page, ".sentence", /In 150 futures: n1, n2 and n5\. You missed n2\./);
@@ -61,7 +61,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
 
 test("the guess can be made with the keyboard", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
-    await openFile(page, "lab/locks/stories/lock-deadlock-decided", true);
+    await openFile(page, "labs/locks/stories/lock-deadlock-decided", true);
     await page.locator(".dot").nth(3).click();
     await page.getByRole("slider").focus();
     for (const key of [...Array(5).fill("ArrowRight"), "Enter"]) await page.keyboard.press(key);
@@ -70,7 +70,7 @@ test("the guess can be made with the keyboard", () =>
 
 test("a failed check leads to the step that made the run fragile", () =>
   withPage(projector, async (page) => {
-    await openFile(page, "scenario/gallery/fatal-restart", false);
+    await openFile(page, "labs/raft/stories/fatal-restart", false);
     await seek(page, 0.9);
     await page.locator("#tab-checks").click();
     await press(page, "From when on?");

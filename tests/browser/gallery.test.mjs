@@ -11,10 +11,10 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { open, site, withPage } from "./harness.mjs";
 
-// The stories of a lab lie in its own folder, those of Raft with the gallery.
+// The example lab is compiled only for the Rust tests.
 const core = fileURLToPath(new URL("../../core/src/", import.meta.url));
 const files = await readdir(core, { recursive: true });
-const stories = files.filter((name) => /(gallery|stories)[/\\][^/\\]+\.json$/.test(name));
+const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !name.includes("example"));
 
 // What the command line prints, which may end with 1 where a check fails that nobody expected.
 async function lockstep(...parameters) {

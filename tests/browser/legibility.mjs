@@ -1,15 +1,11 @@
 // How well the picture on the stage can be read: what legibility.test.mjs holds and legibility-figures.mjs prints.
 
 import { readdir, readFile } from "node:fs/promises";
-
-const CORE = new URL("../../core/src/", import.meta.url);
-
-const LABS = ["locks", "cache", "brokers", "detectors", "generals", "system"];
-const FOLDERS = ["scenario/gallery/", ...LABS.map((lab) => `lab/${lab}/stories/`)].map((folder) => new URL(folder, CORE));
+import { STORY_FOLDERS } from "./story-folders.mjs";
 
 // All stories: { name, lab, text }, where the text is that of the scenario file.
 export const STORIES = [];
-for (const folder of FOLDERS) {
+for (const folder of STORY_FOLDERS) {
   for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
     const text = await readFile(new URL(file, folder), "utf8");
     STORIES.push({ name: file.replace(".json", ""), lab: JSON.parse(text).lab ?? "raft", text });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { open, seek, waitFor, withPage } from "./harness.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
-const GALLERY = new URL("../../core/src/scenario/gallery/", import.meta.url);
+const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
 
 // So that letters stay sharp on screens with many pixels, while a picture has 100 KB at most.
 const SCALE = 1.5;

@@ -95,7 +95,7 @@ for (const window of sideways) {
       };
       await open(page, { told: true });
       await assertFills("the first page");
-      await openFile(page, "scenario/gallery/first-election");
+      await openFile(page, "labs/raft/stories/first-election");
       await assertFills("a story");
       assert.ok(await areInSight(page, ".sentence, .foot .button, .next"));
       await assertAccessible(page);
@@ -121,7 +121,7 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
         await setTextSize(page, percent);
         await open(page, { told: true });
         await assertLarge(".sentence");
-        await openFile(page, "scenario/gallery/minority-leader");
+        await openFile(page, "labs/raft/stories/minority-leader");
         await assertLarge(".next");
         assert.ok((await box(page, ".stage")).height > 200, "the picture keeps room");
         assert.ok((await smallestText(page, ".stage")) >= (10 * percent) / 100, "so does its text");
@@ -143,7 +143,7 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
 test("on a phone no answer is to be scrolled to, though there are nine servers", () =>
   withPage({ ...phone, fresh: true }, async (page) => {
     await open(page, { told: true });
-    const story = JSON.parse(await readFile(new URL("../../core/src/scenario/gallery/first-election.json", import.meta.url), "utf8"));
+    const story = JSON.parse(await readFile(new URL("../../core/src/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ ...story, config: { ...story.config, servers: 9 } }));
     await page.locator(".foot .button", { hasText: "n9" }).waitFor();
     assert.ok(await areInSight(page, ".foot .button"));
@@ -166,7 +166,7 @@ test("with large text a phone's picture scrolls or is whole, and whoever is in i
     await page.getByRole("button", { name: "Whole picture" }).click();
     await page.getByRole("button", { name: "Larger" }).waitFor();
     assert.ok((await box(page, ".stage")).width <= phone.width);
-    const story = JSON.parse(await readFile(new URL("../../core/src/scenario/gallery/first-election.json", import.meta.url), "utf8"));
+    const story = JSON.parse(await readFile(new URL("../../core/src/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
     story.choices[0].say.question = { en: "Who will lead?" };
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(story));
     await page.locator(".question .button", { hasText: "n5" }).click();
@@ -228,7 +228,7 @@ test("a finger pulls the handles of both timelines where the browser does not sa
       await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     };
     await open(page, { told: true });
-    await openFile(page, "scenario/gallery/first-election");
+    await openFile(page, "labs/raft/stories/first-election");
     await pull(".pull", -80);
     await page.locator(".course.tall").waitFor();
     await pull(".pull", 80);
@@ -254,7 +254,7 @@ for (const language of ["en", "id"]) {
 test("on a laptop two branches and their figures stand beside each other, and the stage keeps its room", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {
     await open(page, { told: true });
-    await openFile(page, "lab/cache/stories/cache-owner-crash");
+    await openFile(page, "labs/cache/stories/cache-owner-crash");
     await toLaboratory(page);
     await seek(page, 0.3);
     await page.getByLabel("Compare with").selectOption({ index: 1 });
@@ -288,7 +288,7 @@ test("on a laptop two branches and their figures stand beside each other, and th
 test("on a laptop the picture of a story keeps its room above a curve of futures", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {
     await open(page, { told: true });
-    await openFile(page, "lab/locks/stories/lock-deadlock-decided");
+    await openFile(page, "labs/locks/stories/lock-deadlock-decided");
     const usual = (await box(page, ".stage")).height;
     await page.locator(".dot").nth(3).click();
     await page.getByRole("slider").click();

@@ -5,12 +5,13 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 844, hasTouch: true };
 
-const gallery = new URL("../../core/src/scenario/gallery/", import.meta.url);
-const labs = new URL("../../core/src/lab/", import.meta.url);
+const gallery = new URL("../../core/src/labs/raft/stories/", import.meta.url);
+const labs = new URL("../../core/src/labs/", import.meta.url);
 
 // The stories whose texts are measured: the classic ones, and those with the largest pictures.
 const told = [
@@ -183,7 +184,7 @@ test("a shared step opens as a story at this step, and its question stands befor
 test("each story has a picture for each step", { skip: !process.env.LOCKSTEP_SHOTS }, () =>
   withPage({ ...projector, fresh: true, reducedMotion: "reduce" }, async (page) => {
     await open(page, { told: true });
-    for (const folder of [gallery, ...["locks", "cache", "generals", "brokers", "detectors", "system"].map((lab) => new URL(`${lab}/stories/`, labs))]) {
+    for (const folder of STORY_FOLDERS) {
       for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
         await openStory(page, new URL(file, folder));
         const steps = Math.max(1, await page.locator(".dot").count());

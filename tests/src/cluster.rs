@@ -3,8 +3,9 @@
 use lockstep_core::check::Check;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::{LabView, OutcomeView, RoleView, ServerView};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::log::Term;

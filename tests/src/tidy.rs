@@ -9,29 +9,31 @@
 /// The most characters of a line.
 pub const MAX_COLUMNS: usize = 100;
 
-/// What may be imported by each module of the core: the modules below it.
-pub const ORDER: [(&str, &[&str]); 14] = [
-    ("encoding", &[]),
-    ("sim", &[]),
-    ("raft", &["sim"]),
-    ("lock", &["raft", "sim"]),
-    ("cache", &["sim"]),
-    ("generals", &["sim"]),
-    ("broker", &["sim"]),
-    ("detector", &["sim"]),
-    ("shop", &["broker", "cache", "detector", "lock", "sim"]),
-    ("check", &["broker", "cache", "detector", "generals", "lock", "raft", "shop", "sim"]),
-    ("format", &["encoding", "lock", "sim"]),
+/// The modules of the core, from the bottom to the top. Each may import those before it.
+pub const ORDER: [&str; 11] = [
+    "encoding", "sim", "raft", "registry", "check", "format", "lab", "analysis", "labs",
+    "scenario", "bench",
+];
+
+/// The modules that may import upwards: the registry of labs, and the released paths.
+const UPWARD: [&str; 2] = ["registry", "compat"];
+
+/// The protocols that a lab's protocol stands on, as paths from the crate's root.
+const STANDS_ON: [(&str, &[&str]); 2] = [
+    ("locks", &["raft"]),
     (
-        "lab",
+        "system",
         &[
-            "format", "check", "broker", "cache", "detector", "generals", "lock", "raft", "shop",
-            "sim",
+            "labs::brokers::protocol",
+            "labs::cache::protocol",
+            "labs::detectors::protocol",
+            "labs::locks::protocol",
         ],
     ),
-    ("scenario", &["format", "encoding", "lab", "check", "cache", "lock", "raft", "sim"]),
-    ("bench", &["scenario", "lab", "check", "broker", "cache", "detector", "lock", "raft", "sim"]),
 ];
+
+/// The enums that a declared lab's protocol may take from its lab's table.
+const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
@@ -77,15 +79,13 @@ pub const LABS: [&[&str]; 6] = [
     &["system", "shop"],
 ];
 
-/// The registers: the only files and folders outside the labs' own that name labs.
+/// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTRIES: [&str; 12] = [
+pub const REGISTRIES: [&str; 10] = [
     "core/src/bench",
-    "core/src/check/mod.rs",
-    "core/src/format/problem.rs",
-    "core/src/lab/mod.rs",
-    "core/src/lab/registry",
-    "core/src/lib.rs",
+    "core/src/compat",
+    "core/src/labs/mod.rs",
+    "core/src/registry",
     "core/src/scenario/gallery/mod.rs",
     "core/src/bin/lockstep/bench.rs",
     "web/src/find/register",
@@ -207,15 +207,52 @@ pub fn left_behind(text: &str) -> Vec<Finding> {
         .collect()
 }
 
-/// Imports of the core that go against [`ORDER`]. `place` is the file's path below `core/src`, like
-/// `raft/log.rs`.
+/// Finds imports of the core that go against [`ORDER`]. `place` is the file's path below
+/// `core/src`, like `raft/log.rs`.
 #[must_use]
 pub fn imports_upwards(place: &str, text: &str) -> Vec<Finding> {
     let module = module_of(place);
-    match ORDER.iter().find(|(name, _)| *name == module) {
-        Some((_, below)) => imports_of_others(place, text, |name| below.contains(&name)),
-        None => vec![Finding::new(1, format!("`{module}` has no place in the order of imports"))],
+    if UPWARD.contains(&module) {
+        return Vec::new();
     }
+    let Some(at) = ORDER.iter().position(|name| *name == module) else {
+        return vec![Finding::new(1, format!("`{module}` has no place in the order of imports"))];
+    };
+    // A module re-exports its own released names with this line, and with no other.
+    let path = place.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::");
+    let text = text.replace(&format!("pub use crate::compat::{path}::*;"), "");
+    imports_of_others(place, &text, |name| ORDER[..at].contains(&name))
+}
+
+/// Finds imports of a lab's protocol other than the kernel and the protocols that it stands on.
+/// `place` is the file's path below `core/src/labs`; files outside a protocol have no findings.
+#[must_use]
+pub fn protocol_imports(place: &str, text: &str) -> Vec<Finding> {
+    let parts = place.trim_end_matches(".rs").trim_end_matches("/mod").split('/');
+    let [lab, "protocol", ref inner @ ..] = parts.collect::<Vec<_>>()[..] else {
+        return Vec::new();
+    };
+    let own = format!("labs::{lab}::protocol");
+    let below = STANDS_ON.iter().filter(|(name, _)| *name == lab).flat_map(|(_, below)| *below);
+    let allowed: Vec<&str> = below.copied().chain(["sim", &own]).collect();
+    let mut found = Vec::new();
+    let mut depth = 1 + inner.len();
+    for (line, content) in numbered(text).filter(|(_, content)| !content.contains("pub(in ")) {
+        let content = code(content);
+        depth += usize::from(content.trim_start().starts_with("mod ") && content.ends_with('{'));
+        for path in content.split("crate::").skip(1) {
+            if !allowed.iter().any(|allowed| path.starts_with(&format!("{allowed}::"))) {
+                found.push(Finding::new(line, format!("a protocol imports `{path}`")));
+            }
+        }
+        if let Some((_, path)) = content.split_once(&"super::".repeat(depth)) {
+            let mut names = path.split(|letter: char| !letter.is_alphanumeric());
+            if !names.all(|name| name.is_empty() || DECLARED_ENUMS.contains(&name)) {
+                found.push(Finding::new(line, format!("a protocol imports its lab's `{path}`")));
+            }
+        }
+    }
+    found
 }
 
 /// Imports of the page that go against [`PAGE_ORDER`]. `place` is the file's path below `web/src`.
@@ -385,8 +422,30 @@ mod tests {
         assert_eq!(check("check/raft.rs", "use crate::lab::Names;\n"), [1]);
         assert_eq!(check("lab/mod.rs", "use crate::scenario::Scenario;\n"), [1]);
         assert_eq!(check("raft/log.rs", "use crate::{check, sim};\n"), [1]);
+        assert_eq!(check("lab/session.rs", "use crate::labs::raft::PART;\n"), [1]);
+        assert_eq!(check("lab/query.rs", "use crate::analysis::condition::Fact;\n"), [1]);
+        assert_eq!(check("registry/mod.rs", "use crate::labs::raft::PART;\n"), [0; 0]);
+        assert_eq!(check("lab/mod.rs", "pub use crate::compat::lab::*;\n"), [0; 0]);
+        assert_eq!(check("lab/mod.rs", "use crate::compat::lab::raft;\n"), [1]);
         assert_eq!(check("bench.rs", "use crate::scenario::Scenario;\n"), [0; 0]);
         assert_eq!(check("nowhere/mod.rs", ""), [1]);
+    }
+
+    #[test]
+    fn a_protocol_imports_the_kernel_and_what_it_stands_on() {
+        let check = |place, text| lines(&protocol_imports(place, text));
+        let text = "use crate::sim::time::Moment;\nuse crate::raft::log::Log;\n";
+        assert_eq!(check("locks/protocol/table.rs", text), [0; 0]);
+        assert_eq!(check("cache/protocol/home.rs", text), [2]);
+        assert_eq!(check("cache/checks/mod.rs", text), [0; 0]);
+        let text =
+            "use crate::labs::cache::protocol::home;\nuse crate::labs::cache::checks::Look;\n";
+        assert_eq!(check("cache/protocol/mod.rs", text), [2]);
+        assert_eq!(check("system/protocol/till.rs", text), [2]);
+        assert_eq!(check("brokers/protocol/mod.rs", text), [1, 2]);
+        let text = "use super::{Bug, Timer};\nuse super::checks::Checks;\n";
+        assert_eq!(check("example/protocol.rs", text), [2]);
+        assert_eq!(check("example/protocol/server.rs", text), [0; 0]);
     }
 
     #[test]
@@ -407,15 +466,17 @@ mod tests {
         assert_eq!(check("raft/log.rs", "use super::bug::Bug;\n"), [0; 0]);
         assert_eq!(check("raft/log.rs", "use super::super::check::Verdict;\n"), [1]);
         assert_eq!(check("raft/mod.rs", "use super::check::Verdict;\n"), [1]);
-        assert_eq!(check("lab/raft/view.rs", "use super::super::Names;\n"), [0; 0]);
+        assert_eq!(check("lab/view/kind.rs", "use super::super::Names;\n"), [0; 0]);
         assert_eq!(check("raft/log.rs", "mod tests {\n    use super::super::bug::Bug;\n"), [0; 0]);
     }
     #[test]
     fn labs_are_named_in_their_rooms_and_in_registers() {
-        for place in ["core/src/lock/table.rs", "web/src/labs/cache/view.rs", "web/src/main.rs"] {
+        for place in
+            ["core/src/labs/locks/view.rs", "web/src/labs/cache/view.rs", "web/src/main.rs"]
+        {
             assert!(may_name_labs(place), "{place}");
         }
-        assert!(may_name_labs("core/src/lab/registry/facts.rs"));
+        assert!(may_name_labs("core/src/registry/facts.rs"));
         assert!(!may_name_labs("core/src/lab/session.rs") && !may_name_labs("web/src/mainly.rs"));
         let text = "let table: LockTable = 1; // locks\nlet clock = \"lock\";\nview.locks();\n";
         assert_eq!(lines(&names_of_labs(text)), [1, 3]);

@@ -2,11 +2,12 @@
 //! both sides of each line.
 
 use lockstep_core::check::linearizability::Verdict;
+use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::Session;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::linearizability::{BUDGET, judge};
-use lockstep_core::lab::raft::advice::{Warning, warnings};
-use lockstep_core::lab::raft::view::OutcomeView;
-use lockstep_core::lab::raft::{Field, LabConfig};
+use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::labs::raft::advice::{Warning, warnings};
 use lockstep_core::raft::setting::{Features, Reads};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;

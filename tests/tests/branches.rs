@@ -1,7 +1,7 @@
 //! Acting in the past of an opened run: what there was to come comes on the new branch too, and a
 //! link keeps apart what is of the script and what a person did.
 
-use lockstep_core::lab::raft::view::OutcomeView;
+use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::gallery::{DetectorStory, Story};

@@ -5,16 +5,16 @@
 
 use std::path::Path;
 
-use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
-use lockstep_core::cache::note::Note as CacheNote;
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::{
+use lockstep_core::analysis::walk::Walk;
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::{Event, Note, Session, What};
+use lockstep_core::labs::cache::cells::CellExample;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::{
     Interconnect, Variant, cache_cell_is_reached, directory_cell_is_reached, is_same_cell,
 };
-use lockstep_core::lab::cache::cells::CellExample;
-use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::walk::Walk;
-use lockstep_core::lab::{Event, Note, Session, What};
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
@@ -110,7 +110,7 @@ fn found() -> Vec<CellExample> {
 
 #[test]
 fn the_page_has_the_examples_that_the_gallery_gives() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/lab/cache/cells.bin");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/labs/cache/cells.bin");
     let found = found();
     let bytes: Vec<u8> = found.iter().flat_map(CellExample::bytes).collect();
     if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {

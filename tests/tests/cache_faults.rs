@@ -4,12 +4,12 @@
 //! The seeds are fixed, so a failure here happens again; `lockstep random --lab cache --from SEED`
 //! shows it.
 
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::operation::Outcome;
-use lockstep_core::check::cache::CacheCheck;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, Drawn, MAX_SEEDS, draw};
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::sim::time::LONGEST_RUN_US;
 use lockstep_tests::faults::{
     comes_again, detected, never_detected, never_taken, shrinks, stays_fixed,

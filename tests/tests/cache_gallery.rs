@@ -5,19 +5,19 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_core::cache::address::Line;
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::event::{CacheEvent, DirectoryEvent};
-use lockstep_core::cache::note::Note as CacheNote;
-use lockstep_core::cache::operation::Outcome;
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::check::cache::CacheCheck;
 use lockstep_core::check::{Assumption, Check, Verdict};
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::situation::{CacheSituation, Going};
-use lockstep_core::lab::cache::view::LineView;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::{Event, NodeName, Note, Session, What};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::operation::Outcome;
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::situation::{CacheSituation, Going};
+use lockstep_core::labs::cache::view::LineView;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::network::Transport;

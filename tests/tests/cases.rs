@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::cache::CacheView;
+use lockstep_core::labs::cache::CacheView;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::lab::causality::{Clocks, Cone, Counter, Relation, Stamp, process_of};
+use lockstep_core::analysis::causality::{Clocks, Cone, Counter, Relation, Stamp, process_of};
 use lockstep_core::lab::{Choice, Event, Session, What};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;

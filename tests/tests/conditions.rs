@@ -3,9 +3,9 @@
 //! The scan knows neither watches nor walks: it plays the run step by step, asks after each, and
 //! keeps the stretches in which the answer stayed right.
 
+use lockstep_core::analysis::condition::search::{Progress, Search};
+use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::check::linearizability::Verdict;
-use lockstep_core::lab::condition::search::{Progress, Search};
-use lockstep_core::lab::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::gallery::{LockStory, Story};

@@ -4,10 +4,10 @@
 //! The seeds are fixed, so a failure here happens again; `lockstep random --lab detectors --from
 //! SEED` shows it.
 
-use lockstep_core::check::detector::DetectorCheck;
-use lockstep_core::detector::bug::Bug;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, MAX_SEEDS, draw};
+use lockstep_core::labs::detectors::checks::DetectorCheck;
+use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_tests::faults::{
     comes_again, detected, never_detected, never_taken, shrinks, stays_fixed,
 };

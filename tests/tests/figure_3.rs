@@ -6,7 +6,8 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::raft::{LabConfig, Preset};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Preset;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::log::Term;

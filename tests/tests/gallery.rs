@@ -8,8 +8,9 @@ use std::path::Path;
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
+use lockstep_core::lab::LabView;
 use lockstep_core::lab::Note;
-use lockstep_core::lab::raft::view::{LabView, OutcomeView, RoleView, ServerView};
+use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Event, NodeName, Session, What};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;

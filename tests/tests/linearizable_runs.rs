@@ -3,15 +3,16 @@
 //! That it is linearizable in any weather is one of the things that `faults` tests.
 
 use lockstep_core::check::Check;
-use lockstep_core::check::cache::CacheCheck;
 use lockstep_core::check::linearizability::Verdict;
-use lockstep_core::check::lock::LockCheck;
 use lockstep_core::check::raft::RaftCheck;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Preset;
 use lockstep_core::lab::faults::{Demand, Trial, draw};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge, judge};
-use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
-use lockstep_core::lab::raft::{LabConfig, Preset};
+use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::lab::{Choice, Session};
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::locks::checks::LockCheck;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::scenario::Expected;

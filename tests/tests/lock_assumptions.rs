@@ -1,10 +1,10 @@
 //! What the checks of the lock manager rest on: where it is taken away, nobody is convicted, and
 //! what happened is kept. (That each convicts somebody is for `violations` to show.)
 
-use lockstep_core::check::lock::LockCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
+use lockstep_core::labs::locks::checks::LockCheck;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};

@@ -4,11 +4,11 @@
 //! The seeds are fixed, so a failure here happens again; `lockstep random --lab locks --from SEED`
 //! shows it.
 
-use lockstep_core::check::lock::LockCheck;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lock::bug::Bug;
+use lockstep_core::labs::locks::checks::LockCheck;
+use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_tests::faults::{
     comes_again, detected, never_detected, never_taken, shrinks, stays_fixed,
 };

@@ -4,13 +4,13 @@
 //! engine cannot quietly turn a story into another one.
 
 use lockstep_core::check::Verdict;
-use lockstep_core::lab::locks::view::{LockerView, LocksView, ShelfView};
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::{Event, NodeName, Note, Session, What};
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::command::Cause;
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::note::Note as LockNote;
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::command::Cause;
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::note::Note as LockNote;
+use lockstep_core::labs::locks::view::{LockerView, LocksView, ShelfView};
 use lockstep_core::scenario::gallery::{LockStory, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;

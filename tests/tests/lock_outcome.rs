@@ -1,8 +1,8 @@
 //! What became of a client's wishes for locks, as its record and the table's journal have it.
 
-use lockstep_core::lab::locks::operation_outcome::{Became, Turn, Wait};
 use lockstep_core::lab::{NodeName, Session};
-use lockstep_core::lock::command::Cause;
+use lockstep_core::labs::locks::operation_outcome::{Became, Turn, Wait};
+use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{LockStory, Story};
 use lockstep_core::sim::run::Goal;

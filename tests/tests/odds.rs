@@ -1,9 +1,11 @@
 //! Futures: in how many of them something comes about, by what it was decided, what can happen, and
 //! what could go wrong. What is claimed of a future is checked by opening its link.
 
-use lockstep_core::lab::condition::search::{Progress, Search};
+use lockstep_core::analysis::condition::search::{Progress, Search};
+use lockstep_core::analysis::futures::{
+    Chance, Curve, Fear, Found, Future, Kind, Odds, Outcome, Tally,
+};
 use lockstep_core::lab::faults::{Families, Family};
-use lockstep_core::lab::odds::{Chance, Curve, Fear, Found, Future, Kind, Odds, Outcome, Tally};
 use lockstep_core::lab::{Choice, Session};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Scenario};

@@ -1,10 +1,10 @@
 //! What became of an operation: as its client, the logs and the checks have it.
 
 use lockstep_core::lab::Session;
-use lockstep_core::lab::raft::operation_outcome::{
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::labs::raft::operation_outcome::{
     Holders, Milestone, OperationOutcome, State, Trace, Turn,
 };
-use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;

@@ -4,8 +4,8 @@
 //! whole cluster runs; else one server is on the bench.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::{OutcomeView, RoleView};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::{OutcomeView, RoleView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
 use lockstep_tests::cluster::Cluster;

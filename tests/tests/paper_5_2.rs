@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::RoleView;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::RoleView;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
 use lockstep_core::sim::network::LinkSettings;

@@ -2,8 +2,8 @@
 //! consistency check; what follows from it is in `paper_5_3_consistency`.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::OutcomeView;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::raft::client::Outcome;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::store::Answer;

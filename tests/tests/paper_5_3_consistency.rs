@@ -2,7 +2,8 @@
 //! again.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::{LabConfig, Preset};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Preset;
 use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;

@@ -2,7 +2,8 @@
 //! restriction (§5.4.1), in committing entries from previous terms (§5.4.2) and in the argument
 //! (§5.4.3).
 
-use lockstep_core::lab::raft::{LabConfig, Preset};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Preset;
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::raft::log::Term;
 use lockstep_core::raft::participant::Timer;

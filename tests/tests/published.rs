@@ -149,7 +149,7 @@ fn the_first_elections_link_is_short() {
 
 /// Fifty choices of every kind, as somebody would make them who plays for five seconds.
 fn played() -> Session {
-    let config = lockstep_core::lab::raft::LabConfig::default();
+    let config = lockstep_core::lab::LabConfig::default();
     let mut session = Session::open(&config, 42, Vec::new());
     let (client, node) = (NodeId(5), |number: u64| NodeId(u8::try_from(number % 5).expect("0..5")));
     for number in 0..50_u64 {

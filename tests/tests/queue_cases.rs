@@ -1,8 +1,8 @@
 //! What people have met with queues, each as a small file in `cases/queue`: its captions say what
 //! is right, and here stands what they cannot say.
 
-use lockstep_core::lab::brokers::situation::QueueSituation;
 use lockstep_core::lab::{NodeName, Session};
+use lockstep_core::labs::brokers::situation::QueueSituation;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;

@@ -4,12 +4,12 @@
 //! The seeds are fixed, so a failure here happens again; `lockstep random --lab queue --from SEED`
 //! shows it.
 
-use lockstep_core::broker::bug::Bug;
-use lockstep_core::broker::node::Node;
-use lockstep_core::check::broker::BrokerCheck;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, Drawn, MAX_SEEDS, draw};
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::labs::brokers::checks::BrokerCheck;
+use lockstep_core::labs::brokers::protocol::bug::Bug;
+use lockstep_core::labs::brokers::protocol::node::Node;
 use lockstep_tests::faults::{
     comes_again, detected, never_detected, never_taken, shrinks, stays_fixed,
 };

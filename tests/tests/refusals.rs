@@ -1,9 +1,9 @@
 //! Conditions that cannot be meant are refused with what is possible, and all others are accepted.
 
+use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::condition::{Condition, Fact, Occasion, Relation};
+use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::query::topics;
-use lockstep_core::lab::raft::LabConfig;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;

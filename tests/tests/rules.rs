@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use lockstep_core::lab::raft::rules::{Part, section_of};
-use lockstep_core::lab::raft::{LabConfig, Rule};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::cluster::Rule;
+use lockstep_core::lab::cluster::rules::{Part, section_of};
 use lockstep_core::lab::{Choice, Session, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::setting::{Features, Reads};

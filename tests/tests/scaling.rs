@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use lockstep_core::check::broker::BrokerMonitor;
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::brokers::checks::BrokerMonitor;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{RunResult, Scenario, result_json};
 use lockstep_core::sim::run::Goal;

@@ -1,9 +1,9 @@
 //! The reference of scenario files (`docs/scenario-files.md`) is whole and right: its examples
 //! open, and it names everything that a file can name.
 
-use lockstep_core::cache::workload::Pattern;
 use lockstep_core::check::Check;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::process::TimerKind;

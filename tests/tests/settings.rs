@@ -2,12 +2,12 @@
 //! wound up by the old one is done anew. So each setting of a lab is first set to the least and the
 //! most that it may be, and then to what is usual; before long, everything is as it always is.
 
-use lockstep_core::broker::setting::Setting as QueueSetting;
-use lockstep_core::cache::setting::Setting as CacheSetting;
-use lockstep_core::detector::setting::Setting as DetectorSetting;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Session};
-use lockstep_core::lock::setting::Setting as LockSetting;
+use lockstep_core::labs::brokers::protocol::setting::Setting as QueueSetting;
+use lockstep_core::labs::cache::protocol::setting::Setting as CacheSetting;
+use lockstep_core::labs::detectors::protocol::setting::Setting as DetectorSetting;
+use lockstep_core::labs::locks::protocol::setting::Setting as LockSetting;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::rules::Rules;

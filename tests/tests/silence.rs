@@ -1,8 +1,8 @@
 //! Silence: why a timer ran out is told to the end, with the event that kept what it had waited
 //! for.
 
-use lockstep_core::lab::silence::{Awaited, Hindrance, Silence};
-use lockstep_core::lab::why::Inquiry;
+use lockstep_core::analysis::silence::{Awaited, Hindrance, Silence};
+use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::{Choice, Event, Session, What};
 use lockstep_core::raft::note::Note;
 use lockstep_core::raft::participant::Timer;

@@ -2,8 +2,8 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::NodeName::Server;
-use lockstep_core::lab::raft::situation::{Remark, Situation};
-use lockstep_core::lab::raft::view::{ServerView, Standing};
+use lockstep_core::lab::cluster::situation::{Remark, Situation};
+use lockstep_core::lab::view::{ServerView, Standing};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;

@@ -1,11 +1,11 @@
 //! The whole system: its layers fall and come back together, and the shop keeps what it promises,
 //! or says what was missing.
 
-use lockstep_core::check::shop::ShopCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lock::script::Script;
+use lockstep_core::labs::locks::protocol::script::Script;
+use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;

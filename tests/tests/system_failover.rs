@@ -1,10 +1,10 @@
 //! The whole system goes on without any one machine, and keeps or reports what caches have written.
 
-use lockstep_core::check::shop::{DEADLINE_US, ShopCheck};
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lab::system::tour::TourPart;
+use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
+use lockstep_core::labs::system::tour::TourPart;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, SystemStory};
 use lockstep_core::sim::run::Goal;

@@ -4,12 +4,12 @@
 //! The seeds are fixed; `lockstep random --lab system --from SEED` shows a failure again.
 
 use lockstep_core::check::Check;
-use lockstep_core::check::shop::ShopCheck;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, MAX_SEEDS, draw};
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::shop::rules::Bug;
 use lockstep_tests::faults::{comes_again, detected, played, shrinks, stays_fixed};
 
 const SOUND: Demand = Demand { lab: Lab::System, wild: false, bug: None };

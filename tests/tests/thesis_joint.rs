@@ -2,7 +2,7 @@
 //! sentence that says what a server does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
+use lockstep_core::lab::LabConfig;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;

@@ -2,8 +2,8 @@
 //! says what a server does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::RoleView;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::RoleView;
 use lockstep_core::raft::configuration::Configuration;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;

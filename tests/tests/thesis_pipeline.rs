@@ -2,8 +2,8 @@
 //! for each sentence that says what a leader does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::OutcomeView;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::raft::log::Index;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::setting::{Features, Setting};

@@ -4,8 +4,8 @@
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::OutcomeView;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::leadership::Leading;
 use lockstep_core::raft::message::Reply;

@@ -2,7 +2,7 @@
 //! that says what a server or a client does.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
+use lockstep_core::lab::LabConfig;
 use lockstep_core::raft::client::{MAX_TRIES, Outcome};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;

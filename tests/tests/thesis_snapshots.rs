@@ -5,7 +5,7 @@
 //! than is in the snapshot.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::LabConfig;
+use lockstep_core::lab::LabConfig;
 use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;

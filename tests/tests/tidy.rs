@@ -6,12 +6,13 @@ use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
     BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES, imports_upwards, left_behind,
-    may_name_labs, missing_opening, names_of_labs, page_imports_upwards, wide_lines, words,
+    may_name_labs, missing_opening, names_of_labs, page_imports_upwards, protocol_imports,
+    wide_lines, words,
 };
 
 /// Where a forbidden word must stand: the file, the word, and why.
 const EXCEPTIONS: [(&str, &str, &str); 1] =
-    [("core/src/cache/workload.rs", "`f64`", "Zipf's table is made with libm, once")];
+    [("core/src/labs/cache/protocol/workload.rs", "`f64`", "Zipf's table is made with libm, once")];
 
 /// Every Rust file of the repository: its path from the root, with `/`, and its text.
 fn sources() -> Vec<(String, String)> {
@@ -92,6 +93,15 @@ fn imports_of_the_core_go_one_way() {
     assert_tidy(modules, |place, text| {
         imports_upwards(place.strip_prefix("core/src/").unwrap_or(place), text)
     });
+}
+
+#[test]
+fn protocols_import_only_the_kernel_and_what_they_stand_on() {
+    let labs = "core/src/labs/";
+    assert_tidy(
+        |place| place.starts_with(labs),
+        |place, text| protocol_imports(&place[labs.len()..], text),
+    );
 }
 
 /// The page's folders; the crate's root, its programs and tests may use all of them.

@@ -1,7 +1,7 @@
 //! Events tell what happened, and not what the rules would lead to.
 
-use lockstep_core::lab::raft::Rule;
-use lockstep_core::lab::raft::rules::section_of;
+use lockstep_core::lab::cluster::Rule;
+use lockstep_core::lab::cluster::rules::section_of;
 use lockstep_core::lab::{Event, Lab, Note, Session, What};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;

@@ -2,13 +2,13 @@
 //! gallery, and the very same run without the bug is clean.
 
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::check::shop::{DEADLINE_US, ShopCheck};
 use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::view::RoleView;
 use lockstep_core::lab::session::CheckReport;
+use lockstep_core::lab::view::RoleView;
+use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
 use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::run::Goal;

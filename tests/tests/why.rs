@@ -1,7 +1,7 @@
 //! Why: chains lead from a timer or a choice to the event, each link by one of its causes; a
 //! majority shows all its members.
 
-use lockstep_core::lab::why::{Inquiry, MAX_LINKS, Reason};
+use lockstep_core::analysis::why::{Inquiry, MAX_LINKS, Reason};
 use lockstep_core::lab::{Choice, Event, Session, What};
 use lockstep_core::raft::note::Note;
 use lockstep_core::scenario::gallery::Story;

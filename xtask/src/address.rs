@@ -27,15 +27,15 @@ const BEFORE_HOME: &str = "    <title>Lockstep</title>\n";
 const RUNS: [(&str, &str); 3] = [
     (
         "A leader is cut off, and still takes a write. What becomes of it?",
-        "core/src/scenario/gallery/minority-leader.json",
+        "core/src/labs/raft/stories/minority-leader.json",
     ),
     (
         "Whoever holds a lock freezes, wakes up, and writes. Who stops it?",
-        "core/src/lab/locks/stories/lock-paused-client.json",
+        "core/src/labs/locks/stories/lock-paused-client.json",
     ),
     (
         "Ten messages were worked on fifty times. Why?",
-        "core/src/lab/brokers/stories/queue-fifty-runs.json",
+        "core/src/labs/brokers/stories/queue-fifty-runs.json",
     ),
 ];
 

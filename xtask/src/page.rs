@@ -43,7 +43,7 @@ pub(crate) fn build(panics: Panics) -> Result<()> {
         println!(
             "Next time it will be quicker. Meanwhile, in another terminal, the command line is\n\
              there in 2 min:\n\n    \
-             cargo lockstep log core/src/scenario/gallery/leader-crash.json\n"
+             cargo lockstep log core/src/labs/raft/stories/leader-crash.json\n"
         );
     }
     timed("tools for the page", tools::for_page)?;

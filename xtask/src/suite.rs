@@ -284,11 +284,11 @@ pub(crate) fn command_line() -> Result<()> {
 /// `--wild`; with each planted bug, one must. A run that fails is printed as a link.
 fn random_runs(extent: Extent) -> Result<()> {
     let seed = extent.first_seed().to_string();
-    let [fault_free, wild] = match extent {
+    let [sound, wild] = match extent {
         Extent::Sample => ["15000", "8000"],
         Extent::Whole { .. } => ["300000", "160000"],
     };
-    for options in [&["--seeds", fault_free][..], &["--wild", "--seeds", wild], &["--bug", "all"]] {
+    for options in [&["--seeds", sound][..], &["--wild", "--seeds", wild], &["--bug", "all"]] {
         let mut lockstep = command(target_folder()?.join("release/lockstep"))?;
         lockstep.args(["random", "--from", &seed]).args(options);
         shell::run_watched(&mut lockstep, is_finding)?;

@@ -1,12 +1,13 @@
 //! Published curves of failure detectors, drawn again by the detectors here.
 
-use crate::check::detector::DetectorMonitor;
-use crate::detector::bug::Bug;
-use crate::detector::message::Group;
-use crate::detector::node::Node;
-use crate::detector::opinion::Detector;
-use crate::lab::detectors::config::DetectorConfig;
-use crate::lab::raft::{LabConfig, OwnConfig};
+use crate::lab::LabConfig;
+use crate::labs::detectors::checks::DetectorMonitor;
+use crate::labs::detectors::config::DetectorConfig;
+use crate::labs::detectors::protocol::bug::Bug;
+use crate::labs::detectors::protocol::message::Group;
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::opinion::Detector;
+use crate::registry::OwnConfig;
 use crate::sim::choice::Choice;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;

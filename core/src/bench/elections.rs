@@ -7,7 +7,7 @@
 //! servers are down.
 
 use super::unwatched;
-use crate::lab::raft::LabConfig;
+use crate::lab::LabConfig;
 use crate::raft::server::Role;
 use crate::sim::choice::Choice;
 use crate::sim::network::LinkSettings;

@@ -9,12 +9,12 @@
 
 use std::rc::Rc;
 
-use crate::lock::command::{Action, Answer, Ask, Call, Patience};
-use crate::lock::effects::{Effects, Origin};
-use crate::lock::mode::Mode;
-use crate::lock::resolution::{Rules, Whose, resolve};
-use crate::lock::table::LockTable;
-use crate::lock::{Owner, Resource};
+use crate::labs::locks::protocol::command::{Action, Answer, Ask, Call, Patience};
+use crate::labs::locks::protocol::effects::{Effects, Origin};
+use crate::labs::locks::protocol::mode::Mode;
+use crate::labs::locks::protocol::resolution::{Rules, Whose, resolve};
+use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::locks::protocol::{Owner, Resource};
 use crate::sim::random::Luck;
 
 /// How many clients there are, in turn.

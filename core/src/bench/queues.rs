@@ -2,15 +2,16 @@
 //! costs where many wait, how even the ring is, and how much moves when a broker comes.
 
 use super::{take_steps, unwatched};
-use crate::broker::message::Order;
-use crate::broker::node::Node;
-use crate::broker::record::Draft;
-use crate::broker::ring::{Key, Placement, Ring, Table, hash};
+use crate::lab::LabConfig;
 use crate::lab::LabMonitor;
-use crate::lab::brokers::BrokerConfig;
 use crate::lab::machine::Machine;
-use crate::lab::raft::{LabConfig, OwnConfig};
+use crate::labs::brokers::BrokerConfig;
+use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::record::Draft;
+use crate::labs::brokers::protocol::ring::{Key, Placement, Ring, Table, hash};
 use crate::raft::Participant;
+use crate::registry::OwnConfig;
 use crate::sim::choice::Choice;
 use crate::sim::monitor::Monitor;
 use crate::sim::node_set::NodeSet;

@@ -5,7 +5,7 @@
 //! values: the command line says it in English, the page in the reader's language.
 
 use crate::encoding::NotText;
-use crate::lock::script::ScriptError;
+use crate::registry::ScriptError;
 
 /// Something wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]

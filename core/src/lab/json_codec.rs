@@ -4,15 +4,16 @@
 
 use serde_json::{Map, Value};
 
+use super::LabConfig;
 pub use super::about::Field;
 use super::machine::{Ask, Own};
-use super::raft::LabConfig;
-use super::{Lab, Names, Session, registry};
+use super::{Lab, Names, Session};
 use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::word::{instead, meant, shortened};
 use crate::format::{Must, Problem, Wrong};
+use crate::registry;
 use crate::sim::process::NodeId;
 
 /// What each lab says. Where a configuration is given, it is one of this lab.

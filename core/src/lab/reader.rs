@@ -1,7 +1,7 @@
 //! Reading a session: the events of any stretch of any branch, and the indexes of whole branches.
 
-use super::raft::view::{MessageKind, message_kind};
 use super::session::{Excess, MAX_STEPS, excess};
+use super::view::{MessageKind, message_kind};
 use super::{Event, LabMonitor, Session};
 use crate::lab::machine::Machine;
 use crate::raft::Participant;
@@ -18,7 +18,7 @@ pub struct EventReader(Reader<Participant<Machine>, LabMonitor>);
 
 impl EventReader {
     /// The run, as far as it has been read.
-    pub(super) const fn run(&self) -> &Run<Participant<Machine>, LabMonitor> {
+    pub(crate) const fn run(&self) -> &Run<Participant<Machine>, LabMonitor> {
         self.0.run()
     }
 
@@ -51,7 +51,7 @@ impl EventReader {
     }
 
     /// The events in which the messages were sent that may still arrive.
-    pub(super) fn sendings(&self) -> impl Iterator<Item = EventId> {
+    pub(crate) fn sendings(&self) -> impl Iterator<Item = EventId> {
         self.0.run().world.sendings()
     }
 
@@ -145,7 +145,7 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::raft::LabConfig;
+    use crate::lab::LabConfig;
 
     #[test]
     fn a_reader_tells_what_a_fresh_replay_does_but_keeps_no_second_copy_of_the_logs() {

@@ -11,6 +11,7 @@
 //! differ between servers while they apply one log is decided once, by the leader that takes the
 //! command, and written into the entry.
 
+pub use crate::compat::raft::setting::*;
 use crate::sim::bounds::Bounds;
 use crate::sim::numbers::of_place;
 

@@ -1,15 +1,16 @@
 //! Breakpoints: the [conditions](Condition) at which playing stops, as scenarios hold them.
 //!
-//! A file writes one as a [text](crate::lab::condition::text): `"leader"`, `"role_change n2"`,
+//! A file writes one as a [text](crate::analysis::condition::text): `"leader"`, `"role_change n2"`,
 //! `"leader is nobody for 500ms"`. A link writes what happens as two numbers, and any other
 //! condition as its text and its place. Numbers are never used again.
 
 use super::{Problem, Scenario, Unit, Wrong};
+use crate::analysis::condition::Condition;
+use crate::analysis::futures::Outcome;
+use crate::analysis::landmark::{Landmark, OwnLandmark};
 use crate::check::Check;
+pub use crate::compat::scenario::breakpoint::*;
 use crate::format::word::instead;
-use crate::lab::condition::Condition;
-use crate::lab::landmark::{Landmark, OwnLandmark};
-use crate::lab::odds::Outcome;
 use crate::lab::{Lab, Names};
 use crate::sim::process::NodeId;
 

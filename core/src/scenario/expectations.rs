@@ -8,9 +8,9 @@ use super::{Expected, Scenario};
 use crate::check::{Check, Verdict};
 use crate::lab::linearizability::BUDGET;
 use crate::lab::numbered::AnyBug;
-use crate::lab::registry::releases::{Change, RELEASES, Release};
 use crate::lab::session::CheckReport;
 use crate::lab::{Choice, Lab, Session};
+use crate::registry::releases::{Change, RELEASES, Release};
 use crate::sim::rules::Rules;
 
 /// Where a scenario comes from.

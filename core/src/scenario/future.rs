@@ -1,8 +1,8 @@
 //! A future as a scenario: beside the run that it parts from, in the form in which it is shared.
 
 use super::{Branch, Cursor, Scenario};
+use crate::analysis::futures::Future;
 use crate::lab::Session;
-use crate::lab::odds::Future;
 
 impl Scenario {
     /// What the current branch of a session follows from, up to its cursor, and nothing else.

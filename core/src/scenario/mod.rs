@@ -35,14 +35,16 @@ pub use question::{
 pub use report::{RunResult, event_json, result_json, untrue_json};
 pub use source::{Date, Source};
 
+pub use crate::compat::scenario::*;
 pub use crate::sim::rules::ENGINE_VERSION;
 
 pub use crate::format::{Kind, Position, Problem, Syntax, Unit, Wrong, text};
 
+use crate::analysis::condition::Condition;
 use crate::check::{Check, Verdict};
-use crate::lab::condition::Condition;
-use crate::lab::raft::bounds::check_choice;
-use crate::lab::raft::{LabConfig, Must};
+use crate::format::Must;
+use crate::lab::LabConfig;
+use crate::lab::config::bounds::check_choice;
 use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
 use crate::lab::{Choice, Session, Timed};
 use crate::sim::history::Record;

@@ -2,7 +2,7 @@
 //!
 //! An author asks with a caption. Either the run answers: then the question is a
 //! [query](crate::lab::query), and its author never writes the answer. Or the answers are written,
-//! with the right one among them. Or the run's [futures](crate::lab::odds) answer: from when on it
+//! with the right one among them. Or the run's [futures](crate::analysis::futures) answer: from when on it
 //! was to end so, and what can happen.
 
 use super::{Must, Problem, Unit, Wrong, check_length};
@@ -84,7 +84,7 @@ pub enum Answer {
         right: usize,
     },
     /// From when on the run was to end so: this condition is so at the caption. Its
-    /// [futures](crate::lab::odds) answer.
+    /// [futures](crate::analysis::futures) answer.
     Decided(String),
     /// What this query can answer from the caption on: futures answer.
     Possible(String),

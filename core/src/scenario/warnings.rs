@@ -4,8 +4,8 @@
 //! still opens, and the reader is warned.
 
 use super::{Answer, Caption, Problem, Scenario};
-use crate::lab::condition::scope::Scope;
-use crate::lab::condition::{Fact, Relation};
+use crate::analysis::condition::scope::Scope;
+use crate::analysis::condition::{Fact, Relation};
 
 impl Scenario {
     /// Returns the scope in which conditions on any of its branches are read.

@@ -7,6 +7,8 @@
 //! Beside it each node has a *steady* clock, which runs at the same rate and never jumps: what
 //! operating systems call monotonic. Who measures how long something takes asks that one.
 
+pub use crate::compat::sim::clock::*;
+
 /// The rate of a clock that runs true, in parts per million.
 pub const TRUE_RATE_PPM: u64 = 1_000_000;
 

@@ -1,9 +1,9 @@
 //! Nothing fails: the protocol by itself, in every variant.
 
-use lockstep_core::cache::node::NodeSettings;
-use lockstep_core::cache::placement::Placement;
-use lockstep_core::cache::setting::Features;
-use lockstep_core::cache::table::Interconnect;
+use lockstep_core::labs::cache::protocol::node::NodeSettings;
+use lockstep_core::labs::cache::protocol::placement::Placement;
+use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::table::Interconnect;
 
 use crate::bench::{Bench, SMALL, random_operation, shuffle_delays};
 use crate::rng::Rng;

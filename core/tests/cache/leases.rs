@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::node::{LinkLayer, NodeSettings};
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::placement::Placement;
-use lockstep_core::cache::setting::Features;
 use lockstep_core::check::Verdict;
-use lockstep_core::check::cache::CacheCheck;
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::node::{LinkLayer, NodeSettings};
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::placement::Placement;
+use lockstep_core::labs::cache::protocol::setting::Features;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;

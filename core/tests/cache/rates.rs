@@ -1,14 +1,14 @@
 //! Clocks that run at different rates, queues that are long, and cuts that only two nodes feel.
 
-use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::node::{LinkLayer, NodeSettings};
-use lockstep_core::cache::operation::{Operation, Outcome};
-use lockstep_core::cache::placement::Placement;
-use lockstep_core::cache::setting::{Features, Setting};
-use lockstep_core::cache::state::CacheState;
-use lockstep_core::cache::workload::{Pattern, Workload};
 use lockstep_core::check::Verdict;
-use lockstep_core::check::cache::CacheCheck;
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::node::{LinkLayer, NodeSettings};
+use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
+use lockstep_core::labs::cache::protocol::placement::Placement;
+use lockstep_core::labs::cache::protocol::setting::{Features, Setting};
+use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::cache::protocol::workload::{Pattern, Workload};
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;

@@ -1,13 +1,13 @@
 //! Verdicts on runs in which a node is lost at an awkward moment: each is played message by
 //! message, on links that all take five milliseconds.
 
-use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::node::NodeSettings;
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::placement::Placement;
-use lockstep_core::cache::setting::Features;
-use lockstep_core::check::cache::CacheCheck;
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::node::NodeSettings;
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::placement::Placement;
+use lockstep_core::labs::cache::protocol::setting::Features;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;

@@ -1,7 +1,7 @@
 //! Every planted bug of the plain protocol is found, by a shortest way.
 
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::check::cache::exhaustive::{Channels, Violation, explore};
+use lockstep_core::labs::cache::checks::exhaustive::{Channels, Violation, explore};
+use lockstep_core::labs::cache::protocol::bug::Bug;
 
 use super::{PLENTY, cache_bugs, model, with_swap};
 

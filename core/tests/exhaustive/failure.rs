@@ -3,9 +3,9 @@
 //!
 //! Three caches are searched by `lockstep bench`.
 
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::setting::Features;
-use lockstep_core::check::cache::exhaustive::{Model, Violation};
+use lockstep_core::labs::cache::checks::exhaustive::{Model, Violation};
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::setting::Features;
 
 use super::{assert_right, found};
 

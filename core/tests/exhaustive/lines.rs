@@ -1,8 +1,8 @@
 //! Two lines in each other's way: nothing goes wrong in any interleaving, and every bug is found.
 
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::setting::Features;
-use lockstep_core::check::cache::exhaustive::{Model, Violation};
+use lockstep_core::labs::cache::checks::exhaustive::{Model, Violation};
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::setting::Features;
 
 use super::{assert_right, found};
 

@@ -12,11 +12,11 @@ mod failure;
 mod lines;
 mod primer;
 
-use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::bug::Bug;
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::setting::Features;
-use lockstep_core::check::cache::exhaustive::{Channels, Model, Report, Violation, explore};
+use lockstep_core::labs::cache::checks::exhaustive::{Channels, Model, Report, Violation, explore};
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::setting::Features;
 
 /// More states than any of these searches has.
 const PLENTY: u32 = 5_000_000;

@@ -9,12 +9,12 @@
 //! processor that waits for one answer asks for nothing else, so what it would find in a state in
 //! which it waits is never carried out: a stall counts as reached with the state, a hit does not.
 
-use lockstep_core::cache::event::{CacheEvent, DirectoryEvent};
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::{
+use lockstep_core::labs::cache::checks::exhaustive::{Cells, Channels, Violation, explore};
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::{
     Cell, Variant, cache_cell, cache_cell_is_reached, directory_cell, directory_cell_is_reached,
 };
-use lockstep_core::check::cache::exhaustive::{Cells, Channels, Violation, explore};
 
 use super::{PLENTY, model};
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::lock::command::Cause;
-use lockstep_core::lock::journal::{Happening, What};
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::table::LockTable;
-use lockstep_core::lock::{Owner, Place, Token};
+use lockstep_core::labs::locks::protocol::command::Cause;
+use lockstep_core::labs::locks::protocol::journal::{Happening, What};
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::table::LockTable;
+use lockstep_core::labs::locks::protocol::{Owner, Place, Token};
 use petgraph::algo::is_cyclic_directed;
 use petgraph::graphmap::DiGraphMap;
 

@@ -3,15 +3,17 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::bug::Bugs;
-use lockstep_core::lock::command::{Action, Answer, Ask, Call, Command, Patience, Refusal};
-use lockstep_core::lock::effects::{Effects, Origin};
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::policy::Policy;
-use lockstep_core::lock::resolution::{Rules, Whose, resolve};
-use lockstep_core::lock::setting::Directives;
-use lockstep_core::lock::table::LockTable;
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::bug::Bugs;
+use lockstep_core::labs::locks::protocol::command::{
+    Action, Answer, Ask, Call, Command, Patience, Refusal,
+};
+use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::policy::Policy;
+use lockstep_core::labs::locks::protocol::resolution::{Rules, Whose, resolve};
+use lockstep_core::labs::locks::protocol::setting::Directives;
+use lockstep_core::labs::locks::protocol::table::LockTable;
 
 use crate::rng::Rng;
 

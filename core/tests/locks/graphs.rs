@@ -3,13 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::bug::{Bug, Bugs};
-use lockstep_core::lock::command::Action;
-use lockstep_core::lock::graph::{Sight, cycle_within, edge, is_on_cycle, knots, reaches};
-use lockstep_core::lock::policy::{Policy, Victim};
-use lockstep_core::lock::resolution::{Resolution, Rules, Whose, resolve};
-use lockstep_core::lock::table::LockTable;
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
+use lockstep_core::labs::locks::protocol::command::Action;
+use lockstep_core::labs::locks::protocol::graph::{
+    Sight, cycle_within, edge, is_on_cycle, knots, reaches,
+};
+use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
+use lockstep_core::labs::locks::protocol::resolution::{Resolution, Rules, Whose, resolve};
+use lockstep_core::labs::locks::protocol::table::LockTable;
 use petgraph::algo::{has_path_connecting, tarjan_scc};
 use petgraph::graphmap::DiGraphMap;
 

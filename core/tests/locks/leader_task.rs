@@ -1,15 +1,15 @@
 //! The steward: what it proposes, when, and how often.
 
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::bug::{Bug, Bugs};
-use lockstep_core::lock::command::{Action, Ask, Call, Cause, Command, Patience};
-use lockstep_core::lock::effects::{Effects, Origin};
-use lockstep_core::lock::leader_task::{Duties, LeaderTask};
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::note::Note;
-use lockstep_core::lock::policy::Policy;
-use lockstep_core::lock::setting::{Features, Setting};
-use lockstep_core::lock::table::LockTable;
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
+use lockstep_core::labs::locks::protocol::command::{Action, Ask, Call, Cause, Command, Patience};
+use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
+use lockstep_core::labs::locks::protocol::leader_task::{Duties, LeaderTask};
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::note::Note;
+use lockstep_core::labs::locks::protocol::policy::Policy;
+use lockstep_core::labs::locks::protocol::setting::{Features, Setting};
+use lockstep_core::labs::locks::protocol::table::LockTable;
 
 /// A table, its leader's steward, and the time.
 struct Office {

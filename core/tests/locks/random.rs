@@ -1,8 +1,8 @@
 //! Random commands under each policy, judged by the auditor.
 
-use lockstep_core::lock::bug::{Bug, Bugs};
-use lockstep_core::lock::policy::{Policy, Victim};
-use lockstep_core::lock::resolution::{Rules, Whose};
+use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
+use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
+use lockstep_core::labs::locks::protocol::resolution::{Rules, Whose};
 
 use crate::auditor::{Auditor, has_cycle};
 use crate::clients::Clients;

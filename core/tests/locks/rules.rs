@@ -1,10 +1,10 @@
 //! The rules of the table, one a test: locks, queues, tokens.
 
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::bug::Bug;
-use lockstep_core::lock::command::{Action, Answer, Ask, Refusal};
-use lockstep_core::lock::effects::Origin;
-use lockstep_core::lock::mode::Mode::{Exclusive, Shared};
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::bug::Bug;
+use lockstep_core::labs::locks::protocol::command::{Action, Answer, Ask, Refusal};
+use lockstep_core::labs::locks::protocol::effects::Origin;
+use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
 
 use crate::scene::{acquire, exclusive, queued, refused, released, scene, shared};
 
@@ -272,7 +272,7 @@ fn asking_for_the_graph_changes_nothing() {
 #[test]
 fn a_call_of_nobody_does_nothing() {
     let mut scene = scene();
-    let call = lockstep_core::lock::command::Call {
+    let call = lockstep_core::labs::locks::protocol::command::Call {
         session: 1,
         transaction: 1,
         attempt: 1,

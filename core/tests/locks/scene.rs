@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockstep_core::lock::bug::{Bug, Bugs};
-use lockstep_core::lock::command::{Action, Answer, Ask, Call, Cause, Command, Patience, Refusal};
-use lockstep_core::lock::effects::{Effects, Origin};
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::policy::Policy;
-use lockstep_core::lock::setting::Directives;
-use lockstep_core::lock::table::LockTable;
-use lockstep_core::lock::{Owner, Token};
+use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
+use lockstep_core::labs::locks::protocol::command::{
+    Action, Answer, Ask, Call, Cause, Command, Patience, Refusal,
+};
+use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::policy::Policy;
+use lockstep_core::labs::locks::protocol::setting::Directives;
+use lockstep_core::labs::locks::protocol::table::LockTable;
+use lockstep_core::labs::locks::protocol::{Owner, Token};
 
 /// A table, and how it is spoken to.
 pub(crate) struct Scene {

@@ -1,9 +1,9 @@
 //! The rules of the table, one a test: sessions, transactions, aborts, prevention.
 
-use lockstep_core::lock::Owner;
-use lockstep_core::lock::command::{Answer, Ask, Cause, Refusal};
-use lockstep_core::lock::mode::Mode::{Exclusive, Shared};
-use lockstep_core::lock::policy::Policy;
+use lockstep_core::labs::locks::protocol::Owner;
+use lockstep_core::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal};
+use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
+use lockstep_core::labs::locks::protocol::policy::Policy;
 
 use crate::scene::{
     aborted, acquire, exclusive, queued, refused, released, scene, scene_under, shared,
@@ -165,7 +165,7 @@ fn an_abort_for_an_earlier_wait_is_void() {
     scene.x(1, "b");
     scene.x(2, "a");
     let request = scene.request(2);
-    let action = lockstep_core::lock::command::Action::Abort {
+    let action = lockstep_core::labs::locks::protocol::command::Action::Abort {
         owner: Owner(2),
         request: request - 1,
         claimed: true,

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lock::Resource;
-use lockstep_core::lock::bug::{Bug, Bugs};
-use lockstep_core::lock::client::link::Group;
-use lockstep_core::lock::client::{Client, ClientSettings, Tally};
-use lockstep_core::lock::collector::{Collector, CollectorSettings};
-use lockstep_core::lock::leader_task::LeaderTask;
-use lockstep_core::lock::party::Party;
-use lockstep_core::lock::payload::Order;
-use lockstep_core::lock::setting::Features;
-use lockstep_core::lock::table::LockTable;
-use lockstep_core::lock::vault::{Shelf, Vault};
+use lockstep_core::labs::locks::protocol::Resource;
+use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
+use lockstep_core::labs::locks::protocol::client::link::Group;
+use lockstep_core::labs::locks::protocol::client::{Client, ClientSettings, Tally};
+use lockstep_core::labs::locks::protocol::collector::{Collector, CollectorSettings};
+use lockstep_core::labs::locks::protocol::leader_task::LeaderTask;
+use lockstep_core::labs::locks::protocol::party::Party;
+use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::table::LockTable;
+use lockstep_core::labs::locks::protocol::vault::{Shelf, Vault};
 use lockstep_core::raft::Participant;
 use lockstep_core::raft::server::{Durable, Server, Settings};
 use lockstep_core::raft::setting::Features as RaftFeatures;

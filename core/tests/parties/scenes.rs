@@ -1,12 +1,12 @@
 //! Scenes of a few clients that have something to do.
 
-use lockstep_core::lock::bug::Bug;
-use lockstep_core::lock::client::Doing;
-use lockstep_core::lock::client::transaction::Why;
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::policy::Policy;
-use lockstep_core::lock::setting::Features;
-use lockstep_core::lock::vault::Shelf;
+use lockstep_core::labs::locks::protocol::bug::Bug;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::policy::Policy;
+use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::vault::Shelf;
 use lockstep_core::sim::choice::Choice;
 
 use crate::bench::{Bench, MS, Plan, SECOND};

@@ -1,12 +1,12 @@
 //! Clients under load while nodes crash and sleep and messages are lost: whatever happens, nobody
 //! loses an update, and everybody gets on.
 
-use lockstep_core::lock::bug::Bug;
-use lockstep_core::lock::client::Doing;
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::policy::Policy;
-use lockstep_core::lock::setting::Features;
-use lockstep_core::lock::vault::Accessed;
+use lockstep_core::labs::locks::protocol::bug::Bug;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::policy::Policy;
+use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::vault::Accessed;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;

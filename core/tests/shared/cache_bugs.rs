@@ -1,6 +1,6 @@
 //! Which of the cache's bugs the tests of its plain protocol must find.
 
-use lockstep_core::cache::bug::Bug;
+use lockstep_core::labs::cache::protocol::bug::Bug;
 
 /// Bugs that show only where there are leases.
 const OF_LEASES: [Bug; 5] = [

@@ -4,9 +4,11 @@
 //! builds it there too. So that this works for old revisions, it uses little of the core: scenario
 //! files, a run's steps, the drawing of random runs, and a few functions of `core/src/bench.rs`.
 
+#![allow(deprecated, reason = "old revisions have only the released names")]
+
 use lockstep_core::bench;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::weather::{Demand, draw};
 use lockstep_core::raft::setting::Features;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
@@ -78,7 +80,7 @@ fn random(lab: &str, runs: u32) -> Option<Done> {
     let mut all = Done { steps: 0, digest: 0 };
     for seed in 0..runs.into() {
         let drawn = draw(seed, demand);
-        std::hint::black_box(drawn.violation());
+        std::hint::black_box(drawn.conviction());
         all.steps += drawn.run.world.steps();
         all.digest ^= drawn.run.world.digest().value();
     }

@@ -9,7 +9,7 @@
 //! each step did. Pure: what is seen and the time decide what is said.
 
 use lockstep_core::check::{Check, LaneState, Verdict};
-use lockstep_core::lab::raft::view::{RoleView, ServerView};
+use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
 
 use crate::labs::page;

@@ -1,7 +1,7 @@
 //! Two branches side by side in time: the other one's diagram with that of the current one, the
 //! first difference marked on both, and in words.
 
-use lockstep_core::lab::compare::Finding;
+use lockstep_core::analysis::compare::Finding;
 use yew::prelude::*;
 
 use crate::branches::view::button;

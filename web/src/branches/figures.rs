@@ -1,7 +1,7 @@
 //! The figures of two branches beside each other, both at the cursor's moment.
 
+use lockstep_core::lab::LabView;
 use lockstep_core::lab::Session;
-use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::lab::times::Times;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;

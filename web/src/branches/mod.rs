@@ -18,8 +18,8 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
+use lockstep_core::analysis::compare::{Comparison, Finding};
 use lockstep_core::check::Check;
-use lockstep_core::lab::compare::{Comparison, Finding};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::{Expected, Scenario};
 

@@ -1,6 +1,6 @@
 //! What an action does to names, notes and comparisons.
 
-use lockstep_core::lab::compare::Finding;
+use lockstep_core::analysis::compare::Finding;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::{Caption, LONGEST_NAME, rehomed};
 use lockstep_core::sim::run::Goal;

@@ -1,6 +1,6 @@
 //! Branches, notes, and comparisons in words.
 
-use lockstep_core::lab::compare::Side;
+use lockstep_core::analysis::compare::Side;
 use lockstep_core::lab::{Event, Names, What};
 use lockstep_core::sim::network::MessageId;
 
@@ -193,7 +193,7 @@ fn differing(sides: &[Side; 2], time_us: u64) -> [&[Event]; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::compare::Finding;
+    use lockstep_core::analysis::compare::Finding;
     use lockstep_core::scenario::Scenario;
     use lockstep_core::sim::run::Goal;
 

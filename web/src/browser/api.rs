@@ -21,7 +21,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lockstep_core::lab::raft::view::{LabView, OperationView};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::OperationView;
 use serde::Serialize;
 use wasm_bindgen::prelude::{Closure, JsValue};
 use yew::Callback;

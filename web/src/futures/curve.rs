@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use lockstep_core::lab::odds::Share;
+use lockstep_core::analysis::futures::Share;
 use lockstep_core::sim::time::Window;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! How the three questions are asked: by a button beside what has happened, or in a form.
 
+use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::faults::Family;
-use lockstep_core::lab::odds::Outcome;
 use lockstep_core::lab::query::Subject;
 use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;

@@ -24,9 +24,9 @@ pub(crate) mod told;
 pub(crate) mod update;
 pub(crate) mod words;
 
-use lockstep_core::lab::condition::Condition;
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::analysis::futures::{Decision, Future, Kind, Outcome, Tally};
 use lockstep_core::lab::faults::{Families, Family};
-use lockstep_core::lab::odds::{Decision, Future, Kind, Outcome, Tally};
 use lockstep_core::lab::{Event, Session, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;

@@ -1,7 +1,7 @@
 //! Futures in the side panel: one of three questions, and then its answer in the place of its form.
 
+use lockstep_core::analysis::futures::{Found, Kind};
 use lockstep_core::lab::Timed;
-use lockstep_core::lab::odds::{Found, Kind};
 use yew::prelude::*;
 
 use crate::futures::form::{button, form};

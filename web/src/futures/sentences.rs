@@ -3,11 +3,11 @@
 //! Futures are those of this model, with its delays and losses. So a sentence counts them, and
 //! never speaks of causes, probabilities or proofs.
 
-use lockstep_core::lab::condition::Occasion;
-use lockstep_core::lab::odds::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
-use lockstep_core::lab::raft::electable::Support;
-use lockstep_core::lab::raft::view::{message_fields, message_kind};
+use lockstep_core::analysis::condition::Occasion;
+use lockstep_core::analysis::futures::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
+use lockstep_core::lab::view::{message_fields, message_kind};
 use lockstep_core::lab::{Choice, Event, Names, Session, What};
+use lockstep_core::labs::raft::electable::Support;
 
 use crate::futures::shares::{candidates, support};
 use crate::futures::words::FutureWord;

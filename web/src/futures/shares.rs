@@ -1,9 +1,9 @@
 //! What can happen from here: each answer with its share of futures, as a list and in the nodes.
 
+use lockstep_core::analysis::futures::{Answered, Share};
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::odds::{Answered, Share};
 use lockstep_core::lab::query::{Answers, topic};
-use lockstep_core::lab::raft::electable::Support;
+use lockstep_core::labs::raft::electable::Support;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Futures without a browser: what a person asks, what the clerk finds, and where a press leads.
 
+use lockstep_core::analysis::futures::{Kind, Outcome};
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::Family;
-use lockstep_core::lab::odds::{Kind, Outcome};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;

@@ -1,6 +1,6 @@
 //! Futures in a story: the reader guesses first, and then sees the curve or the shares.
 
-use lockstep_core::lab::odds::Chance;
+use lockstep_core::analysis::futures::Chance;
 use lockstep_core::lab::query::topic;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Window;

@@ -1,7 +1,7 @@
 //! What an action does to a question about futures.
 
+use lockstep_core::analysis::futures::{Future, Outcome};
 use lockstep_core::lab::Session;
-use lockstep_core::lab::odds::{Future, Outcome};
 use lockstep_core::scenario::{Answer, Cursor, Scenario};
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 

@@ -1,7 +1,7 @@
 //! The fixed texts of futures.
 
+use lockstep_core::analysis::futures::Kind;
 use lockstep_core::lab::faults::Family;
-use lockstep_core::lab::odds::Kind;
 
 use crate::futures::Mode;
 use crate::words::{Language, choose, say};

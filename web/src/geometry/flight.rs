@@ -1,6 +1,7 @@
 //! Where messages are on their way.
 
-use lockstep_core::lab::raft::view::{LabView, MessageView};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::MessageView;
 use lockstep_core::sim::network::MessageId;
 
 use crate::geometry::{Layout, Point};

@@ -24,7 +24,7 @@ use crate::geometry::lane::shifted;
 use crate::geometry::rows::{in_a_row, rows};
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::raft::view::MessageView;
+use lockstep_core::lab::view::MessageView;
 
 use crate::words::number::{real, whole};
 

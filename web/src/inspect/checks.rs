@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::check::linearizability::Verdict as Linearizability;
 use lockstep_core::check::{Check, Failure, Verdict};
 use lockstep_core::lab::Names;
-use lockstep_core::lab::odds::Outcome;
 use lockstep_core::lab::session::CheckReport;
 use yew::prelude::*;
 

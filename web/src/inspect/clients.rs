@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
+use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::odds::Outcome;
-use lockstep_core::lab::raft::operation_outcome::{Milestone, OperationOutcome};
-use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::labs::raft::operation_outcome::{Milestone, OperationOutcome};
 use lockstep_core::sim::time::Window;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! All logs side by side: a row for each server, a column for each index.
 
-use lockstep_core::lab::raft::view::LabView;
+use lockstep_core::lab::LabView;
 use yew::prelude::*;
 
 use crate::inspect::Action;

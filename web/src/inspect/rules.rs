@@ -1,8 +1,8 @@
 //! The rules beside the run: which just fired, where each fires next, and the code of each.
 
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::Rule;
-use lockstep_core::lab::raft::rules::Part;
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::lab::cluster::Rule;
+use lockstep_core::lab::cluster::rules::Part;
 use yew::prelude::*;
 
 use crate::inspect::Action;

@@ -1,11 +1,11 @@
 //! What is selected, inside out: a server, a client or a message.
 
+use lockstep_core::analysis::timeline_data::Arrow;
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::raft::view::{
-    ClientView, Countdown, LabView, MessageView, PeerView, ReadView, RoleView, ServerView,
-    SessionView,
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{
+    ClientView, Countdown, MessageView, PeerView, ReadView, RoleView, ServerView, SessionView,
 };
-use lockstep_core::lab::timeline_data::Arrow;
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;

@@ -5,7 +5,8 @@
 //! core's own choice. The core would note and ignore a senseless one; the page says so beforehand.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::view::{LabView, OwnView, RoleView, ServerView};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{OwnView, RoleView, ServerView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 

@@ -3,7 +3,7 @@
 //! Pure: where a pointer is comes in as a place of the drawing, and what it means is decided from
 //! the layout and from what is drawn.
 
-use lockstep_core::lab::raft::view::LabView;
+use lockstep_core::lab::LabView;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::LONGEST_RUN_US;

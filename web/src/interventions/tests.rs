@@ -1,6 +1,6 @@
 //! What hands do to a run, without a browser: on the whole page.
 
-use lockstep_core::lab::raft::view::MessageView;
+use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;

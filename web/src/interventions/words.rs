@@ -2,7 +2,7 @@
 //! letting go on the stage would come to.
 
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::Field;
+use lockstep_core::lab::config::Field;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 

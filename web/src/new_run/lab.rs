@@ -1,6 +1,7 @@
 //! How a new run of one lab is set up.
 
-use lockstep_core::lab::raft::{Field, LabConfig};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::{Lab, Session};
 use yew::prelude::*;
 
@@ -9,7 +10,7 @@ use crate::table::{Own, Table};
 use crate::ui::Page;
 use crate::ui::form::{Blank, Fault};
 use crate::words::Language;
-use lockstep_core::lab::raft::advice::Warning;
+use lockstep_core::labs::raft::advice::Warning;
 
 /// What the parts of the form share.
 #[derive(Debug)]

@@ -12,11 +12,12 @@ pub(crate) mod words;
 use std::any::Any;
 use std::fmt::Debug;
 
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::{Field, Preset};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::raft::advice::{Warning, warnings};
-use lockstep_core::lab::raft::{Field, LabConfig, Preset};
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Lab, Session, Timed};
+use lockstep_core::labs::raft::advice::{Warning, warnings};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::{Features, Setting};
 use lockstep_core::scenario::Scenario;
@@ -376,8 +377,9 @@ const fn lower_end(field: Field) -> Option<Field> {
 mod tests {
     use super::*;
     use crate::labs::locks::form::LockForm;
+    use lockstep_core::labs::cache::protocol as cache;
+    use lockstep_core::labs::locks::protocol as lock;
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::{cache, lock};
 
     fn set(new_run: &mut NewRun, field: Field, text: &str) {
         let place = Field::ALL.iter().position(|other| *other == field).expect("a field");

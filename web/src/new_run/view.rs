@@ -1,11 +1,12 @@
 //! The form of a new run: every number of the lab, with its unit, its bounds, what it does, and
 //! what is wrong or unwise about it.
 
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::raft::advice::Warning;
-use lockstep_core::lab::raft::planted::Area;
-use lockstep_core::lab::raft::{Field, LabConfig};
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::raft::advice::Warning;
+use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Features;
 use lockstep_core::sim::bounds::Bounds;

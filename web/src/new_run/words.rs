@@ -1,7 +1,7 @@
 //! What is said in the form of a new run: what each number does, and what is unwise.
 
-use lockstep_core::lab::raft::Field;
-use lockstep_core::lab::raft::advice::Warning;
+use lockstep_core::lab::config::Field;
+use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::sim::network::Transport;
 
 use crate::ui::form::Measure;

@@ -16,9 +16,9 @@ pub(crate) mod words;
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::planted::GUESSED;
+use lockstep_core::labs::raft::planted::GUESSED;
 use lockstep_core::scenario::Scenario;
 
 use crate::table::Table;

@@ -5,7 +5,7 @@
 //! paints the lanes of the timeline. A transaction can be followed: all that belongs to it stays
 //! lit, and the rest is dimmed.
 
-use lockstep_core::lab::registry::OwnLandmark;
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::transaction::Transaction;
 

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use lockstep_core::check::linearizability::{Verdict, Violation};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge};
-use lockstep_core::lab::raft::view::OperationView;
+use lockstep_core::lab::view::OperationView;
 use lockstep_core::lab::{NodeName, Session};
 
 /// How many steps a slice of the judgement takes: a few milliseconds of work.
@@ -167,7 +167,7 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::raft::LabConfig;
+    use lockstep_core::lab::LabConfig;
     use lockstep_core::lab::{Choice, Session};
     use lockstep_core::raft::store::Operation;
     use lockstep_core::scenario::gallery::Story;

@@ -2,8 +2,8 @@
 
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
-use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
 
 use crate::run::Reason;
 use crate::run::history::Judged;

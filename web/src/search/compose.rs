@@ -1,8 +1,8 @@
 //! The form in which a condition is put together: what, how it stands to which answer, for how long
 //! and how often. Whatever is chosen is a whole condition at any time, and is read aloud.
 
-use lockstep_core::lab::condition::scope::Scope;
-use lockstep_core::lab::condition::{Condition, Fact, MAX_TIMES, Occasion, Relation};
+use lockstep_core::analysis::condition::scope::Scope;
+use lockstep_core::analysis::condition::{Condition, Fact, MAX_TIMES, Occasion, Relation};
 use lockstep_core::lab::query::{Subject, Subjects, Topic, topics};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US};

@@ -1,6 +1,6 @@
 //! Which events the list shows: of which node, of which kind, with which text.
 
-use lockstep_core::lab::raft::view::message_fields;
+use lockstep_core::lab::view::message_fields;
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::raft::note::Topic;
 use lockstep_core::sim::process::NodeId;
@@ -162,7 +162,7 @@ impl Sieve<'_> {
 mod tests {
     use super::*;
     use crate::search::target::breakpoints;
-    use lockstep_core::lab::landmark::Landmark;
+    use lockstep_core::analysis::landmark::Landmark;
     use lockstep_core::scenario::gallery::{CacheStory, Story};
     use lockstep_core::sim::run::Goal;
 

@@ -1,8 +1,8 @@
 //! A transaction that is followed: its messages up to the cursor, in order, each with when it was
 //! sent and when it arrived. They are those of the timeline, read off the run's events.
 
-use lockstep_core::lab::timeline_data::{Arrow, End, TimelineData};
-use lockstep_core::lab::trail::trail;
+use lockstep_core::analysis::timeline_data::{Arrow, End, TimelineData};
+use lockstep_core::analysis::trail::trail;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@
 //! where it begins, in chunks, until it is full; following the cursor it grows forwards and lets go
 //! of what is old. The run is read a little in each frame.
 
-use lockstep_core::lab::walk::{Pace, Walk};
+use lockstep_core::analysis::walk::{Pace, Walk};
 use lockstep_core::lab::{Event, Names, Session};
 
 use crate::search::Filter;

@@ -31,12 +31,13 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
-use lockstep_core::lab::causality::{Clocks, Cone};
-use lockstep_core::lab::condition::{self, Condition};
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::operation_outcome::{OperationOutcome, Trace};
-use lockstep_core::lab::why::{Inquiry, Reason};
+use lockstep_core::analysis::causality::{Clocks, Cone};
+use lockstep_core::analysis::condition;
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::analysis::why::{Inquiry, Reason};
 use lockstep_core::lab::{Event, Session};
+use lockstep_core::labs::raft::operation_outcome::{OperationOutcome, Trace};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 

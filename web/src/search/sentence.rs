@@ -1,6 +1,6 @@
 //! Conditions, read aloud: "nobody leads for 500 ms", "commit, for the 3rd time".
 
-use lockstep_core::lab::condition::{Condition, Fact, Occasion, Relation};
+use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::query::NOBODY;
 use lockstep_core::lab::{Lab, Names};
 
@@ -73,7 +73,7 @@ const fn ordinal(count: u32) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::raft::LabConfig;
+    use lockstep_core::lab::LabConfig;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! What can be gone to: by the step buttons, and by playing, which stops at breakpoints.
 
+use lockstep_core::analysis::landmark::{Landmark, OwnLandmark};
 use lockstep_core::check::Check;
-use lockstep_core::lab::landmark::{Landmark, OwnLandmark};
 use lockstep_core::lab::{Lab, Names};
 use lockstep_core::sim::process::NodeId;
 

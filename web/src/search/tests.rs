@@ -1,9 +1,9 @@
 //! Searching a run without a browser: on the whole page.
 
+use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::Rule;
+use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::{Event, What};
 use lockstep_core::raft::note::Note;
 use lockstep_core::scenario::gallery::Story;

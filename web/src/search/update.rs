@@ -6,14 +6,15 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::causality::{Clocks, Cone};
-use lockstep_core::lab::condition::Condition;
-use lockstep_core::lab::condition::search::{self as seeker, Found, Progress};
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::operation_outcome::Trace;
-use lockstep_core::lab::timeline_data::TimelineData;
-use lockstep_core::lab::why::Inquiry;
+use lockstep_core::analysis::causality::{Clocks, Cone};
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::analysis::condition::search as seeker;
+use lockstep_core::analysis::condition::search::{Found, Progress};
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::analysis::timeline_data::TimelineData;
+use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::{Event, Session};
+use lockstep_core::labs::raft::operation_outcome::Trace;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;

@@ -1,7 +1,7 @@
 //! The step buttons, which go to the next commit, say, and the breakpoints.
 
+use lockstep_core::analysis::condition::Condition;
 use lockstep_core::check::{Check, Kind};
-use lockstep_core::lab::condition::Condition;
 use yew::prelude::*;
 
 use crate::run::Run;

@@ -1,9 +1,9 @@
 //! The selected event: what led to it, and what it can have led to.
 
-use lockstep_core::lab::causality::{MAX_NODES, Stamp};
-use lockstep_core::lab::raft::rules::section_of;
-use lockstep_core::lab::silence::Silence;
-use lockstep_core::lab::why::{Chain, Link};
+use lockstep_core::analysis::causality::{MAX_NODES, Stamp};
+use lockstep_core::analysis::silence::Silence;
+use lockstep_core::analysis::why::{Chain, Link};
+use lockstep_core::lab::cluster::rules::section_of;
 use lockstep_core::lab::{Event, Names};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;

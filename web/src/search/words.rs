@@ -1,9 +1,9 @@
 //! Words for what a person looks for: steps to something, breakpoints, filters, reasons.
 
-use lockstep_core::lab::causality::Counts;
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::raft::view::message_kind;
-use lockstep_core::lab::silence::{Awaited, Hindrance, Obstacle, Silence};
+use lockstep_core::analysis::causality::Counts;
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::analysis::silence::{Awaited, Hindrance, Obstacle, Silence};
+use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::sim::process::NodeId;
 

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::raft::view::{ClientView, LabView, OutcomeView, stored_by};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{ClientView, OutcomeView, stored_by};
 use yew::prelude::*;
 
 use crate::geometry::{Layout, Point};

@@ -3,7 +3,8 @@
 //! An element for each of hundreds of messages costs the browser more than the run does. Together
 //! they are a few paths, and which of them is under a pointer is computed.
 
-use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{MessageKind, MessageView};
 
 use crate::geometry::flight::share;
 use crate::geometry::{Lane, Layout};

@@ -4,8 +4,8 @@
 //! in either direction. Where a client reaches both sides, or no straight line has room between
 //! them, each link that is cut has a mark of its own instead.
 
+use lockstep_core::lab::LabView;
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::view::LabView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::geometry::{Area, Lane, Layout, Point, RING_GAP};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::MessageName;
-use lockstep_core::lab::raft::view::{MessageKind, MessageView};
+use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::sim::network::MessageId;
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! A server on the stage: its role, its term, its timer, its votes and its log.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::raft::view::{EntryContent, LabView, RoleView, ServerView, Standing};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{EntryContent, RoleView, ServerView, Standing};
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;

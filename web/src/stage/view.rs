@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::Names;
-use lockstep_core::lab::raft::view::{ClientView, MessageView, ServerView, Standing};
+use lockstep_core::lab::view::{ClientView, MessageView, ServerView, Standing};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

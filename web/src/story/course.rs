@@ -4,8 +4,8 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::raft::view::{OperationView, OutcomeView};
 use lockstep_core::lab::session::Lane;
+use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::history::Band;
 use lockstep_core::sim::order::arrange;

@@ -1,6 +1,6 @@
 //! How fast a story goes from one step to the next.
 
-use lockstep_core::lab::raft::view::message_kind;
+use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::raft::participant::Timer;
 

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::timeline_data::Bar;
+use lockstep_core::analysis::timeline_data::Bar;
 use lockstep_core::sim::time::Window;
 
 use crate::run::Selection;

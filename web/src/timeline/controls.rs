@@ -2,7 +2,7 @@
 //!
 //! The switches are the legend, too: each carries the shape of what it shows.
 
-use lockstep_core::lab::raft::view::MessageKind;
+use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
 use crate::run::{Run, Selection};

@@ -1,6 +1,6 @@
 //! Which messages are drawn.
 
-use lockstep_core::lab::timeline_data::Arrow;
+use lockstep_core::analysis::timeline_data::Arrow;
 
 use crate::ui::kinds::Group;
 

@@ -1,7 +1,7 @@
 //! What is under the pointer.
 
+use lockstep_core::analysis::timeline_data::TimelineData;
 use lockstep_core::lab::Session;
-use lockstep_core::lab::timeline_data::TimelineData;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 

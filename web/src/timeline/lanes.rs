@@ -4,10 +4,10 @@
 //! what is too short to be seen is leapt over by binary search, so that painting costs no more than
 //! there are pixels.
 
+use lockstep_core::analysis::timeline_data::Bar;
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::raft::view::OutcomeView;
 use lockstep_core::lab::session::Lane;
-use lockstep_core::lab::timeline_data::Bar;
+use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::sim::density::Density;
 use lockstep_core::sim::history::Band;
 use lockstep_core::sim::process::NodeId;

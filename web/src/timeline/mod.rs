@@ -3,7 +3,7 @@
 //! Its state and what can happen to it are here, what that does in `update`, the card's parts in
 //! `view` and `controls`, what they say in `words`. All else is computed without a browser and
 //! knows no Yew: an [`Input`] goes in (the run, what stands out, and a
-//! [`TimelineData`](lockstep_core::lab::timeline_data::TimelineData) of messages), and a [`Picture`] comes out: some tens
+//! [`TimelineData`](lockstep_core::analysis::timeline_data::TimelineData) of messages), and a [`Picture`] comes out: some tens
 //! of SVG paths, however much there is to see. An export writes it as a file; the page draws the
 //! same paths, and keeps those that stay as they are ([`Kept`]).
 //!
@@ -35,9 +35,9 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
+use lockstep_core::analysis::causality::Cone;
+use lockstep_core::analysis::timeline_data::Arrow;
 use lockstep_core::lab::Event;
-use lockstep_core::lab::causality::Cone;
-use lockstep_core::lab::timeline_data::Arrow;
 use lockstep_core::sim::time::Window;
 
 pub use crate::timeline::filter::Filter;

@@ -5,9 +5,9 @@
 //! Where the selected event's causes and effects are to stand out, each event has an [`Emphasis`]:
 //! what differs in it lies on paths of its own.
 
+use lockstep_core::analysis::causality::{Cone, Relation};
+use lockstep_core::analysis::timeline_data::{Arrow, Dot, DotKind, End, TimelineData};
 use lockstep_core::lab::Session;
-use lockstep_core::lab::causality::{Cone, Relation};
-use lockstep_core::lab::timeline_data::{Arrow, Dot, DotKind, End, TimelineData};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;

@@ -1,8 +1,8 @@
 //! What a picture must be: every message a line, folded, broken and standing out as it should.
 
 use crate::timeline::picture::*;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::raft::view::MessageKind;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::view::MessageKind;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, Window};

@@ -5,8 +5,8 @@
 //! long; the sheet before is shown meanwhile. A sheet that reaches into the window from the left
 //! is read on, so that a window which follows the edge costs only what is new.
 
+use lockstep_core::analysis::timeline_data::TimelineData;
 use lockstep_core::lab::Session;
-use lockstep_core::lab::timeline_data::TimelineData;
 use lockstep_core::sim::time::Window;
 
 /// A window with more steps than this is not drawn message by message.
@@ -78,8 +78,8 @@ impl Reading {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lockstep_core::analysis::timeline_data::Arrow;
     use lockstep_core::bench;
-    use lockstep_core::lab::timeline_data::Arrow;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
 

@@ -146,8 +146,8 @@ pub fn marks(choices: &[Timed], checks: &[CheckReport], frame: &Frame) -> Vec<Ma
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::cache::address::{Address, Line};
-    use lockstep_core::cache::operation::Operation;
+    use lockstep_core::labs::cache::protocol::address::{Address, Line};
+    use lockstep_core::labs::cache::protocol::operation::Operation;
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::time::{Moment, Window};
 

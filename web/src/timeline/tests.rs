@@ -1,9 +1,9 @@
 //! The timeline without a browser: fingers and keys in, what is looked at and selected out.
 
+use lockstep_core::analysis::timeline_data::{Arrow, End};
 use lockstep_core::bench;
 use lockstep_core::lab::Session;
-use lockstep_core::lab::raft::view::MessageKind;
-use lockstep_core::lab::timeline_data::{Arrow, End};
+use lockstep_core::lab::view::MessageKind;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Window;
 

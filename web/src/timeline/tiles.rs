@@ -8,8 +8,8 @@
 use lockstep_core::sim::time::Window;
 use std::rc::Rc;
 
-use lockstep_core::lab::causality::Counts;
-use lockstep_core::lab::timeline_data::{Arrow, DotKind, TimelineData};
+use lockstep_core::analysis::causality::Counts;
+use lockstep_core::analysis::timeline_data::{Arrow, DotKind, TimelineData};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::transaction::Transaction;
 

@@ -1,8 +1,8 @@
 //! What an action does to the timeline: what is looked at, and what a finger on the lanes means.
 
+use lockstep_core::analysis::causality::Cone;
 use lockstep_core::lab::What;
-use lockstep_core::lab::causality::Cone;
-use lockstep_core::lab::raft::view::message_fields;
+use lockstep_core::lab::view::message_fields;
 use lockstep_core::sim::run::Goal;
 
 use crate::playback::update as playback;

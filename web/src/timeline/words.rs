@@ -1,7 +1,7 @@
 //! What the timeline says.
 
+use lockstep_core::analysis::timeline_data::{Arrow, End};
 use lockstep_core::lab::Names;
-use lockstep_core::lab::timeline_data::{Arrow, End};
 
 use crate::ui::kinds::Group;
 use crate::words::{Language, choose, say};

@@ -5,8 +5,9 @@
 //! nearest of the 2³² chances that the core knows.
 
 use lockstep_core::lab::Choice;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::{Field, Unit};
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::raft::{Field, LabConfig, Unit};
 use lockstep_core::scenario::text::{scaled, unscaled};
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::network::{LinkSettings, MessageId};
@@ -339,7 +340,7 @@ impl Asked {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::raft::bounds::check_choice;
+    use lockstep_core::lab::config::bounds::check_choice;
 
     #[test]
     fn numbers_are_read_in_their_units_and_written_back() {

@@ -1,7 +1,7 @@
 //! Small drawings that are used in more than one place.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::raft::view::MessageKind;
+use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
 use crate::ui::Page;

@@ -4,7 +4,7 @@
 //! real election), heartbeats are small dots, entries are tabs; votes carry a tick, and what
 //! refuses has a bar through it.
 
-use lockstep_core::lab::raft::view::MessageKind;
+use lockstep_core::lab::view::MessageKind;
 
 /// A group of kinds of messages, as a person thinks of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The rules that can be broken on purpose, in words.
 
-use lockstep_core::lab::raft::planted::Area;
+use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 
 use crate::words::{Language, choose};

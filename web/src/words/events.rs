@@ -1,7 +1,7 @@
 //! What happened, in words: one sentence for each kind of event, note and choice.
 
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::raft::view::message_kind;
+use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Choice, Event, Names, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;

@@ -64,8 +64,8 @@ pub(crate) fn add(text: &mut String, part: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::cache::bug::Bug;
     use lockstep_core::lab::Session;
+    use lockstep_core::labs::cache::protocol::bug::Bug;
     use lockstep_core::scenario::gallery::{CacheStory, Story};
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;

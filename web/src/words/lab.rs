@@ -3,8 +3,8 @@
 use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::table::Table;
@@ -23,7 +23,7 @@ pub trait LabWords: Sync {
     /// "Who leads?", "n3 leads".
     fn query(&self, asked: &Asked<'_>) -> [String; 2];
 
-    /// What people usually fear, as [goals](lockstep_core::lab::odds::Outcome). `…` stands for the
+    /// What people usually fear, as [goals](lockstep_core::analysis::futures::Outcome). `…` stands for the
     /// first name that the run has: of a key, say.
     fn fears(&self) -> &'static [&'static str] {
         &[]

@@ -123,11 +123,12 @@ pub(crate) use choose;
 
 #[cfg(test)]
 mod tests {
+    use lockstep_core::lab::cluster::rules::Rule;
     use lockstep_core::lab::numbered::AnySetting;
-    use lockstep_core::lab::raft::planted::GUESSED;
-    use lockstep_core::lab::raft::rules::Rule;
+    use lockstep_core::labs::cache::protocol as cache;
+    use lockstep_core::labs::locks::protocol as lock;
+    use lockstep_core::labs::raft::planted::GUESSED;
     use lockstep_core::raft::bug::Bug;
-    use lockstep_core::{cache, lock};
 
     use crate::words::Language;
 

@@ -1,7 +1,7 @@
 //! What is wrong with a link or a run, and where. What can be wrong with a file alone is in
 //! [`file_problems`](crate::words::file_problems).
 
-use lockstep_core::lab::raft::Must;
+use lockstep_core::format::Must;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::scenario::{Problem, Unit, Wrong};
 

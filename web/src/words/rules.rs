@@ -1,7 +1,7 @@
 //! Raft's rules (figure 2), in our own words.
 
-use lockstep_core::lab::raft::Rule;
-use lockstep_core::lab::raft::rules::Part;
+use lockstep_core::lab::cluster::Rule;
+use lockstep_core::lab::cluster::rules::Part;
 
 use crate::words::{Language, choose, say};
 

@@ -1,7 +1,7 @@
 //! The sentence at the top of the stage, and the remark below it.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::raft::situation::{Remark, Situation};
+use lockstep_core::lab::cluster::situation::{Remark, Situation};
 
 use crate::words::{Language, choose, say};
 

@@ -1,6 +1,6 @@
 //! The gallery: what each scenario asks, and what there is to see in it.
 
-use lockstep_core::lab::odds::Future;
+use lockstep_core::analysis::futures::Future;
 use lockstep_core::scenario::gallery::{Section, Story};
 
 use crate::words::{Language, choose, say, words};

@@ -1,15 +1,15 @@
-//! The clerk plays futures ([`lockstep_core::lab::odds`]), and says what it finds as it goes.
+//! The clerk plays futures ([`lockstep_core::analysis::futures`]), and says what it finds as it goes.
 //!
 //! Each [`Finding`] is all that is known so far, so whoever stops the clerk keeps an answer. A few
 //! futures show soon where a run was decided, and more of them then say it more exactly.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use lockstep_core::lab::Session;
-use lockstep_core::lab::faults::Families;
-use lockstep_core::lab::odds::{
+use lockstep_core::analysis::futures::{
     Curve, Decision, Fear, Found, Future, Kind, Odds, Outcome, Share, Tally,
 };
+use lockstep_core::lab::Session;
+use lockstep_core::lab::faults::Families;
 use lockstep_core::sim::time::Moment;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

@@ -16,9 +16,9 @@ use std::panic::resume_unwind;
 use std::thread;
 
 use lexopt::{Parser, ValueExt};
+use lockstep_core::analysis::futures::{Future, Outcome};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::faults::{Families, Family};
-use lockstep_core::lab::odds::{Future, Outcome};
 use lockstep_core::scenario::Scenario;
 use serde_json::Value;
 

@@ -1,9 +1,9 @@
 //! `--until`: where a run ends that is looked at: at a time, or when a condition comes true.
 
 use lexopt::{Parser, ValueExt};
-use lockstep_core::lab::condition::Condition;
-use lockstep_core::lab::condition::search::{Found, Progress, Search};
-use lockstep_core::lab::odds::Outcome;
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::analysis::condition::search::{Found, Progress, Search};
+use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};

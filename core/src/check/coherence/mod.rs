@@ -43,6 +43,7 @@ pub mod memory;
 mod search;
 mod verdict;
 
+pub use crate::compat::check::coherence::*;
 pub use judge::{Judge, judge};
 pub use memory::{Memory, MemoryAction, MemoryAnswer};
 pub use verdict::{Link, Shape, Tie, Verdict, Violation};

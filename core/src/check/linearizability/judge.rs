@@ -21,6 +21,7 @@ use std::collections::VecDeque;
 use super::history::{Operation, partition};
 use super::model::Model;
 use super::search::{Outcome, Search};
+pub use crate::compat::check::linearizability::judge::*;
 use crate::raft::store::Text;
 use crate::sim::order::ascending;
 

@@ -44,6 +44,7 @@ mod search;
 mod whole;
 mod zones;
 
+pub use crate::compat::check::linearizability::*;
 pub use history::Operation;
 pub use judge::{Judge, Verdict, Violation};
 pub use model::{Bag, Keyed, Kv, Model, Mutex, Queue, Register};

@@ -19,7 +19,7 @@ use crate::sim::time::MILLISECOND_US;
 pub const MAX_SEEDS: u64 = 10_000;
 
 /// Makes a climate one in which this bug is likely to show.
-pub(in crate::lab) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+pub(crate) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     match bug {
         Bug::VoteTwice | Bug::VoteNotPersisted | Bug::VoteForStaleLog | Bug::VoteDespiteLeader => {
             lean_to_elections(bug, profile, rng);
@@ -218,13 +218,13 @@ impl FaultProfile {
     }
 
     /// What shows only when all is left in peace gets the chance to, soon.
-    pub(in crate::lab) fn settle(&mut self) {
+    pub(crate) fn settle(&mut self) {
         self.fault_free = true;
         self.steps = self.steps.min(USUAL_STEPS / 4);
     }
 
     /// Nothing else happens.
-    pub(in crate::lab) fn only(&mut self, faults: &[Fault]) {
+    pub(crate) fn only(&mut self, faults: &[Fault]) {
         self.weights = [0; Fault::MAX];
         self.favour(faults);
     }

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use super::Lab;
 use super::own::FaultModel;
 use super::trial::Trial;
-use crate::lab::raft::messages::message_kind;
+use crate::lab::view::messages::message_kind;
 use crate::lab::{Event, Note, What};
 use crate::raft::message::Message;
 use crate::sim::run::Goal;
@@ -79,7 +79,7 @@ impl Coverage {
 }
 
 /// Every branch that is counted: those of this list, and no others.
-pub(in crate::lab) const BRANCHES: [&str; 72] = [
+pub(crate) const BRANCHES: [&str; 72] = [
     "became_candidate",
     "became_follower",
     "became_leader",
@@ -188,11 +188,7 @@ fn note_branch(note: &Note, own: &dyn FaultModel) -> Option<&'static str> {
 }
 
 /// The branch of a group with this name, if it is among these.
-pub(in crate::lab) fn prefixed(
-    branches: &[&'static str],
-    group: &str,
-    name: &str,
-) -> Option<&'static str> {
+pub(crate) fn prefixed(branches: &[&'static str], group: &str, name: &str) -> Option<&'static str> {
     let mut all = branches.iter().copied();
     all.find(|branch| branch.split_once(':') == Some((group, name)))
 }

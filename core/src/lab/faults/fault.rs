@@ -8,7 +8,7 @@
 
 /// A kind of fault, or of anything else that comes from outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lab) enum Fault {
+pub(crate) enum Fault {
     /// A server crashes, and mostly comes back.
     Crash,
     /// A server crashes whose disk is behind: what it had not synced is lost.
@@ -72,7 +72,7 @@ const MAX_OWN: u8 = 40;
 
 impl Fault {
     /// Those that may happen in every lab with servers, in sound weather too.
-    pub(in crate::lab) const OF_RAFT: [Self; 26] = [
+    pub(crate) const OF_RAFT: [Self; 26] = [
         Self::Crash,
         Self::CrashUnsynced,
         Self::CrashLeader,
@@ -102,17 +102,17 @@ impl Fault {
     ];
 
     /// How many kinds there are, at most.
-    pub(in crate::lab) const MAX: usize = Self::OF_RAFT.len() + 1 + MAX_OWN as usize;
+    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 1 + MAX_OWN as usize;
 
     /// Every kind: each at its place.
-    pub(in crate::lab) fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
         Self::OF_RAFT.into_iter().chain([Self::DestroyDisk]).chain(own)
     }
 
     /// Its place among all.
     #[must_use]
-    pub(in crate::lab) fn place(self) -> usize {
+    pub(crate) fn place(self) -> usize {
         match self {
             Self::DestroyDisk => Self::OF_RAFT.len(),
             Self::Own(number) => Self::OF_RAFT.len() + 1 + usize::from(number),

@@ -3,7 +3,7 @@
 use super::fault::Fault;
 use super::nemesis::{Nemesis, Run};
 use crate::lab::machine::Machine;
-use crate::lab::raft::messages::{MessageKind, message_kind};
+use crate::lab::view::messages::{MessageKind, message_kind};
 use crate::lab::{Choice, Lab};
 use crate::raft::instruction::Instruction;
 use crate::raft::participant::Timer;
@@ -19,7 +19,7 @@ use crate::sim::process::{NodeId, TimerKind};
 impl Nemesis {
     /// Does what a kind of fault comes to now. Where there is nothing that it could be done to,
     /// nothing is done.
-    pub(in crate::lab) fn inject(&mut self, run: &mut Run, fault: Fault) {
+    pub(crate) fn inject(&mut self, run: &mut Run, fault: Fault) {
         match fault {
             Fault::Crash => {
                 // The other labs have faults of their own for clients.
@@ -119,14 +119,14 @@ impl Nemesis {
     }
 
     /// The server that leads the highest term, of those that run.
-    pub(in crate::lab) fn leader(&self, run: &Run) -> Option<NodeId> {
+    pub(crate) fn leader(&self, run: &Run) -> Option<NodeId> {
         let nodes = run.world.nodes().iter().filter(|node| node.up);
         let leads = |server: &&Server<Machine>| server.is_leader();
         let leaders = nodes.filter_map(|node| node.process.server()).filter(leads);
         leaders.max_by_key(|server| server.current_term()).map(Server::id)
     }
 
-    pub(in crate::lab) fn crash(&mut self, run: &mut Run, node: NodeId) {
+    pub(crate) fn crash(&mut self, run: &mut Run, node: NodeId) {
         self.act(run, Choice::Crash(node));
         let down = self.servers().filter(|at| !run.world.node(*at).up).count();
         let many = 2 * down >= usize::from(self.count());
@@ -136,7 +136,7 @@ impl Nemesis {
     }
 
     /// Somebody else than a server crashes, and mostly comes back.
-    pub(in crate::lab) fn crash_for_a_while(&mut self, run: &mut Run, node: NodeId) {
+    pub(crate) fn crash_for_a_while(&mut self, run: &mut Run, node: NodeId) {
         self.act(run, Choice::Crash(node));
         if !self.profile.leaves_dead || self.keeps_script || self.rng.once_in(2) {
             self.passes(run, Choice::Restart(node));
@@ -184,12 +184,7 @@ impl Nemesis {
         self.fall_apart(run, one, other);
     }
 
-    pub(in crate::lab) fn fall_apart(
-        &mut self,
-        run: &mut Run,
-        one: Vec<NodeId>,
-        other: Vec<NodeId>,
-    ) {
+    pub(crate) fn fall_apart(&mut self, run: &mut Run, one: Vec<NodeId>, other: Vec<NodeId>) {
         if !one.is_empty() && !other.is_empty() {
             self.act(run, Choice::Partition(vec![one, other]));
             self.passes(run, Choice::HealAll);
@@ -458,7 +453,7 @@ impl Nemesis {
     }
 
     /// Changes one of the settings that only this lab has.
-    pub(in crate::lab) fn set_own(&mut self, run: &mut Run) {
+    pub(crate) fn set_own(&mut self, run: &mut Run) {
         if self.profile.own_settable.is_empty() {
             return;
         }

@@ -36,27 +36,28 @@ pub use bias::MAX_SEEDS;
 pub use coverage::Coverage;
 pub use family::{Families, Family};
 pub use profile::USUAL_STEPS;
-pub(in crate::lab) use trial::judge_history;
+pub(crate) use trial::judge_history;
 pub use trial::{Trial, Violation};
 pub use trouble::Trouble;
 
 use crate::lab::machine::Machine;
 use crate::lab::numbered::AnyBug;
-use crate::lab::{Lab, LabMonitor, registry};
+use crate::lab::{Lab, LabMonitor};
 use crate::raft::Participant;
+use crate::registry;
 use crate::sim::run::Run;
-pub(in crate::lab) use coverage::{BRANCHES, prefixed};
-pub(in crate::lab) use fault::Fault;
-pub(in crate::lab) use nemesis::{Ending, Nemesis, Purpose, Run as LabRun};
-pub(in crate::lab) use own::FaultModel;
-pub(in crate::lab) use profile::{Aim, FaultProfile, Often, network_of};
-pub(in crate::lab) use rng::{Apart, Rng};
-pub(in crate::lab) use shrink::Shrinker;
-pub(in crate::lab) use trouble::Sequel;
+pub(crate) use coverage::{BRANCHES, prefixed};
+pub(crate) use fault::Fault;
+pub(crate) use nemesis::{Ending, Nemesis, Purpose, Run as LabRun};
+pub(crate) use own::FaultModel;
+pub(crate) use profile::{Aim, FaultProfile, Often, network_of};
+pub(crate) use rng::{Apart, Rng};
+pub(crate) use shrink::Shrinker;
+pub(crate) use trouble::Sequel;
 
 impl Lab {
     /// What random weather does in this lab alone.
-    pub(in crate::lab) fn fault_model(self) -> &'static dyn FaultModel {
+    pub(crate) fn fault_model(self) -> &'static dyn FaultModel {
         registry::FAULT_MODELS[self as usize]
     }
 }

@@ -36,7 +36,7 @@ const MAX_IN_VAIN: u32 = 100;
 /// The most steps of a calm stretch: more than a cluster may take to settle.
 const MAX_FAULT_FREE_STEPS: u64 = 100_000;
 
-pub(in crate::lab) type Run = AnyRun<Participant<Machine>, LabMonitor>;
+pub(crate) type Run = AnyRun<Participant<Machine>, LabMonitor>;
 
 /// Why a run stopped for the director.
 enum Stop {
@@ -50,7 +50,7 @@ enum Stop {
 
 /// Which failures end a run before its time.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::lab) enum Ending {
+pub(crate) enum Ending {
     /// The first of any check.
     AnyFailure,
     /// That of this check.
@@ -60,7 +60,7 @@ pub(in crate::lab) enum Ending {
 }
 
 impl Ending {
-    pub(in crate::lab) fn has_come(self, run: &Run) -> bool {
+    pub(crate) fn has_come(self, run: &Run) -> bool {
         match self {
             Self::AnyFailure => first_failure(run).is_some(),
             Self::Failure(check) => run.monitor.failures().any(|(failed, _)| failed == check),
@@ -71,7 +71,7 @@ impl Ending {
 
 /// Why a choice is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lab) enum Purpose {
+pub(crate) enum Purpose {
     /// The run's author has set it down.
     Script,
     /// Chance has drawn it.
@@ -80,9 +80,9 @@ pub(in crate::lab) enum Purpose {
     End,
 }
 
-pub(in crate::lab) struct Nemesis {
-    pub(in crate::lab) profile: FaultProfile,
-    pub(in crate::lab) rng: Rng,
+pub(crate) struct Nemesis {
+    pub(crate) profile: FaultProfile,
+    pub(crate) rng: Rng,
     choices: Vec<Timed>,
     /// Why it made each of the last of them: all but those that the run came with.
     purposes: Vec<Purpose>,
@@ -100,7 +100,7 @@ pub(in crate::lab) struct Nemesis {
 }
 
 impl Nemesis {
-    pub(in crate::lab) const fn new(profile: FaultProfile, rng: Rng) -> Self {
+    pub(crate) const fn new(profile: FaultProfile, rng: Rng) -> Self {
         Self {
             profile,
             rng,
@@ -212,7 +212,7 @@ impl Nemesis {
     }
 
     /// Makes a choice now.
-    pub(in crate::lab) fn act(&mut self, run: &mut Run, choice: Choice) {
+    pub(crate) fn act(&mut self, run: &mut Run, choice: Choice) {
         let restarts = matches!(choice, Choice::Restart(_));
         let purpose = if restarts { Purpose::End } else { Purpose::Fault };
         self.act_at(run, Moment::START, choice, purpose);
@@ -232,7 +232,7 @@ impl Nemesis {
     }
 
     /// Puts a choice down for later, if the run will come so far.
-    pub(in crate::lab) fn later(&mut self, run: &Run, after_us: u64, choice: Choice) {
+    pub(crate) fn later(&mut self, run: &Run, after_us: u64, choice: Choice) {
         let due_us = run.world.now_us() + after_us;
         if due_us > LONGEST_RUN_US {
             return;
@@ -243,12 +243,12 @@ impl Nemesis {
     }
 
     /// Puts a choice down for when something that begins now has passed.
-    pub(in crate::lab) fn passes(&mut self, run: &Run, choice: Choice) {
+    pub(crate) fn passes(&mut self, run: &Run, choice: Choice) {
         let after_us = self.lasts_us();
         self.later(run, after_us, choice);
     }
 
-    pub(in crate::lab) fn lasts_us(&mut self) -> u64 {
+    pub(crate) fn lasts_us(&mut self) -> u64 {
         let Bounds { low, high } = self.profile.lasts_us;
         self.rng.scale(low.max(1), high.max(low).max(1))
     }
@@ -350,7 +350,7 @@ impl Nemesis {
     }
 
     /// How many nodes there are.
-    pub(in crate::lab) fn nodes(&self) -> u8 {
+    pub(crate) fn nodes(&self) -> u8 {
         self.profile.config.names().count()
     }
 }

@@ -6,13 +6,13 @@ use super::profile::FaultProfile;
 use super::rng::Rng;
 use super::shrink::Shrinker;
 use super::{AnyBug, Demand, Family};
+use crate::lab::LabConfig;
 use crate::lab::machine::{Machine, Own, Payload};
-use crate::lab::raft::LabConfig;
 use crate::raft::Participant;
 use crate::sim::process::NodeId;
 
 /// What each lab adds to the weather that befalls every cluster.
-pub(in crate::lab) trait FaultModel: Sync {
+pub(crate) trait FaultModel: Sync {
     /// Draws a whole climate, where there is no cluster.
     fn draw(&self, _: &mut Rng, _: Demand) -> Option<FaultProfile> {
         None

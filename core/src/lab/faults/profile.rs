@@ -12,8 +12,8 @@ use super::bias::lean;
 use super::fault::Fault;
 use super::rng::{Apart, Rng};
 use super::{AnyBug, Demand};
+use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
-use crate::lab::raft::LabConfig;
 use crate::raft::setting::{Features, Reads, Setting};
 use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
@@ -25,54 +25,54 @@ pub const USUAL_STEPS: u64 = 4_000;
 
 /// What the weather of one run is like.
 #[derive(Clone, Debug)]
-pub(in crate::lab) struct FaultProfile {
-    pub(in crate::lab) config: LabConfig,
+pub(crate) struct FaultProfile {
+    pub(crate) config: LabConfig,
     /// How often each kind of fault comes, by its place, relative to the others.
-    pub(in crate::lab) weights: [u64; Fault::MAX],
+    pub(crate) weights: [u64; Fault::MAX],
     /// How many steps lie between two faults, on average.
-    pub(in crate::lab) gap: u64,
+    pub(crate) gap: u64,
     /// How many steps the weather lasts.
-    pub(in crate::lab) steps: u64,
+    pub(crate) steps: u64,
     /// Whether a calm stretch follows, so that it can be seen whether the cluster comes to itself.
-    pub(in crate::lab) fault_free: bool,
+    pub(crate) fault_free: bool,
     /// How long a fault lasts that passes by itself, at least and at most, in microseconds.
-    pub(in crate::lab) lasts_us: Bounds,
+    pub(crate) lasts_us: Bounds,
     /// By how much a clock may run fast or slow, in parts per million; the slow side is capped.
-    pub(in crate::lab) drift_ppm: u64,
+    pub(crate) drift_ppm: u64,
     /// Which settings change in mid-run, and the greatest value of each.
-    pub(in crate::lab) settable: Vec<(Setting, u64)>,
+    pub(crate) settable: Vec<(Setting, u64)>,
     /// The same of those that only this lab has, with the least value of each, too.
-    pub(in crate::lab) own_settable: Vec<(AnySetting, Bounds)>,
+    pub(crate) own_settable: Vec<(AnySetting, Bounds)>,
     /// How long a message takes at most where a link is clogged, in microseconds.
-    pub(in crate::lab) slowest_us: u64,
+    pub(crate) slowest_us: u64,
     /// Whether the network may lose messages in this run.
-    pub(in crate::lab) loses: bool,
+    pub(crate) loses: bool,
     /// How long a run goes on in peace once all has settled, in microseconds.
-    pub(in crate::lab) rests_us: u64,
+    pub(crate) rests_us: u64,
     /// Whether clients that are down stay so when all else is left in peace.
-    pub(in crate::lab) leaves_dead: bool,
+    pub(crate) leaves_dead: bool,
     /// Whether clients of a store only read.
-    pub(in crate::lab) only_reads: bool,
+    pub(crate) only_reads: bool,
     /// How faults are aimed besides.
-    pub(in crate::lab) aim: Aim,
+    pub(crate) aim: Aim,
 }
 
 /// Two rare things seldom meet by chance. These make them meet, by the state of the nodes.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::lab) struct Aim {
+pub(crate) struct Aim {
     /// Whether faults lie in wait for a node that [is exposed](super::FaultModel::is_exposed).
-    pub(in crate::lab) ambushes: bool,
+    pub(crate) ambushes: bool,
     /// Whether one node is lost for good when all else is mended.
-    pub(in crate::lab) loses_one: bool,
+    pub(crate) loses_one: bool,
     /// Whether messages are doubled though requests must not be: then only the others are.
-    pub(in crate::lab) spares_requests: bool,
+    pub(crate) spares_requests: bool,
 }
 
 /// How long a run goes on once the cluster has settled, in election timeouts.
 const FAULT_FREE_TIMEOUTS: u64 = 2;
 
 impl FaultProfile {
-    pub(in crate::lab) fn draw(rng: &mut Rng, demand: Demand) -> Self {
+    pub(crate) fn draw(rng: &mut Rng, demand: Demand) -> Self {
         // What shows a bug that is planted may show one that nobody knows of.
         let mut apart = rng.apart(Apart::NearBug);
         let near = demand.bug.or_else(|| {
@@ -102,7 +102,7 @@ impl FaultProfile {
     }
 
     /// A climate in which this bug would be likely to show.
-    pub(in crate::lab) fn draw_near(rng: &mut Rng, demand: Demand) -> Self {
+    pub(crate) fn draw_near(rng: &mut Rng, demand: Demand) -> Self {
         let own = demand.lab.fault_model();
         if let Some(profile) = own.draw(rng, demand) {
             return profile;
@@ -158,7 +158,7 @@ impl FaultProfile {
     }
 
     /// Weather for a cluster that somebody has set up: nothing of it changes.
-    pub(in crate::lab) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
+    pub(crate) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
         let mut profile = Self::draw(rng, Demand { lab: config.lab(), wild, bug: None });
         profile.config = config.clone();
         (profile.settable, profile.own_settable) = (Vec::new(), Vec::new());
@@ -220,12 +220,12 @@ impl FaultProfile {
     }
 
     /// Switches a kind of fault off.
-    pub(in crate::lab) fn never(&mut self, fault: Fault) {
+    pub(crate) fn never(&mut self, fault: Fault) {
         self.weights[fault.place()] = 0;
     }
 
     /// Makes some kinds of faults about as frequent as all others together.
-    pub(in crate::lab) fn favour(&mut self, faults: &[Fault]) {
+    pub(crate) fn favour(&mut self, faults: &[Fault]) {
         let others: u64 = self.weights.iter().sum();
         for fault in faults {
             self.weights[fault.place()] = 4 + others / faults.len() as u64;
@@ -233,7 +233,7 @@ impl FaultProfile {
     }
 
     /// Whether the network may double messages in this run.
-    pub(in crate::lab) fn doubles(&self) -> bool {
+    pub(crate) fn doubles(&self) -> bool {
         self.weights[Fault::Duplicate.place()] > 0 && !self.aim.spares_requests
     }
 }
@@ -272,14 +272,14 @@ fn draw_network(rng: &mut Rng, election_min_us: u64) -> LinkSettings {
 }
 
 /// How often a network has each weakness, once in so many, and how much it may lose.
-pub(in crate::lab) struct Often {
-    pub(in crate::lab) times: u64,
+pub(crate) struct Often {
+    pub(crate) times: u64,
     /// The most that is lost, in thousandths.
-    pub(in crate::lab) loss: u64,
+    pub(crate) loss: u64,
 }
 
 /// A network whose delays are spread by so much, in microseconds.
-pub(in crate::lab) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> LinkSettings {
+pub(crate) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> LinkSettings {
     let delay_min_us = rng.scale(1, 2 * MILLISECOND_US);
     let delay_max_us = delay_min_us + rng.scale(spread_us.low, spread_us.high);
     // Where all delays are alike, much happens in the same microsecond.

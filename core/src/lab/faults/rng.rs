@@ -12,7 +12,7 @@ const FAULT_STREAM: u64 = 77;
 /// What is drawn from a stream of its own, which has this number. So the rest is drawn as it was
 /// before there was such a thing, and no two of them go together.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::lab) enum Apart {
+pub(crate) enum Apart {
     /// In the weather of which bug a run is, though none is planted.
     NearBug = 78,
     /// Whether a run goes on so long that somebody may ask in vain.
@@ -37,38 +37,38 @@ pub(in crate::lab) enum Apart {
 
 /// A source of numbers that follow from a seed.
 #[derive(Clone, Debug)]
-pub(in crate::lab) struct Rng {
+pub(crate) struct Rng {
     luck: Luck,
     drawn: u64,
 }
 
 impl Rng {
-    pub(in crate::lab) const fn new(seed: u64) -> Self {
+    pub(crate) const fn new(seed: u64) -> Self {
         Self { luck: Luck::new(seed).stream(FAULT_STREAM), drawn: 0 }
     }
 
     /// The dice for one thing alone, which follow from the same seed.
-    pub(in crate::lab) const fn apart(&self, what: Apart) -> Self {
+    pub(crate) const fn apart(&self, what: Apart) -> Self {
         Self { luck: self.luck.stream(what as u64), drawn: 0 }
     }
 
     /// From `low` to `high`, both included, all alike.
-    pub(in crate::lab) const fn between(&mut self, low: u64, high: u64) -> u64 {
+    pub(crate) const fn between(&mut self, low: u64, high: u64) -> u64 {
         self.drawn += 1;
         self.luck.between(self.drawn, 0, low, high)
     }
 
-    pub(in crate::lab) fn small(&mut self, low: u8, high: u8) -> u8 {
+    pub(crate) fn small(&mut self, low: u8, high: u8) -> u8 {
         u8::try_from(self.between(low.into(), high.into())).expect("between two bytes")
     }
 
-    pub(in crate::lab) const fn once_in(&mut self, times: u64) -> bool {
+    pub(crate) const fn once_in(&mut self, times: u64) -> bool {
         self.between(1, times) == 1
     }
 
     /// From `low` to `high`, where each doubling is as likely as the next: most intensities and
     /// lengths in the world are so.
-    pub(in crate::lab) const fn scale(&mut self, low: u64, high: u64) -> u64 {
+    pub(crate) const fn scale(&mut self, low: u64, high: u64) -> u64 {
         let mut octaves = 0;
         while octaves < 31 && low << (octaves + 1) <= high {
             octaves += 1;
@@ -82,18 +82,18 @@ impl Rng {
     ///
     /// # Panics
     /// If there is none.
-    pub(in crate::lab) fn pick<T: Copy>(&mut self, of: &[T]) -> T {
+    pub(crate) fn pick<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.place(of.len())]
     }
 
     /// A place in a list of this length, which is not 0.
-    pub(in crate::lab) fn place(&mut self, length: usize) -> usize {
+    pub(crate) fn place(&mut self, length: usize) -> usize {
         let last = length.checked_sub(1).expect("there is something to choose from") as u64;
         usize::try_from(self.between(0, last)).expect("a place in a list")
     }
 
     /// A place in this list, each as likely as it weighs; `None` if nothing weighs anything.
-    pub(in crate::lab) fn weighted(&mut self, weights: &[u64]) -> Option<usize> {
+    pub(crate) fn weighted(&mut self, weights: &[u64]) -> Option<usize> {
         let last = weights.iter().sum::<u64>().checked_sub(1)?;
         let mut drawn = self.between(0, last);
         weights.iter().position(|weight| match drawn.checked_sub(*weight) {
@@ -106,7 +106,7 @@ impl Rng {
     }
 
     /// A probability of one in a thousand up to `per_mille` of them, each doubling as likely.
-    pub(in crate::lab) fn probability(&mut self, per_mille: u64) -> Probability {
+    pub(crate) fn probability(&mut self, per_mille: u64) -> Probability {
         let parts = (self.scale(1, per_mille) << 32) / 1_000;
         Probability::from_parts(parts).expect("less than one")
     }

@@ -8,8 +8,8 @@
 
 use super::trial::{Trial, Violation};
 use crate::check::Check;
+use crate::lab::LabConfig;
 use crate::lab::Names;
-use crate::lab::raft::LabConfig;
 use crate::lab::renaming::renamed;
 use crate::raft::setting::{Features, Setting};
 use crate::sim::random::Probability;
@@ -35,7 +35,7 @@ pub fn shrink(trial: Trial, violation: Violation) -> Trial {
 }
 
 /// A run that is being shrunk.
-pub(in crate::lab) struct Shrinker {
+pub(crate) struct Shrinker {
     best: Trial,
     check: Check,
     /// How many steps replays may still have.
@@ -103,13 +103,13 @@ impl Shrinker {
     }
 
     /// The configuration of the best run so far.
-    pub(in crate::lab) const fn config(&self) -> &LabConfig {
+    pub(crate) const fn config(&self) -> &LabConfig {
         &self.best.config
     }
 
     /// Tries with another configuration. What choices say of what is gone goes too. `true`: the run
     /// is convicted of the same.
-    pub(in crate::lab) fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
+    pub(crate) fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
         let mut attempt = self.best.clone();
         let from = attempt.config.names();
         change(&mut attempt.config);

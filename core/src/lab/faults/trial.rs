@@ -2,9 +2,9 @@
 
 use crate::check::Check;
 use crate::check::linearizability::Verdict;
+use crate::lab::LabConfig;
 use crate::lab::linearizability::{BUDGET, Charge, HistoryJudge, Seen};
 use crate::lab::machine::Machine;
-use crate::lab::raft::LabConfig;
 use crate::lab::{LabMonitor, Timed};
 use crate::raft::Participant;
 use crate::sim::run::{Goal, Run};
@@ -77,15 +77,13 @@ fn failure_of(check: Check, run: &Run<Participant<Machine>, LabMonitor>) -> Opti
 }
 
 /// The check that failed first.
-pub(in crate::lab) fn first_failure(
-    run: &Run<Participant<Machine>, LabMonitor>,
-) -> Option<Violation> {
+pub(crate) fn first_failure(run: &Run<Participant<Machine>, LabMonitor>) -> Option<Violation> {
     let (check, failure) = run.monitor.failures().min_by_key(|(_, failure)| failure.step)?;
     Some(Violation { check, moment: failure.moment })
 }
 
 /// Whether what the clients saw convicts the run. It does not where something else explains it.
-pub(in crate::lab) fn judge_history(
+pub(crate) fn judge_history(
     config: &LabConfig,
     run: &Run<Participant<Machine>, LabMonitor>,
 ) -> Option<Violation> {
@@ -96,7 +94,7 @@ pub(in crate::lab) fn judge_history(
     }
     let verdict = HistoryJudge::of(histories, seen, BUDGET).finished();
     let Verdict::NotLinearizable(violation) = verdict else { return None };
-    let Charge { violation, explained, .. } = histories.charge(seen, &violation);
+    let Charge { conviction: violation, explained, .. } = histories.charge(seen, &violation);
     let moment = Moment::before(violation.to + 1);
     explained.is_none().then_some(Violation { check, moment })
 }

@@ -5,7 +5,7 @@ use super::fault::Fault;
 use super::nemesis::{Ending, Nemesis, Purpose, Run};
 use super::profile::FaultProfile;
 use super::rng::Rng;
-use crate::lab::raft::LabConfig;
+use crate::lab::LabConfig;
 use crate::lab::{Choice, Timed};
 use crate::sim::time::LONGEST_RUN_US;
 
@@ -23,23 +23,23 @@ pub struct Trouble {
 
 /// A run that is to go on.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::lab) struct Sequel<'a> {
-    pub(in crate::lab) config: &'a LabConfig,
+pub(crate) struct Sequel<'a> {
+    pub(crate) config: &'a LabConfig,
     /// The choices that were made so far.
-    pub(in crate::lab) made: &'a [Timed],
+    pub(crate) made: &'a [Timed],
     /// What its author has set down to come. All of that happens, and only the random faults pass.
     /// `None`: nobody does anything more, and in the end everything is mended.
-    pub(in crate::lab) ahead: Option<&'a [Timed]>,
+    pub(crate) ahead: Option<&'a [Timed]>,
     /// Which failures end it early.
-    pub(in crate::lab) ending: Ending,
+    pub(crate) ending: Ending,
     /// Some faults must last longer than this, in microseconds.
-    pub(in crate::lab) outlasts_us: u64,
+    pub(crate) outlasts_us: u64,
 }
 
 impl Trouble {
     /// Takes a run on with other luck and these faults, and then in peace until it has settled.
     /// Gives the choices that it made on the way.
-    pub(in crate::lab) fn befall(
+    pub(crate) fn befall(
         self,
         run: &mut Run,
         sequel: Sequel<'_>,

@@ -11,7 +11,7 @@
 //! state of the nodes whenever a stretch of time ends; a [`Record`] keeps what it finds.
 //!
 //! **Who measures what.** `kernel` measures what every lab has: messages, losses, disks, crashes.
-//! [`raft`](crate::lab::raft::meter) measures clusters. Whatever else a lab has to show comes from
+//! [`raft`](crate::lab::cluster::meter) measures clusters. Whatever else a lab has to show comes from
 //! [`Part::meter`](super::parts::Part::meter).
 //!
 //! - [`mod@record`]: what was measured, over time.

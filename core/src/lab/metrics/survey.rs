@@ -5,7 +5,7 @@
 
 use super::kernel::Kernel;
 use super::{Meter, Record};
-use crate::lab::raft::meter::{ClientMeter, ClusterMeter};
+use crate::lab::cluster::meter::{ClientMeter, ClusterMeter};
 use crate::lab::session::EventReader;
 use crate::lab::{Session, Timed};
 

@@ -2,7 +2,7 @@
 
 use super::Session;
 use crate::lab::machine::Party;
-use crate::lab::raft::view::{Countdown, countdown};
+use crate::lab::view::{Countdown, countdown};
 use crate::raft::configuration::Configuration;
 use crate::raft::participant::Timer;
 use crate::sim::network::LinkSettings;

@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 
 use serde_json::Value;
 
-use crate::lab::raft::view::{EntryView, OperationView, ServerView};
+use crate::lab::view::{EntryView, OperationView, ServerView};
 use crate::lab::{Event, Names, Session, What};
 use crate::raft::participant::Timer;
 use crate::scenario::{Cursor, Scenario, event_json, text};

@@ -3,7 +3,7 @@
 
 use crate::check::raft::RaftCheck;
 use crate::lab::Choice;
-use crate::lab::raft::LabConfig;
+use crate::lab::LabConfig;
 use crate::raft::store::Operation;
 use crate::scenario::{Caption, Expected, Question, Scenario};
 use crate::sim::process::NodeId;

@@ -48,12 +48,18 @@ impl Incident {
     #[must_use]
     pub const fn json(self) -> &'static str {
         match self {
-            Self::Nats2025 => include_str!("incident-nats-2025.json"),
-            Self::Aws2025 => include_str!("incident-aws-2025.json"),
-            Self::IncidentIo2022 => include_str!("incident-io-2022.json"),
-            Self::Cloudflare2020 => include_str!("incident-cloudflare-2020.json"),
-            Self::GitHub2018 => include_str!("incident-github-2018.json"),
-            Self::GitHub2012 => include_str!("incident-github-2012.json"),
+            Self::Nats2025 => include_str!("../../labs/brokers/stories/incident-nats-2025.json"),
+            Self::Aws2025 => include_str!("../../labs/locks/stories/incident-aws-2025.json"),
+            Self::IncidentIo2022 => {
+                include_str!("../../labs/brokers/stories/incident-io-2022.json")
+            }
+            Self::Cloudflare2020 => {
+                include_str!("../../labs/raft/stories/incident-cloudflare-2020.json")
+            }
+            Self::GitHub2018 => include_str!("../../labs/raft/stories/incident-github-2018.json"),
+            Self::GitHub2012 => {
+                include_str!("../../labs/detectors/stories/incident-github-2012.json")
+            }
         }
     }
 }

@@ -3,11 +3,12 @@
 
 use serde_json::{Map, Value};
 
+use crate::format::Must;
 use crate::format::reader::Reader;
 use crate::format::word::meant;
 use crate::lab::Lab;
+use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
-use crate::lab::raft::{LabConfig, Must};
 use crate::scenario::{Kind, Problem, Wrong};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;

@@ -11,8 +11,8 @@
 
 use std::io::{self, Write};
 
-use lockstep_core::cache::setting::Features;
-use lockstep_core::check::cache::exhaustive::{Action, Cells, Model, State, explore};
+use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::checks::exhaustive::{Action, Cells, Model, State, explore};
 use rustix::time::{ClockId, clock_gettime};
 use stateright::{Checker, Model as _, Property};
 

@@ -1,7 +1,7 @@
 //! Futures on the page: the clerk counts them, the side panel or a story shows what it finds, and a
 //! future that is opened grows as a branch.
 
-use lockstep_core::lab::odds::Future;
+use lockstep_core::analysis::futures::Future;
 use lockstep_core::scenario::{Answer, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;

@@ -1,8 +1,8 @@
 //! The page without a browser: actions in, model and effects out.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::raft::Field;
-use lockstep_core::lab::raft::view::RoleView;
+use lockstep_core::lab::config::Field;
+use lockstep_core::lab::view::RoleView;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;

@@ -1,6 +1,6 @@
 //! What the side panel says where nothing is selected: what this run is about.
 
-use lockstep_core::lab::raft::Field;
+use lockstep_core::lab::config::Field;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};

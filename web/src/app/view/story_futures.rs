@@ -1,7 +1,7 @@
 //! What futures put in the place of a story's sentence, foot and timeline.
 
+use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::odds::Outcome;
 use yew::prelude::*;
 
 use crate::app::action::Action;

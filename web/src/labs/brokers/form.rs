@@ -1,16 +1,18 @@
 //! What a new run of the queue lab is set up with, as it is typed; and a message that a producer of
 //! a run that is under way is to put, as a person puts it together.
 
-use lockstep_core::broker::bug::Bug;
-use lockstep_core::broker::message::Order;
-use lockstep_core::broker::record::Draft;
-use lockstep_core::broker::ring::MAX_BROKERS;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::brokers::BrokerConfig;
-use lockstep_core::lab::brokers::config::{MAX_CLIENTS, TIMES, WORK_US};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
+use lockstep_core::lab::config::LONGEST_TEXT;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::config::LONGEST_TEXT;
-use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
+use lockstep_core::labs::brokers::BrokerConfig;
+use lockstep_core::labs::brokers::config::{MAX_CLIENTS, TIMES, WORK_US};
+use lockstep_core::labs::brokers::protocol::bug::Bug;
+use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::record::Draft;
+use lockstep_core::labs::brokers::protocol::ring::MAX_BROKERS;
+use lockstep_core::registry::OwnConfig;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;

@@ -9,10 +9,11 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
-use lockstep_core::lab::registry::messages::OwnMessageView;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Lab, Names, NodeName, Session};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! What the page shows of a queue, without a browser.
 
-use lockstep_core::broker::message::Order;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
@@ -144,7 +144,7 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
 
 #[test]
 fn defaults_of_real_queues_name_the_kind_of_queue_that_has_them() {
-    use lockstep_core::broker::setting::Setting;
+    use lockstep_core::labs::brokers::protocol::setting::Setting;
     for language in Language::ALL {
         let help = |setting| language.queue_setting(setting)[1].to_lowercase();
         assert!(help(Setting::DedupWindow).contains("fifo"), "{language:?}");

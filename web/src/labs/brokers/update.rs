@@ -1,7 +1,7 @@
 //! The queue lab: which message is followed, and what nodes are asked.
 
-use lockstep_core::broker::message::Order;
 use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;

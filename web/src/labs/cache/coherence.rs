@@ -6,22 +6,22 @@
 
 use std::rc::Rc;
 
-use lockstep_core::cache::event::{CacheEvent, CellLandmark};
-use lockstep_core::cache::message::Transaction;
-use lockstep_core::cache::note::Note;
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::{Cell, Interconnect, Variant, cache_cell};
+use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::about::About;
-use lockstep_core::lab::cache::view::VariantView;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::timeline_data::about;
 use lockstep_core::lab::{Event, What};
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
+use lockstep_core::labs::cache::protocol::message::Transaction;
+use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::{Cell, Interconnect, Variant, cache_cell};
+use lockstep_core::labs::cache::view::VariantView;
 use lockstep_core::raft;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 
-use lockstep_core::lab::raft::view::{MessageKind, message_kind};
+use lockstep_core::lab::view::{MessageKind, message_kind};
 
 /// Something that a person does in the cache lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,15 +1,17 @@
 //! What a new run of the cache lab is set up with, as it is typed; and what a processor of a run
 //! that is under way is asked, as a person puts it together.
 
-use lockstep_core::cache::address::{Address, Line, MAX_LINES, MAX_WORDS, Word};
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::table::Interconnect;
-use lockstep_core::cache::workload::{Pattern, Workload};
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::cache::config::{CACHES, MAX_HOMES, MAX_ZIPF_HUNDREDTHS, THINK_US};
-use lockstep_core::lab::cache::{CacheConfig, planted};
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
+use lockstep_core::labs::cache::config::{CACHES, MAX_HOMES, MAX_ZIPF_HUNDREDTHS, THINK_US};
+use lockstep_core::labs::cache::protocol::address::{Address, Line, MAX_LINES, MAX_WORDS, Word};
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::table::Interconnect;
+use lockstep_core::labs::cache::protocol::workload::{Pattern, Workload};
+use lockstep_core::labs::cache::{CacheConfig, planted};
+use lockstep_core::registry::OwnConfig;
 use lockstep_core::sim::process::NodeId;
 
 use yew::prelude::*;

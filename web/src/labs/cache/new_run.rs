@@ -1,8 +1,8 @@
 //! What the form of a new run asks about a cache: how many nodes there are and how they talk, how
 //! coherence is kept, and what processors do.
 
-use lockstep_core::cache::table::Interconnect;
-use lockstep_core::cache::workload::Pattern;
+use lockstep_core::labs::cache::protocol::table::Interconnect;
+use lockstep_core::labs::cache::protocol::workload::Pattern;
 use yew::prelude::*;
 
 use crate::interventions::numbers;

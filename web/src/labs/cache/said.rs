@@ -1,12 +1,12 @@
 //! What the desk says of the cache lab.
 
-use lockstep_core::cache::setting::Setting;
 use lockstep_core::check::{Check, Evidence, Failure};
-use lockstep_core::lab::cache::planted::Area;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::cache::planted::Area;
+use lockstep_core::labs::cache::protocol::setting::Setting;
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::{StageWord, cell_name};

@@ -5,10 +5,10 @@
 //! the tables. In another variant's table they count as well where the very same is done in them.
 //! What only a broken rule has led to does not count: it is no part of the protocol.
 
-use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::{Variant, is_same_cell};
-use lockstep_core::lab::cache::view::SeenView;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::{Variant, is_same_cell};
+use lockstep_core::labs::cache::view::SeenView;
 
 /// How many variants there are.
 const VARIANTS: usize = 16;

@@ -1,13 +1,13 @@
 //! What a person can look at in the cache lab, without a browser.
 
-use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
-use lockstep_core::cache::operation::Operation;
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::Variant;
+use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::registry::OwnLandmark;
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::Variant;
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;

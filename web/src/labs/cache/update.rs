@@ -1,9 +1,9 @@
 //! The cache lab: which line is chosen, what is followed, what a processor is asked to do.
 
-use lockstep_core::cache::event::CellLandmark;
-use lockstep_core::lab::cache::cells::CellExample;
-use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::cache::cells::CellExample;
+use lockstep_core::labs::cache::protocol::event::CellLandmark;
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, Scenario};
 

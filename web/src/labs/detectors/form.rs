@@ -1,11 +1,13 @@
 //! What a new run of this lab is set up with, as it is typed.
 
-use lockstep_core::detector::bug::Bug;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::detectors::DetectorConfig;
-use lockstep_core::lab::detectors::config::NODES;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
+use lockstep_core::labs::detectors::DetectorConfig;
+use lockstep_core::labs::detectors::config::NODES;
+use lockstep_core::labs::detectors::protocol::bug::Bug;
+use lockstep_core::registry::OwnConfig;
 use yew::prelude::*;
 
 use crate::interventions::numbers;

@@ -10,13 +10,14 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::detector::opinion::Detector;
-use lockstep_core::lab::detectors::DetectorsView;
+use lockstep_core::lab::LabView;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView};
-use lockstep_core::lab::registry::messages::OwnMessageView;
+use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Event, Lab, Session};
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::note::Note;
+use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;

@@ -3,10 +3,10 @@
 //! In the laboratory a person chooses. A story chooses by the queries in what it asks and takes for
 //! granted, such as `opinion n1 n2 phi`.
 
-use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::{NodeView, ThoughtView};
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::Shown;

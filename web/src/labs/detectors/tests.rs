@@ -1,8 +1,8 @@
 //! What the page shows of failure detectors, without a browser.
 
-use lockstep_core::detector::message::Order;
-use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::Action;

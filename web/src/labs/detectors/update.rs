@@ -1,8 +1,8 @@
 //! What a person does in the lab of failure detectors.
 
-use lockstep_core::detector::message::Order;
-use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::Choice;
+use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 

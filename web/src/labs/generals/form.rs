@@ -1,11 +1,13 @@
 //! How a new run of the two generals is set up: by the hour and the number of confirmations.
 
-use lockstep_core::generals::rules::Bug;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::generals::GeneralsConfig;
-use lockstep_core::lab::generals::config::HOUR_US;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, LabConfig, OwnConfig};
+use lockstep_core::labs::generals::GeneralsConfig;
+use lockstep_core::labs::generals::config::HOUR_US;
+use lockstep_core::labs::generals::protocol::rules::Bug;
+use lockstep_core::registry::OwnConfig;
 use yew::prelude::*;
 
 use crate::interventions::numbers;

@@ -8,11 +8,12 @@ pub(crate) mod view;
 pub(crate) mod words;
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::generals::GeneralView;
-use lockstep_core::lab::raft::view::{LabView, MessageView};
-use lockstep_core::lab::registry::messages::OwnMessageView;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! What is drawn of the two generals.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::generals::GeneralView;
+use lockstep_core::labs::generals::GeneralView;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;

@@ -10,9 +10,10 @@ pub mod update;
 pub(crate) mod view;
 pub mod words;
 
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::raft::view::{LabView, ServerView};
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::locks::LocksView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

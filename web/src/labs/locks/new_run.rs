@@ -2,8 +2,8 @@
 //! deadlocks are dealt with.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::config::MAX_GROUPS;
-use lockstep_core::lock::Resource;
+use lockstep_core::labs::locks::config::MAX_GROUPS;
+use lockstep_core::labs::locks::protocol::Resource;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,17 +1,18 @@
 //! What a person can do to a run of the lock lab, without a browser.
 
-use lockstep_core::lab::landmark::Landmark;
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::landmarks::LockLandmark;
-use lockstep_core::lab::locks::view::LockerView;
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::raft::{Field, LabConfig};
-use lockstep_core::lab::registry::OwnLandmark;
 use lockstep_core::lab::{Event, Lab, What};
-use lockstep_core::lock::note::Note;
-use lockstep_core::lock::setting::Setting;
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::landmarks::LockLandmark;
+use lockstep_core::labs::locks::protocol::note::Note;
+use lockstep_core::labs::locks::protocol::setting::Setting;
+use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::raft::note::Note as RaftNote;
+use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 

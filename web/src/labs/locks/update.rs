@@ -1,7 +1,7 @@
 //! What a client of the lock manager is told to do.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lock::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::sim::process::NodeId;
 
 use crate::interventions::Tool;

@@ -1,12 +1,13 @@
 //! How a new run of the whole system is set up: who there is, and the settings of every layer.
 
-use lockstep_core::lab::cache::config::CACHES;
+use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::{Field, LabConfig};
-use lockstep_core::lab::system::SystemConfig;
-use lockstep_core::lab::system::config::{MACHINES, Size};
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::shop::rules::Bug;
+use lockstep_core::labs::cache::config::CACHES;
+use lockstep_core::labs::system::SystemConfig;
+use lockstep_core::labs::system::config::{MACHINES, Size};
+use lockstep_core::labs::system::protocol::rules::Bug;
 use yew::prelude::*;
 
 use crate::interventions::numbers;

@@ -3,7 +3,7 @@
 //! Shops stand left of the machines; workers, store and post right of them, and on a phone all of
 //! these below. An open row takes its room from the others, so the drawing keeps its size.
 
-use lockstep_core::lab::raft::view::MessageView;
+use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, Session};
 
 use crate::geometry::{Area, Form, Lane, Layout, Point, Room, STAGES};

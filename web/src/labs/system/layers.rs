@@ -1,11 +1,12 @@
 //! What belongs to which layer.
 
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::raft::kind::MessageKind;
-use lockstep_core::lab::raft::view::{LabView, MessageView};
-use lockstep_core::lab::registry::messages::OwnMessageView;
-use lockstep_core::lab::system::lanes;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::view::kind::MessageKind;
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::system::lanes;
+use lockstep_core::registry::messages::OwnMessageView;
 
 use crate::geometry::Layout;
 use crate::labs::system::{geometry, own};

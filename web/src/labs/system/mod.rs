@@ -15,9 +15,10 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::raft::view::{LabView, MessageKind, MessageView, ServerView};
-use lockstep_core::lab::system::SystemView;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::system::SystemView;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Which order a message belongs to, so that one order can be followed through all layers.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::raft::view::MessageView;
-use lockstep_core::lab::system::view::OrderView;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::labs::system::{layers, own};

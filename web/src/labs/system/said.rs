@@ -3,10 +3,10 @@
 use lockstep_core::check::Check;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::system::lab_of_topic;
 use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::labs::system::lab_of_topic;
+use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::shop::rules::{Bug, Setting};
 
 use crate::labs::system::words::SystemWord;
 use crate::words::queries::Asked;

@@ -1,10 +1,10 @@
 //! What the page shows of the whole system, without a browser.
 
+use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::raft::LabConfig;
-use lockstep_core::lab::system::config::Size;
-use lockstep_core::lab::system::lanes;
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::system::config::Size;
+use lockstep_core::labs::system::lanes;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::features::interventions::deed;

@@ -8,9 +8,9 @@ use std::ops::Range;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+use lockstep_core::analysis::futures::{Fear, Found, Future};
 use lockstep_core::lab::Timed;
 use lockstep_core::lab::faults::{Families, Family};
-use lockstep_core::lab::odds::{Fear, Found, Future};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::json::write_choice;
 use lockstep_core::sim::time::Moment;

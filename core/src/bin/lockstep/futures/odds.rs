@@ -5,9 +5,11 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use lexopt::{Arg, Parser, ValueExt};
+use lockstep_core::analysis::futures::{
+    Chance, Curve, Decision, Future, Kind, Odds, Outcome, Point,
+};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::faults::{Families, Family, Trouble};
-use lockstep_core::lab::odds::{Chance, Curve, Decision, Future, Kind, Odds, Outcome, Point};
 use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};

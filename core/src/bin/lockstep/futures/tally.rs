@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use lockstep_core::lab::odds::{Future, Tally};
+use lockstep_core::analysis::futures::{Future, Tally};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 use serde_json::json;

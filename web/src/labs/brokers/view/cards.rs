@@ -1,7 +1,7 @@
 //! Everybody on the stage of the queue lab: a card each, and on it what they have.
 
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::brokers::view::{
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::view::{
     BrokerView, ConsumerView, KeeperView, LedgerView, MessageItem, MessageState, ProducerView,
 };
 use lockstep_core::sim::process::NodeId;

@@ -1,6 +1,6 @@
 //! How well the queue does, and what it promises.
 
-use lockstep_core::lab::brokers::QueueView;
+use lockstep_core::labs::brokers::QueueView;
 use yew::prelude::*;
 
 use crate::branches::figures::{Figure, of_facts, of_times};

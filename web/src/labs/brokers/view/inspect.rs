@@ -1,10 +1,10 @@
 //! A node of the queue lab from the inside, and what it can be asked.
 
-use lockstep_core::broker::message::Order;
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::brokers::view::{
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::view::{
     BrokerView, ConsumerView, HeldView, KeeperView, LedgerView, ProducerView,
 };
 use lockstep_core::sim::process::NodeId;

@@ -1,6 +1,6 @@
 //! Where a message is put together that a producer is to put.
 
-use lockstep_core::lab::raft::config::LONGEST_TEXT;
+use lockstep_core::lab::config::LONGEST_TEXT;
 use lockstep_core::lab::{Names, NodeName};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The ring: which part of the circle belongs to whom, and where the messages lie that wait.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::brokers::view::{MessageItem, RingView};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::view::{MessageItem, RingView};
 use yew::prelude::*;
 
 use crate::labs::Shown;

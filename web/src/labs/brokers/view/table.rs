@@ -1,8 +1,8 @@
 //! The messages of the queue: a table of them, and the life of the one that is followed.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::brokers::view::MessageItem;
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::view::MessageItem;
 use yew::prelude::*;
 
 use crate::labs::brokers::named;

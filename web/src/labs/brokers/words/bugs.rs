@@ -1,6 +1,6 @@
 //! The rules of the queue that can be broken on purpose, in words.
 
-use lockstep_core::broker::bug::Bug;
+use lockstep_core::labs::brokers::protocol::bug::Bug;
 
 use crate::words::{Language, choose};
 

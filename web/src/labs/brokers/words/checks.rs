@@ -1,6 +1,6 @@
 //! What the checks of the queue check.
 
-use lockstep_core::check::broker::BrokerCheck;
+use lockstep_core::labs::brokers::checks::BrokerCheck;
 
 use crate::words::{Language, choose};
 

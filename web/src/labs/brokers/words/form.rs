@@ -1,6 +1,6 @@
 //! What is asked where a new run of the queue lab is set up, and where a message is put together.
 
-use lockstep_core::lab::raft::Field;
+use lockstep_core::lab::config::Field;
 
 use crate::labs::brokers::form::{QueueBlank, WorkOutcome};
 use crate::words::{Language, choose};

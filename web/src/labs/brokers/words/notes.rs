@@ -1,11 +1,11 @@
 //! What the nodes of a queue say of what they do: one sentence for each kind of note.
 
-use lockstep_core::broker::message::Order;
-use lockstep_core::broker::note::Note;
-use lockstep_core::broker::record::Draft;
-use lockstep_core::broker::ring::Ring;
-use lockstep_core::lab::brokers::fields::id_name;
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::brokers::fields::id_name;
+use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::note::Note;
+use lockstep_core::labs::brokers::protocol::record::Draft;
+use lockstep_core::labs::brokers::protocol::ring::Ring;
 
 use crate::words::{Language, choose, say};
 

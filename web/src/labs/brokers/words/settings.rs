@@ -1,7 +1,7 @@
 //! The settings of the queue in words: what each is called, what it buys and what it costs.
 
-use lockstep_core::broker::ring::Placement;
-use lockstep_core::broker::setting::{Setting, Sync};
+use lockstep_core::labs::brokers::protocol::ring::Placement;
+use lockstep_core::labs::brokers::protocol::setting::{Setting, Sync};
 
 use crate::words::{Language, choose};
 

@@ -1,9 +1,9 @@
 //! What is going on in a queue, and what those on its stage are doing.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::brokers::QueueView;
-use lockstep_core::lab::brokers::situation::QueueSituation;
-use lockstep_core::lab::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::situation::QueueSituation;
+use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
 
 use crate::ui::kinds::Group;
 use crate::words::{Language, choose, say};

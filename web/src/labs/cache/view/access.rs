@@ -1,8 +1,8 @@
 //! Where a processor of the cache lab is asked for something: which node, what, which line and
 //! word, and the values.
 
-use lockstep_core::cache::address::Line;
 use lockstep_core::lab::Names;
+use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

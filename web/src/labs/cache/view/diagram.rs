@@ -7,12 +7,12 @@
 //! directory's diagram is that of the line's home. (The memory behind a bus has no states: it is a
 //! row of words.)
 
-use lockstep_core::cache::address::Line;
-use lockstep_core::cache::event::{CacheEvent, DirectoryEvent};
-use lockstep_core::cache::state::{CacheState, DirectoryState};
-use lockstep_core::cache::table::{Cell, Variant, cache_cell, directory_cell};
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::cache::CacheView;
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
+use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell, directory_cell};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

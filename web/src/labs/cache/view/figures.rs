@@ -1,7 +1,7 @@
 //! How well the caches serve: hits, misses by their cause, messages, and how long accesses take.
 
-use lockstep_core::lab::cache::CacheView;
 use lockstep_core::lab::times::Times;
+use lockstep_core::labs::cache::CacheView;
 use yew::prelude::*;
 
 use crate::branches::figures::{Figure, of_facts, of_times};

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::view::{BusView, HomeView, LineView};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::view::{BusView, HomeView, LineView};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -62,8 +62,9 @@ pub(crate) fn cards(
 
 /// What may have been lost here.
 fn lost(language: Language, home: &HomeView) -> String {
-    let one =
-        |loss: &lockstep_core::lab::cache::view::LossView| format!("{} ({})", loss.line, loss.node);
+    let one = |loss: &lockstep_core::labs::cache::view::LossView| {
+        format!("{} ({})", loss.line, loss.node)
+    };
     match home.losses.as_slice() {
         [] => String::new(),
         all => {

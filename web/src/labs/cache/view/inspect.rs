@@ -1,10 +1,10 @@
 //! A cache, a home or the bus from the inside, and what can be asked of a processor.
 
-use lockstep_core::cache::address::{Address, Line};
-use lockstep_core::cache::operation::Operation;
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::view::{BusView, CacheNodeView, CopyView, HomeView, LineView};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::cache::view::{BusView, CacheNodeView, CopyView, HomeView, LineView};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -78,7 +78,7 @@ fn of_cache(
         let text = format!("{}: {answer} · {took}", last.operation);
         facts.push(fact(language.stage(StageWord::Last), text));
     }
-    let lease = |lease: &lockstep_core::lab::cache::view::LeaseView| {
+    let lease = |lease: &lockstep_core::labs::cache::view::LeaseView| {
         let left = match lease.left_us {
             0 => language.stage(StageWord::LeaseOver).to_owned(),
             left_us => {
@@ -218,7 +218,7 @@ fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>) -> Ht
 fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &HomeView) -> Html {
     let language = page.language;
     let state = condition(home.up, home.paused, LaneState::Serving);
-    let loss = |loss: &lockstep_core::lab::cache::view::LossView| {
+    let loss = |loss: &lockstep_core::labs::cache::view::LossView| {
         let text = format!(
             "{} {}: {} · {} s",
             language.stage(StageWord::MaybeLost),

@@ -22,10 +22,10 @@ pub(crate) mod transactions;
 
 use std::rc::Rc;
 
-use lockstep_core::cache::address::Word;
-use lockstep_core::cache::message::Transaction;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::raft::view::MessageView;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::address::Word;
+use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

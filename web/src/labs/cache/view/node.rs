@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lockstep_core::cache::address::Line;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::view::{CacheNodeView, CopyView, OperationView};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;

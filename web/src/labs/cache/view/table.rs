@@ -2,15 +2,15 @@
 //! carry out. It fills in as transitions are seen; a cell that is pressed says what is done in it,
 //! and leads to a moment of the run in which it was.
 
-use lockstep_core::cache::event::{CacheEvent, CellLandmark, DirectoryEvent};
-use lockstep_core::cache::state::DirectoryState;
-use lockstep_core::cache::table::{
+use lockstep_core::analysis::landmark::{Landmark, OwnLandmark};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::cells::CellExample;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
+use lockstep_core::labs::cache::protocol::state::DirectoryState;
+use lockstep_core::labs::cache::protocol::table::{
     Cell, Variant, cache_cell, cache_cell_is_own, cache_cell_is_reached, directory_cell,
     directory_cell_is_own, directory_cell_is_reached,
 };
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::cells::CellExample;
-use lockstep_core::lab::landmark::{Landmark, OwnLandmark};
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
@@ -439,7 +439,7 @@ fn example(page: &Page<Action>, variant: Variant, mark: CellLandmark) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::cache::view::SeenView;
+    use lockstep_core::labs::cache::view::SeenView;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The transaction that is followed: which line it is about, whether it is over, and its messages.
 
-use lockstep_core::cache::address::Line;
-use lockstep_core::cache::message::Transaction;
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::message::Transaction;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::Look;

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use lockstep_core::cache::address::Line;
-use lockstep_core::cache::message::Transaction;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::view::TransactionView;
-use lockstep_core::lab::trail;
+use lockstep_core::analysis::trail;
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::message::Transaction;
+use lockstep_core::labs::cache::view::TransactionView;
 use yew::prelude::*;
 
 use crate::geometry::{Area, Form, Layout};

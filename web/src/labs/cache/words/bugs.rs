@@ -1,6 +1,6 @@
 //! The rules of the cache that can be broken on purpose, in words.
 
-use lockstep_core::cache::bug::Bug;
+use lockstep_core::labs::cache::protocol::bug::Bug;
 
 use crate::words::{Language, choose};
 

@@ -1,6 +1,6 @@
 //! What the checks of the cache check.
 
-use lockstep_core::check::cache::CacheCheck;
+use lockstep_core::labs::cache::checks::CacheCheck;
 
 use crate::words::{Language, choose};
 

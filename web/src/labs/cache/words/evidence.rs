@@ -1,9 +1,9 @@
 //! What shows that a check of the cache has failed.
 
-use lockstep_core::cache::address::{Line, Word};
-use lockstep_core::cache::state::CacheState;
-use lockstep_core::check::cache::{Evidence, Seen};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::cache::checks::{Evidence, Seen};
+use lockstep_core::labs::cache::protocol::address::{Line, Word};
+use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::words::StageWord;

@@ -2,9 +2,9 @@
 //!
 //! States, requests and columns of the tables keep the primer's names in every language.
 
-use lockstep_core::cache::note::Note;
-use lockstep_core::cache::operation::{Operation, Outcome};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
 
 use crate::words::{Language, choose, say};
 

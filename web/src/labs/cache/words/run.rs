@@ -1,9 +1,9 @@
 //! What is said in the form of a new run of the cache lab, and where a processor is asked for
 //! something.
 
-use lockstep_core::cache::table::Interconnect;
-use lockstep_core::cache::workload::Pattern;
-use lockstep_core::lab::raft::Field;
+use lockstep_core::lab::config::Field;
+use lockstep_core::labs::cache::protocol::table::Interconnect;
+use lockstep_core::labs::cache::protocol::workload::Pattern;
 
 use crate::labs::cache::form::{AccessKind, CacheBlank};
 use crate::words::{Language, choose};

@@ -1,6 +1,6 @@
 //! The settings of the cache in words: what each is called, what it buys and what it costs.
 
-use lockstep_core::cache::setting::Setting;
+use lockstep_core::labs::cache::protocol::setting::Setting;
 
 use crate::words::{Language, choose, say};
 

@@ -1,8 +1,8 @@
 //! The sentence at the top of the cache lab's stage, and the remark below it.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::cache::CacheView;
-use lockstep_core::lab::cache::situation::{CacheSituation, Going};
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::situation::{CacheSituation, Going};
 
 use crate::words::{Language, choose, say};
 

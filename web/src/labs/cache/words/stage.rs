@@ -2,9 +2,9 @@
 //!
 //! States, events and messages are called what the primer calls them, in every language.
 
-use lockstep_core::cache::event::CellLandmark;
-use lockstep_core::cache::state::CacheState;
-use lockstep_core::lab::cache::view::CacheView;
+use lockstep_core::labs::cache::protocol::event::CellLandmark;
+use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::cache::view::CacheView;
 
 use crate::ui::kinds::Group;
 use crate::words::{Language, Word, choose, say};

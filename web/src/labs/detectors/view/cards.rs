@@ -1,9 +1,9 @@
 //! The nodes on the stage: a card each, and on it a tile for each other node, which shows what it
 //! thinks of that one.
 
-use lockstep_core::detector::opinion::{Detector, Opinion};
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::{NodeView, ThoughtView};
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use yew::prelude::*;
 
 use crate::geometry::Point;

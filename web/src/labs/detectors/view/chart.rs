@@ -3,11 +3,11 @@
 
 use std::iter::successors;
 
-use lockstep_core::check::detector::Trace;
-use lockstep_core::detector::accrual::phi;
-use lockstep_core::detector::opinion::Detector;
-use lockstep_core::detector::setting::Features;
-use lockstep_core::lab::detectors::view::ThoughtView;
+use lockstep_core::labs::detectors::checks::Trace;
+use lockstep_core::labs::detectors::protocol::accrual::phi;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::protocol::setting::Features;
+use lockstep_core::labs::detectors::view::ThoughtView;
 use yew::prelude::*;
 
 use crate::geometry::Area;

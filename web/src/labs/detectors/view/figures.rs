@@ -1,7 +1,7 @@
 //! How well each detector does, and what is promised and what not.
 
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::DetectorMetrics;
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::view::DetectorMetrics;
 use yew::prelude::*;
 
 use crate::branches::figures::Figure;

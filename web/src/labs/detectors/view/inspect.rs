@@ -1,10 +1,10 @@
 //! A node of this lab from the inside, and what it can be told.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::detector::message::Order;
-use lockstep_core::detector::opinion::Detector;
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::NodeView;
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::view::NodeView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -16,8 +16,8 @@ pub(crate) mod opinions;
 pub(crate) mod tradeoff;
 pub(crate) mod watch;
 
-use lockstep_core::detector::opinion::{Detector, Votes};
-use lockstep_core::lab::detectors::view::ThoughtView;
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Votes};
+use lockstep_core::labs::detectors::view::ThoughtView;
 use yew::prelude::*;
 
 pub(super) use crate::labs::detectors::view::cards::cast;

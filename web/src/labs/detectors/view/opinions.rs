@@ -1,9 +1,9 @@
 //! Who thinks what of whom: a row for each node, a column for each that it thinks of.
 
-use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::NodeView;
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::view::NodeView;
 use yew::prelude::*;
 
 use crate::labs::detectors::subject::chosen;

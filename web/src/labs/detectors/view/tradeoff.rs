@@ -1,8 +1,8 @@
 //! What other settings would cost: detection time against false alarms, one dot a setting, drawn as
 //! the clerk tries one after the other.
 
-use lockstep_core::detector::opinion::Detector;
-use lockstep_core::lab::detectors::sweep::Dot;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::sweep::Dot;
 use yew::prelude::*;
 
 use crate::labs::detectors::own;

@@ -3,9 +3,9 @@
 //! Each heartbeat that came is a dot. Above the dots, each detector's suspicion climbs while none
 //! comes, towards the line from which the silent node counts as failed.
 
-use lockstep_core::detector::opinion::Detector;
-use lockstep_core::lab::detectors::DetectorsView;
-use lockstep_core::lab::detectors::view::{OpinionView, ThoughtView};
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
 use yew::prelude::*;
 
 use crate::geometry::{Area, Point};

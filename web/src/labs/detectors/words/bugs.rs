@@ -1,6 +1,6 @@
 //! The rules of failure detectors that can be broken on purpose, in words.
 
-use lockstep_core::detector::bug::Bug;
+use lockstep_core::labs::detectors::protocol::bug::Bug;
 
 use crate::words::{Language, choose};
 

@@ -1,6 +1,6 @@
 //! What the checks of failure detectors check.
 
-use lockstep_core::check::detector::DetectorCheck;
+use lockstep_core::labs::detectors::checks::DetectorCheck;
 
 use crate::words::{Language, choose};
 

@@ -1,10 +1,10 @@
 //! What nodes that watch each other say of what they do: one sentence for each kind of note.
 
-use lockstep_core::detector::membership::MAX_SCORE;
-use lockstep_core::detector::message::Order;
-use lockstep_core::detector::note::{Evidence, Note};
-use lockstep_core::detector::opinion::{Detector, Opinion};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
+use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 
 use crate::words::{Language, choose, say};
 

@@ -1,6 +1,6 @@
 //! What can be asked about failure detectors, in words.
 
-use lockstep_core::detector::opinion::Detector;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
 use crate::words::queries::Asked;
 use crate::words::say;

@@ -1,6 +1,6 @@
 //! The settings of failure detectors in words: what each is called, what it buys and what it costs.
 
-use lockstep_core::detector::setting::{Sender, Setting};
+use lockstep_core::labs::detectors::protocol::setting::{Sender, Setting};
 
 use crate::words::{Language, choose};
 

@@ -1,7 +1,7 @@
 //! What is going on between the detectors, in words.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::detectors::situation::DetectorSituation;
+use lockstep_core::labs::detectors::situation::DetectorSituation;
 
 use crate::ui::kinds::Group;
 use crate::words::{Language, choose, say};
@@ -66,7 +66,7 @@ impl Language {
     }
 
     fn detector_names(self, names: &[&'static str]) -> String {
-        use lockstep_core::detector::opinion::Detector;
+        use lockstep_core::labs::detectors::protocol::opinion::Detector;
         let known = names.iter().filter_map(|name| Detector::named(name));
         known.map(|detector| self.detector_name(detector)).collect::<Vec<_>>().join(", ")
     }

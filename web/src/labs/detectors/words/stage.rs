@@ -1,8 +1,8 @@
 //! What is written in the picture of the lab of failure detectors.
 
-use lockstep_core::detector::membership::MAX_SCORE;
-use lockstep_core::detector::opinion::Detector;
 use lockstep_core::lab::NodeName;
+use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
 use crate::words::{Language, say};
 

@@ -1,9 +1,9 @@
 //! What became of transactions, and how long things take.
 
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::view::LockerView;
 use lockstep_core::lab::times::Times;
-use lockstep_core::lock::command::Cause;
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::command::Cause;
+use lockstep_core::labs::locks::view::LockerView;
 use yew::prelude::*;
 
 use crate::branches::figures::{Figure, of_facts, of_times};

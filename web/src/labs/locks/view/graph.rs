@@ -8,11 +8,11 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::situation::Going;
-use lockstep_core::lab::locks::view::{BeliefView, EdgeView, LockerView, VictimView};
-use lockstep_core::lock::client::Doing;
-use lockstep_core::lock::client::transaction::Why;
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::situation::Going;
+use lockstep_core::labs::locks::view::{BeliefView, EdgeView, LockerView, VictimView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -260,7 +260,7 @@ pub(crate) const fn doing(language: Language, client: &LockerView) -> &'static s
 /// Whether it says what went wrong, and not what comes next.
 fn is_mishap(client: &LockerView) -> bool {
     let ends = matches!(client.doing, Doing::BackingOff | Doing::LettingGo | Doing::Idle);
-    let of_this = |mishap: &lockstep_core::lab::locks::view::MishapView| {
+    let of_this = |mishap: &lockstep_core::labs::locks::view::MishapView| {
         client.doing == Doing::Idle
             || (mishap.transaction, mishap.attempt) == (client.transaction, client.attempt)
     };

@@ -2,12 +2,12 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::operation_outcome::Turn;
-use lockstep_core::lab::locks::view::{
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::operation_outcome::Turn;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::view::{
     BeliefView, CollectorView, EdgeView, LockerView, ResourceView, ShelfView, VaultView,
 };
-use lockstep_core::lock::client::Doing;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -17,7 +17,7 @@ pub(crate) mod vault;
 
 use std::rc::Rc;
 
-use lockstep_core::lab::locks::LocksView;
+use lockstep_core::labs::locks::LocksView;
 use yew::prelude::*;
 
 pub(crate) use crate::labs::locks::view::figures::panel;

@@ -1,8 +1,8 @@
 //! Where a script is written: the text, and below it what is wrong with it, where it is wrong.
 
 use lockstep_core::lab::Names;
-use lockstep_core::lock::Resource;
-use lockstep_core::lock::script::{Script, ScriptError};
+use lockstep_core::labs::locks::protocol::Resource;
+use lockstep_core::labs::locks::protocol::script::{Script, ScriptError};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

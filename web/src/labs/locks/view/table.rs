@@ -1,8 +1,8 @@
 //! The table: what is locked, who holds it, and who waits, in order.
 
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::view::{HolderView, ResourceView, TableView, WaiterView};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::view::{HolderView, ResourceView, TableView, WaiterView};
 use yew::prelude::*;
 
 use crate::geometry::Point;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::view::{CollectorView, ShelfView, VaultView};
+use lockstep_core::labs::locks::view::{CollectorView, ShelfView, VaultView};
 use yew::prelude::*;
 
 use crate::geometry::{Layout, Point};

@@ -1,6 +1,6 @@
 //! The rules of the lock manager that can be broken on purpose, in words.
 
-use lockstep_core::lock::bug::Bug;
+use lockstep_core::labs::locks::protocol::bug::Bug;
 
 use crate::words::{Language, choose};
 

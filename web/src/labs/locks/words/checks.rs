@@ -1,6 +1,6 @@
 //! What the checks of the lock manager check.
 
-use lockstep_core::check::lock::LockCheck;
+use lockstep_core::labs::locks::checks::LockCheck;
 
 use crate::words::{Language, choose};
 

@@ -1,10 +1,10 @@
 //! What the lock manager, its clients and the vault say of what they do: one sentence for each kind
 //! of note.
 
-use lockstep_core::lab::locks::fields::owner_name;
 use lockstep_core::lab::{Names, NodeName};
-use lockstep_core::lock::mode::Mode;
-use lockstep_core::lock::note::Note;
+use lockstep_core::labs::locks::fields::owner_name;
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::note::Note;
 
 use crate::words::{Language, choose, say};
 

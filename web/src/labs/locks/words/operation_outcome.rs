@@ -1,7 +1,7 @@
 //! What became of what a client wanted to lock, in words.
 
-use lockstep_core::lab::locks::operation_outcome::{Became, Wait};
-use lockstep_core::lock::command::Cause;
+use lockstep_core::labs::locks::operation_outcome::{Became, Wait};
+use lockstep_core::labs::locks::protocol::command::Cause;
 
 use crate::words::{Language, choose, say};
 

@@ -1,7 +1,7 @@
 //! What is said in the form of a new run of the lock lab, and where a script is written.
 
-use lockstep_core::lab::locks::config::MAX_RESOURCES;
-use lockstep_core::lab::raft::Field;
+use lockstep_core::lab::config::Field;
+use lockstep_core::labs::locks::config::MAX_RESOURCES;
 
 use crate::labs::locks::form::{NameFault, Snippet};
 use crate::words::{Language, choose, say};

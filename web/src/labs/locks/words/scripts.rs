@@ -1,6 +1,8 @@
 //! What can be wrong with a script of a lock client.
 
-use lockstep_core::lock::script::{Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError};
+use lockstep_core::labs::locks::protocol::script::{
+    Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError,
+};
 
 use crate::words::{Language, choose, say};
 

@@ -1,7 +1,7 @@
 //! The settings of the lock manager in words: what each is called, what it buys and what it costs.
 
-use lockstep_core::lock::policy::{Policy, Victim};
-use lockstep_core::lock::setting::Setting;
+use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
+use lockstep_core::labs::locks::protocol::setting::Setting;
 
 use crate::words::{Language, choose, say};
 

@@ -2,13 +2,13 @@
 
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::locks::LocksView;
-use lockstep_core::lab::locks::situation::{Going, LockSituation};
-use lockstep_core::lock::client::Doing;
-use lockstep_core::lock::client::transaction::Why;
-use lockstep_core::lock::command::{Cause, Refusal};
-use lockstep_core::lock::payload::Verdict;
-use lockstep_core::lock::policy::Victim;
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::protocol::command::{Cause, Refusal};
+use lockstep_core::labs::locks::protocol::payload::Verdict;
+use lockstep_core::labs::locks::protocol::policy::Victim;
+use lockstep_core::labs::locks::situation::{Going, LockSituation};
 
 use crate::words::{Language, choose, say};
 

@@ -1,6 +1,6 @@
 //! The order that is followed: what it asks of each layer, and how far it has come.
 
-use lockstep_core::lab::system::view::OrderView;
+use lockstep_core::labs::system::view::OrderView;
 use yew::prelude::*;
 
 use crate::labs::system::orders;

@@ -1,8 +1,8 @@
 //! The side panel: a node with all its layers, and the shop's books.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::raft::view::LabView;
-use lockstep_core::lab::system::view::{ItemView, OrderView};
+use lockstep_core::lab::LabView;
+use lockstep_core::labs::system::view::{ItemView, OrderView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

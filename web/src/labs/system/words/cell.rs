@@ -1,8 +1,9 @@
 //! What a card says, as short lines: the most telling first, since the rest may find no room.
 
-use lockstep_core::lab::raft::view::{LabView, RoleView};
-use lockstep_core::lab::system::SystemView;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::system::SystemView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::words::Language;

@@ -1,10 +1,10 @@
 //! What a machine's card says of each layer.
 
-use lockstep_core::detector::opinion::{Detector, Opinion};
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::brokers::view::MessageState;
-use lockstep_core::lab::detectors::view::ThoughtView;
-use lockstep_core::lab::raft::view::{RoleView, ServerView};
+use lockstep_core::lab::view::{RoleView, ServerView};
+use lockstep_core::labs::brokers::view::MessageState;
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::view::ThoughtView;
 
 use crate::labs::system::layers::order_in;
 use crate::labs::system::words::cell::Line::Text;

@@ -1,8 +1,8 @@
 //! What tills and the post say of themselves.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::shop::note::Note;
-use lockstep_core::shop::order::End;
+use lockstep_core::labs::system::protocol::note::Note;
+use lockstep_core::labs::system::protocol::order::End;
 
 use crate::words::{Language, say};
 

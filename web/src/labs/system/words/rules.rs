@@ -1,7 +1,7 @@
 //! What the shop promises, what can be broken in it, and what can be set.
 
-use lockstep_core::check::shop::ShopCheck;
-use lockstep_core::shop::rules::{Bug, Setting};
+use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 
 use crate::words::{Language, choose};
 

@@ -1,6 +1,6 @@
 //! What the stories of the whole system are called.
 
-use lockstep_core::lab::system::stories::SystemStory;
+use lockstep_core::labs::system::stories::SystemStory;
 
 use crate::words::{Language, choose};
 

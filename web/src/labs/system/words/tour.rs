@@ -1,6 +1,6 @@
 //! What the parts of the tour are called.
 
-use lockstep_core::lab::system::tour::TourPart;
+use lockstep_core::labs::system::tour::TourPart;
 
 use crate::words::{Language, choose};
 

@@ -1,7 +1,7 @@
 //! What is said of orders, and on the cards of shops, workers, store and post.
 
-use lockstep_core::lab::system::view::{OrderView, ShopView};
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::system::view::{OrderView, ShopView};
 
 use crate::labs::system::layers::{ROWS, order_in};
 use crate::labs::system::words::cell::Line::Text;

@@ -1,0 +1,39 @@
+//! Released paths under `check`.
+
+pub use crate::check::MAX_DRIFT_PPM as MOST_DRIFT_PPM;
+pub use crate::labs::brokers::checks as broker;
+pub use crate::labs::detectors::checks as detector;
+pub use crate::labs::generals::checks as generals;
+
+pub mod cache {
+    pub use crate::labs::cache::checks::*;
+
+    pub mod exhaustive {
+        pub use crate::labs::cache::checks::exhaustive::MAX_CACHES as MOST_CACHES;
+        pub use crate::labs::cache::checks::exhaustive::*;
+    }
+}
+
+pub(crate) mod coherence {
+    pub use crate::check::coherence::Violation as Conviction;
+}
+
+pub(crate) mod linearizability {
+    pub use crate::check::linearizability::Violation as Conviction;
+
+    pub(crate) mod judge {
+        pub use crate::check::linearizability::judge::Violation as Conviction;
+    }
+}
+
+pub mod lock {
+    pub use crate::labs::locks::checks::MAX_OVERTAKEN as MOST_OVERTAKEN;
+    pub use crate::labs::locks::checks::*;
+}
+
+pub mod shop {
+    pub use crate::labs::system::checks::OrderOutcome as Fate;
+    pub use crate::labs::system::checks::*;
+}
+
+pub mod numbered {}

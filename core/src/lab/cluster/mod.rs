@@ -1,0 +1,13 @@
+//! Views, queries and metrics of Raft clusters, shared by the labs that run one.
+
+pub(crate) mod answers;
+pub(crate) mod clients;
+pub(crate) mod commits;
+pub(crate) mod leader;
+pub(crate) mod members;
+pub mod meter;
+pub mod rules;
+pub mod server;
+pub mod situation;
+
+pub use rules::Rule;

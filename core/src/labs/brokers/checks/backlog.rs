@@ -1,0 +1,86 @@
+//! The waiting messages as the last look of a calm found them.
+//!
+//! An overloaded queue has a backlog that grows with the run, and a calm has a look every few
+//! seconds. Reading the whole backlog at each look would take quadratic time. So a look reviews
+//! only the messages that may have changed since the one before, where those are fewer.
+
+use crate::labs::brokers::protocol::record::{Id, Turn};
+use crate::labs::brokers::protocol::ring::MAX_BROKERS;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::{SharedMap, SharedSet};
+
+/// A message that could be delivered, and that no consumer has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Free {
+    pub owner: NodeId,
+    pub turn: Turn,
+    /// How often it has been delivered.
+    pub deliveries: u32,
+}
+
+/// The waiting messages that a check may object to. Copies share what has not changed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Backlog {
+    free: SharedMap<Id, Free>,
+    /// The free messages of each owner, in the order of delivery.
+    by_turn: [SharedSet<(Turn, Id)>; MAX_BROKERS],
+    /// The messages that are not on exactly those brokers to which they belong.
+    misplaced: SharedSet<Id>,
+}
+
+impl Backlog {
+    /// Records what a review found out about a message.
+    pub(super) fn set(&mut self, id: Id, free: Option<Free>, is_misplaced: bool) {
+        let before = match free {
+            Some(free) => self.free.insert(id, free),
+            None => self.free.remove(&id),
+        };
+        if let Some(Free { owner, turn, .. }) = before {
+            self.by_turn[owner.index()].remove(&(turn, id));
+        }
+        if let Some(Free { owner, turn, .. }) = free {
+            self.by_turn[owner.index()].insert((turn, id));
+        }
+        if is_misplaced { self.misplaced.insert(id) } else { self.misplaced.remove(&id) }
+    }
+
+    /// Forgets the free messages, so that none counts as passed over.
+    pub(super) fn clear_free(&mut self) {
+        (self.free, self.by_turn) = Default::default();
+    }
+
+    /// Finds the lowest message that has been free since `before` though there was room for it: a
+    /// consumer `idled`, or its owner has `delivered` a later one. Returns its owner too.
+    pub(super) fn passed_over(
+        &self,
+        before: &Self,
+        idled: bool,
+        delivered: &[Option<Turn>; MAX_BROKERS],
+    ) -> Option<(Id, NodeId)> {
+        let still_free = |id: &Id| {
+            let (now, then) = (self.free.get(id)?, before.free.get(id)?);
+            (now.deliveries == then.deliveries).then_some((*id, now.owner))
+        };
+        if idled {
+            return self.free.keys().find_map(still_free);
+        }
+        let owners = self.by_turn.iter().zip(delivered);
+        let overtaken = owners.filter_map(|(free, last)| Some(free.range(..((*last)?, Id::FIRST))));
+        overtaken.flatten().filter_map(|(_, id)| still_free(id)).min()
+    }
+
+    /// Finds the lowest message that was misplaced in `before`, and still is.
+    pub(super) fn still_misplaced(&self, before: &Self) -> Option<Id> {
+        self.misplaced.iter().find(|id| before.misplaced.contains(id)).copied()
+    }
+}
+
+/// A backlog, and what is needed to bring it up to date at the next look.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tracked {
+    pub backlog: Backlog,
+    /// The messages to review at the next look, besides those that brokers have written about.
+    pub stale: Vec<Id>,
+    /// How many entries of each broker's file the backlog accounts for.
+    pub written: [usize; MAX_BROKERS],
+}

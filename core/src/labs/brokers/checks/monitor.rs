@@ -1,0 +1,579 @@
+//! What watches a queue: it reads what is new on disks and in records, and compares.
+//!
+//! - `reading`: what gets to the brokers' disks;
+//! - `hearing`: what brokers know before it gets there;
+//! - `delivering`: what brokers give to whom, and by which ring;
+//! - `lending`: how much they may give, and what consumers' answers lead to;
+//! - `keeping`: who is on the ring;
+//! - `clients`: what consumers, producers and the ledger do and hear;
+//! - `reviewing`: which waiting messages are free, or misplaced;
+//! - `waiting`: what has to come about in a calm.
+
+mod clients;
+mod delivering;
+mod hearing;
+mod keeping;
+mod lending;
+mod reading;
+mod reviewing;
+mod waiting;
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use keeping::Keeping;
+use lending::{Acknowledged, Lender};
+
+use crate::check::findings::Findings;
+use crate::check::{Assumption, Failure, MAX_DRIFT_PPM, Now, Verdict};
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::checks::backlog::{Backlog, Tracked};
+use crate::labs::brokers::checks::disks::Disk;
+use crate::labs::brokers::checks::fault_free::{FaultFree, Peace, disturbance};
+use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::protocol::consumer::Outcome;
+use crate::labs::brokers::protocol::member::Promise;
+use crate::labs::brokers::protocol::message::Packet;
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::old::OldRule;
+use crate::labs::brokers::protocol::record::{Id, State, Turn};
+use crate::labs::brokers::protocol::ring::{Key, MAX_BROKERS, Placement, Ring, Table};
+use crate::labs::brokers::protocol::setting::{Features, Sync};
+use crate::labs::brokers::protocol::store::{Entry, File};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::shared_map::{SharedMap, SharedSet};
+use crate::sim::world::{Stepped, World};
+
+/// How many of the newest rings are remembered: who was frozen, or cut off, goes by an old one.
+const RINGS: usize = 64;
+
+/// How many of the last that are done are remembered.
+const MAX_FINISHED: usize = 24;
+
+/// How far what somebody did was looked at.
+#[derive(Clone, Debug, Default)]
+struct Watched {
+    /// How many runs, or puts.
+    seen: usize,
+    /// Runs of which more is to come, and how far each was when it was looked at.
+    open: Vec<(usize, Option<Outcome>)>,
+    /// Up to which run work that was done is counted.
+    counted: usize,
+    /// The messages that a consumer has, and how many it had ever been given by then.
+    prefetched: VecDeque<Delivery>,
+    given: u64,
+    /// The deliveries that it has finished, lost or refused.
+    past: SharedSet<Delivery>,
+    /// Whether it has unsubscribed: a broker may not have heard so.
+    has_left: bool,
+}
+
+/// A message that a consumer was given, by which delivery, and by whom.
+type Delivery = (Id, u32, NodeId);
+
+/// What the last new ring has moved.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Moved {
+    /// Its epoch.
+    pub epoch: u32,
+    /// How many messages have another owner since.
+    pub moved: u64,
+    /// How many there were.
+    pub all: u64,
+}
+
+/// What was done so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// How often messages were delivered.
+    pub deliveries: u64,
+    /// How many of these were not the first.
+    pub redeliveries: u64,
+    /// How often work was done.
+    pub works: u64,
+    /// How many of these were on a message that had been worked on.
+    pub duplicates: u64,
+    /// How often a message became a dead letter.
+    pub dead: u64,
+    /// How many messages are done.
+    pub done: u64,
+}
+
+/// What was done of a message before it was on a disk.
+#[derive(Clone, Copy, Debug, Default)]
+struct Early {
+    works: u32,
+    is_acked: bool,
+}
+
+/// How many messages there were lately, where loads are bounded: what brokers know of each other is
+/// somewhat old.
+#[derive(Clone, Copy, Debug, Default)]
+struct Lately {
+    until_us: u64,
+    now: u64,
+    before: u64,
+}
+
+/// Watches the queue.
+#[derive(Clone, Debug)]
+pub struct BrokerMonitor {
+    features: Features,
+    disks: Vec<Disk>,
+    watched: Vec<Watched>,
+    messages: SharedMap<Id, Message>,
+    /// What waits in each group, in order.
+    groups: SharedMap<String, SharedSet<(Turn, Id)>>,
+    /// The same by group and producer, in the order in which each has put them.
+    put_order: SharedSet<(Key, Id)>,
+    /// How many messages each broker has taken that are still to be delivered.
+    loads: [u64; MAX_BROKERS],
+    /// What is to be delivered, by the time when it was on a disk first.
+    undone: SharedSet<(u64, Id)>,
+    /// The last that were done, or became dead letters.
+    finished: Vec<Id>,
+    /// What has become of messages that no disk knows of yet, where writes reach the disk later.
+    ahead: SharedMap<Id, State>,
+    lately: Lately,
+    /// What was done of messages that are on no disk yet.
+    early: SharedMap<Id, Early>,
+    /// How often each broker has delivered a message.
+    deliveries: [SharedMap<Id, u32>; MAX_BROKERS],
+    /// What each broker has promised last about a message.
+    promises: [SharedMap<Id, Promise>; MAX_BROKERS],
+    lenders: [Lender; MAX_BROKERS],
+    /// The acknowledgement that is handled in this step.
+    acknowledged: Option<Acknowledged>,
+    keeping: Keeping,
+    /// The messages whose effect has come to the ledger, if there is one.
+    booked: Option<SharedSet<Id>>,
+    /// The one that comes in this step, and how many effects it must have had then.
+    booking: Option<(Id, u32)>,
+    /// The newest rings, as everybody should compute them.
+    rings: Vec<Rc<Table>>,
+    /// How messages are dealt out in each epoch, by whoever was first.
+    fingerprints: SharedMap<u32, u64>,
+    /// The shortest window in which a put was to be known, in microseconds.
+    window_us: u64,
+    /// When something was last broken, in microseconds.
+    unrest_us: u64,
+    /// The shortest visibility timeout so far, in microseconds.
+    visibility_us: u64,
+    /// The shortest rest so far, in microseconds.
+    rest_us: u64,
+    /// The most deliveries that were allowed at some time, and the fewest.
+    most_deliveries: u32,
+    fewest_deliveries: u32,
+    /// The fewest disks that a producer could rely on.
+    confirm: u32,
+    destroyed: u32,
+    /// The nodes that are up.
+    running: NodeSet,
+    /// Whether writes were to reach the disk later at some time, and whether a broker was down.
+    is_late: bool,
+    has_crashed: bool,
+    was_ordered: bool,
+    was_unordered: bool,
+    was_bounded: bool,
+    has_strayed: bool,
+    /// Whether brokers that come back take part by the ring that they knew, as they once did.
+    trusts_old_rings: bool,
+    /// Whether, by the rule of old, what has timed out does not count against a credit.
+    lends_to_silent: bool,
+    fault_free: FaultFree,
+    /// The backlog at the last look, until somebody meddles or the ring changes.
+    tracked: Option<Tracked>,
+    reviews: u64,
+    /// The newest ring when the surroundings were looked at last.
+    surveyed: Option<u32>,
+    /// The last turn that each broker has delivered since the last look in a calm.
+    delivered: [Option<Turn>; MAX_BROKERS],
+    moved: Moved,
+    totals: Totals,
+    findings: Findings<BrokerCheck>,
+}
+
+impl Default for BrokerMonitor {
+    fn default() -> Self {
+        Self {
+            features: Features::default(),
+            disks: vec![Disk::default(); MAX_BROKERS],
+            watched: Vec::new(),
+            messages: SharedMap::default(),
+            groups: SharedMap::default(),
+            put_order: SharedSet::default(),
+            loads: [0; MAX_BROKERS],
+            undone: SharedSet::default(),
+            finished: Vec::new(),
+            ahead: SharedMap::default(),
+            lately: Lately::default(),
+            early: SharedMap::default(),
+            deliveries: Default::default(),
+            promises: Default::default(),
+            lenders: Default::default(),
+            acknowledged: None,
+            keeping: Keeping::default(),
+            booked: None,
+            booking: None,
+            rings: Vec::new(),
+            fingerprints: SharedMap::default(),
+            window_us: u64::MAX,
+            unrest_us: 0,
+            visibility_us: u64::MAX,
+            most_deliveries: 0,
+            fewest_deliveries: u32::MAX,
+            rest_us: u64::MAX,
+            confirm: u32::MAX,
+            destroyed: 0,
+            running: NodeSet::EMPTY,
+            is_late: false,
+            has_crashed: false,
+            was_ordered: false,
+            was_unordered: false,
+            was_bounded: false,
+            has_strayed: false,
+            trusts_old_rings: false,
+            lends_to_silent: false,
+            fault_free: FaultFree::default(),
+            tracked: None,
+            reviews: 0,
+            surveyed: None,
+            delivered: [None; MAX_BROKERS],
+            moved: Moved::default(),
+            totals: Totals::default(),
+            findings: Findings::default(),
+        }
+    }
+}
+
+impl BrokerMonitor {
+    /// What a check says of the run so far.
+    #[must_use]
+    pub fn verdict(&self, check: BrokerCheck) -> Verdict {
+        let is_reached = match check {
+            BrokerCheck::DeliveredAgain | BrokerCheck::InPlace | BrokerCheck::ClientsAnswered => {
+                self.fault_free.was_judged
+            }
+            _ => true,
+        };
+        self.findings.verdict(check, is_reached)
+    }
+
+    /// The checks that failed, each with its first failure.
+    pub fn failures(&self) -> impl Iterator<Item = (BrokerCheck, &Failure)> {
+        self.findings.failures()
+    }
+
+    /// What the last new ring has moved.
+    #[must_use]
+    pub const fn moved(&self) -> Moved {
+        self.moved
+    }
+
+    /// What was done so far.
+    #[must_use]
+    pub const fn totals(&self) -> Totals {
+        self.totals
+    }
+
+    /// The messages that are to be delivered, oldest first.
+    pub fn undone(&self) -> impl Iterator<Item = (Id, &Message)> {
+        self.undone.iter().filter_map(|(_, id)| Some((*id, self.messages.get(id)?)))
+    }
+
+    /// How many messages are to be delivered.
+    #[must_use]
+    pub const fn waiting(&self) -> u64 {
+        self.undone.len() as u64
+    }
+
+    /// The last messages that were done, or became dead letters, newest first.
+    pub fn finished(&self) -> impl Iterator<Item = (Id, &Message)> {
+        self.finished.iter().rev().filter_map(|id| Some((*id, self.messages.get(id)?)))
+    }
+
+    /// Returns a message, however long ago it was finished.
+    #[must_use]
+    pub fn message(&self, id: Id) -> Option<&Message> {
+        self.messages.get(&id)
+    }
+
+    /// Returns how often work was done for a message that no broker has, if it ever was.
+    #[must_use]
+    pub fn unstored_works(&self, id: Id) -> Option<u32> {
+        self.early.get(&id).map(|early| early.works).filter(|works| *works > 0)
+    }
+
+    /// The ring as everybody should compute it.
+    #[must_use]
+    pub fn ring(&self) -> Option<&Table> {
+        self.rings.last().map(AsRef::as_ref)
+    }
+
+    /// If there is a calm: when it has lasted for another span, in microseconds.
+    #[must_use]
+    pub const fn fault_free_due_us(&self) -> Option<u64> {
+        self.fault_free.next_us
+    }
+
+    /// Whether there is a calm that has not lasted long enough to be judged.
+    #[must_use]
+    pub fn is_settling(&self) -> bool {
+        self.fault_free.is_open()
+    }
+
+    /// A node is about to handle a packet, at this time of its steady clock, in microseconds.
+    pub fn foresee(&mut self, (node, now_us): (&Node, u64), from: NodeId, packet: &Packet) {
+        match (node, packet) {
+            (Node::Broker(broker), _) => self.foresee_answer((broker, now_us), from, packet),
+            (Node::Keeper(_), Packet::Heartbeat { life, .. }) => {
+                self.keeping.foresee_heartbeat(from, *life, now_us)
+            }
+            (Node::Ledger(ledger), Packet::Book { id, .. }) => self.foresee_booking(ledger, *id),
+            _ => {}
+        }
+    }
+
+    /// Looks at the world after a step. `of`: the node that a process is; `file`: what a disk has.
+    pub fn observe<P: Process>(
+        &mut self,
+        stepped: Stepped,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node> + Copy,
+        file: impl Fn(&P::Durable) -> Option<&File> + Copy,
+    ) {
+        if stepped.meddled {
+            self.survey(world, of);
+        }
+        match stepped.node {
+            Some(node) => self.observe_node(node, world, of, file),
+            None => {
+                let count = u8::try_from(world.nodes().len()).expect("at most 64 nodes");
+                (0..count).for_each(|node| self.observe_node(NodeId(node), world, of, file));
+            }
+        }
+        // Whoever is not on the ring any more is not needed.
+        let epoch = self.rings.last().map(|table| table.ring().epoch);
+        if epoch > self.surveyed {
+            self.surveyed = epoch;
+            // A new owner begins anew with what waits.
+            self.delivered = [None; MAX_BROKERS];
+            // And messages have new places, to which they need time to move.
+            self.tracked = None;
+            if let Some(before) = &mut self.fault_free.before {
+                before.backlog = Backlog::default();
+                before.has_new_ring = true;
+            }
+            let members = self.rings.last().map(|table| table.ring().members);
+            if disturbance(world, members, of).is_none() != self.fault_free.is_fault_free() {
+                self.survey(world, of);
+            }
+        }
+        if self.fault_free.is_due(world.now_us()) {
+            self.judge_fault_free(world, of);
+        }
+    }
+
+    /// Looks at what may have changed besides the nodes.
+    fn survey<P: Process>(&mut self, world: &World<P>, of: impl Fn(&P) -> Option<&Node> + Copy) {
+        let nodes = world.nodes();
+        self.tracked = None;
+        self.watched.resize(nodes.len(), Watched::default());
+        let is_broker = |process: &P| of(process).is_some_and(|node| node.broker().is_some());
+        let brokers = || nodes.iter().filter(|node| is_broker(&node.process));
+        self.destroyed = brokers().map(|node| node.disk.destroyed()).sum();
+        self.has_crashed |= brokers().any(|node| !node.up);
+        self.running =
+            (0..).map(NodeId).zip(nodes).filter(|(_, node)| node.up).map(|(id, _)| id).collect();
+        self.has_strayed |= nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
+        self.lends_to_silent = world.surroundings().rules.has(OldRule::SilentConsumersHaveRoom);
+        self.trusts_old_rings = world.surroundings().rules.has(OldRule::OldRingTrusted);
+        let features = nodes.iter().find_map(|node| Some(of(&node.process)?.setup().features));
+        if let Some(features) = features {
+            let before = std::mem::replace(&mut self.features, features);
+            if before.visibility_us != features.visibility_us {
+                self.shift_promises(world);
+            }
+            if before != features {
+                self.disks.iter_mut().for_each(|disk| disk.unsynced = None);
+            }
+            self.rest_us = self.rest_us.min(features.rest_us);
+            self.visibility_us = self.visibility_us.min(features.visibility_us);
+            self.is_late |= features.sync != Sync::Always;
+            self.was_ordered |= features.ordered;
+            self.was_unordered |= !features.ordered;
+            self.window_us = self.window_us.min(features.dedup_us);
+            let most = features.most_deliveries;
+            let most = if most == 0 { u32::MAX } else { most };
+            self.most_deliveries = self.most_deliveries.max(most);
+            self.fewest_deliveries = self.fewest_deliveries.min(most);
+            self.confirm = self.confirm.min(features.confirm.min(features.copies).into());
+        }
+        let members = self.rings.last().map(|table| table.ring().members);
+        self.fault_free.disturbance = disturbance(world, members, of);
+        let is_fault_free = self.fault_free.disturbance.is_none();
+        if !is_fault_free || !self.fault_free.is_fault_free() {
+            self.unrest_us = world.now_us();
+        }
+        let sync_us = world.surroundings().sync_max_us;
+        self.fault_free.begin(features.as_ref(), sync_us, is_fault_free, world.now_us());
+        self.fault_free.peace =
+            (is_fault_free && brokers().all(|node| node.up)).then(|| Peace::of(world));
+        if self.is_late && self.has_crashed {
+            self.look_back(world, of);
+            self.look_for_lost(world, of);
+        }
+    }
+
+    fn observe_node<P: Process>(
+        &mut self,
+        id: NodeId,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+        file: impl Fn(&P::Durable) -> Option<&File>,
+    ) {
+        let node = world.node(id);
+        let now = Now::from(world);
+        match of(&node.process) {
+            Some(Node::Broker(broker)) => {
+                if self.disks[id.index()].is_new(node.disk.destroyed()) {
+                    self.lose_disk(id, now);
+                }
+                if let Some(file) = file(node.disk.synced()) {
+                    let news = self.disks[id.index()].news(file);
+                    news.for_each(|entry| self.read(id, entry, now));
+                }
+                self.observe_broker(id, broker, world, now);
+            }
+            Some(Node::Consumer(consumer)) => self.observe_consumer(id, consumer, now),
+            Some(Node::Producer(producer)) => {
+                let brokers =
+                    || world.nodes().iter().filter_map(|node| of(&node.process)?.broker());
+                let held = |id| brokers().find_map(|broker| broker.store().get(id)).cloned();
+                self.observe_producer(id, producer, held, now);
+            }
+            // Nobody hears of a ring before it is on the keeper's disk.
+            Some(Node::Keeper(keeper)) => {
+                if node.runs() {
+                    self.observe_keeper((keeper, node.clock.steady_us(world.now_us())), now);
+                } else {
+                    self.keeping.rest(!node.up);
+                }
+                self.learn_ring(keeper.setup().first_ring(), now);
+                let Some(file) = file(node.disk.synced()) else { return };
+                let newest = self.rings.last().map_or(0, |table| table.ring().epoch);
+                let entries = (0..file.len()).rev().map_while(|place| file.get(place));
+                let rings = entries.filter_map(|entry| match entry {
+                    Entry::Ring(ring) => Some(*ring),
+                    _ => None,
+                });
+                let new: Vec<Ring> = rings.take_while(|ring| ring.epoch > newest).collect();
+                new.into_iter().rev().for_each(|ring| self.learn_ring(ring, now));
+            }
+            Some(Node::Ledger(ledger)) => self.observe_ledger(ledger, now),
+            None => {}
+        }
+    }
+
+    /// The epoch of the newest ring.
+    fn newest_epoch(&self) -> u32 {
+        self.rings.last().map_or(0, |table| table.ring().epoch)
+    }
+
+    /// A ring as everybody should compute it.
+    fn learn_ring(&mut self, ring: Ring, now: Now) {
+        let newest = self.newest_epoch();
+        if ring.epoch <= newest {
+            return;
+        }
+        if self.rings.len() == RINGS {
+            self.rings.remove(0);
+        }
+        self.confirm = self.confirm.min(ring.members.len());
+        self.was_bounded |= ring.placement == Placement::Bounded;
+        let table = Table::new(ring, 0);
+        if let Some(before) = self.rings.last() {
+            let (mut moved, mut all) = (0, 0);
+            for (_, message) in self.undone() {
+                let owner = |table: &Table| table.places(message.content.key, message.shift).owner;
+                all += 1;
+                moved += u64::from(owner(before) != owner(&table));
+            }
+            self.moved = Moved { epoch: ring.epoch, moved, all };
+            if self.moves_others(before, &table) {
+                if ring.placement == Placement::Ring {
+                    let place = (Some(ring.epoch.into()), None);
+                    self.findings.fail(BrokerCheck::FewMoves, Vec::new(), place, now);
+                } else {
+                    self.findings.void(BrokerCheck::FewMoves, Assumption::PlacedByCount);
+                }
+            }
+        }
+        self.rings.push(Rc::new(table));
+    }
+
+    /// Whether messages move between brokers that belong to both rings: they do where their place
+    /// depends on how many brokers there are, and must not on a ring whose points stay.
+    fn moves_others(&self, before: &Table, after: &Table) -> bool {
+        let by_count = [Placement::Jump, Placement::Modulo];
+        let stay = before.ring().members.intersection(after.ring().members);
+        let moves = |message: &Message| {
+            let owner = |table: &Table| table.places(message.content.key, message.shift).owner;
+            let (from, to) = (owner(before), owner(after));
+            from != to && stay.contains(from) && stay.contains(to)
+        };
+        let by_points = |table: &Table| {
+            (table.ring().placement == Placement::Ring).then_some(table.ring().points)
+        };
+        if by_points(after).is_some() && by_points(after) == by_points(before) {
+            return self.undone().any(|(_, message)| message.shift == 0 && moves(message));
+        }
+        by_count.contains(&after.ring().placement) && self.messages.values().any(moves)
+    }
+
+    /// What explains that something was forgotten.
+    fn forgetful(&self) -> Option<Assumption> {
+        if self.destroyed >= self.confirm {
+            Some(Assumption::DisksDestroyed)
+        // Where puts are not remembered either, two brokers may give one name to two messages.
+        } else if self.was_bounded && (self.rings.len() > 1 || self.window_us == 0) {
+            Some(Assumption::LoadsBounded)
+        } else {
+            (self.is_late && self.has_crashed).then_some(Assumption::SyncLate)
+        }
+    }
+
+    /// What explains that a broker has forgotten what it did itself.
+    fn forgot(&self, broker: NodeId) -> Option<Assumption> {
+        let destroyed = self.disks[broker.index()].destroyed > 0;
+        destroyed.then_some(Assumption::DisksDestroyed).or_else(|| self.forgetful())
+    }
+
+    /// What explains that a broker does not know what is only on these disks.
+    fn ignorant(&self, broker: NodeId, disks: NodeSet) -> Option<Assumption> {
+        let newest = self.rings.last()?.ring();
+        let own = self.disks[broker.index()].ring;
+        if own.is_none_or(|ring| ring.epoch < newest.epoch) {
+            return Some(Assumption::RingOutdated);
+        }
+        let there = newest.members.union(newest.outside);
+        // Whoever was missed, and is back, hands over what it has; meanwhile the others go on.
+        let is_back = !disks.minus(there).intersection(self.running).is_empty();
+        let can_tell = !disks.intersection(there).is_empty();
+        let cause = if self.has_crashed { Assumption::NodesFailed } else { Assumption::OffRing };
+        (is_back || !can_tell).then_some(cause)
+    }
+
+    fn fail(
+        &mut self,
+        missing: Option<Assumption>,
+        check: BrokerCheck,
+        nodes: Vec<NodeId>,
+        id: Id,
+        now: Now,
+    ) {
+        let place = (None, Some(u64::from(id.number())));
+        self.findings.fail_unless(missing, check, nodes, place, now);
+    }
+}

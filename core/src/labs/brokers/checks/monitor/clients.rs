@@ -1,0 +1,150 @@
+//! What consumers, producers and the ledger do, and what they hear.
+
+use super::BrokerMonitor;
+use crate::check::Now;
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::protocol::consumer::{Consumer, Outcome};
+use crate::labs::brokers::protocol::ledger::Ledger;
+use crate::labs::brokers::protocol::producer::Producer;
+use crate::labs::brokers::protocol::record::{Id, Record, State};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+impl BrokerMonitor {
+    pub(super) fn observe_consumer(&mut self, node: NodeId, consumer: &Consumer, now: Now) {
+        let Some(watched) = self.watched.get_mut(node.index()) else { return };
+        watched.has_left = !consumer.is_subscribed();
+        // A delivery that it has finished, lost or refused, is over for good, though a copy of the
+        // packet that brought it may come later.
+        if let Some(refused) = consumer.refused().filter(|one| !watched.past.contains(one)) {
+            watched.past.insert(refused);
+        }
+        let (has, given) = (consumer.prefetched().len(), consumer.given());
+        let count = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
+        let new = has.min(count(given - std::mem::replace(&mut watched.given, given)));
+        while watched.prefetched.len() > has - new {
+            watched.prefetched.pop_front().into_iter().for_each(|one| watched.past.insert(one));
+        }
+        let held = consumer.prefetched().skip(has - new);
+        watched.prefetched.extend(held.map(|held| (held.id, held.delivery, held.from)));
+        let runs = consumer.runs();
+        let mut open = std::mem::take(&mut watched.open);
+        open.extend((watched.seen..runs.len()).map(|place| (place, None)));
+        watched.seen = runs.len();
+        // Work ends in the order in which it begins.
+        let mut counted = watched.counted;
+        let confirms = consumer.setup().features.confirmed_acks;
+        open.retain_mut(|(place, looked)| {
+            let Some(run) = runs.get(*place) else { return false };
+            // Nothing new: it goes on, or was not answered yet.
+            if *looked == Some(run.outcome) && run.acked_us.is_none() && !run.too_late {
+                return true;
+            }
+            let is_new = run.outcome == Outcome::Done && counted < *place + 1;
+            let Some(message) = self.messages.get_mut(&run.id) else {
+                let mut early = self.early.get(&run.id).copied().unwrap_or_default();
+                if is_new {
+                    counted = *place + 1;
+                    self.totals.works += 1;
+                    self.totals.duplicates += u64::from(early.works > 0);
+                    early.works += 1;
+                }
+                early.is_acked |= run.acked_us.is_some();
+                self.early.insert(run.id, early);
+                return run.outcome == Outcome::Working || run.acked_us.is_none() && confirms;
+            };
+            *looked = Some(run.outcome);
+            if is_new {
+                counted = *place + 1;
+                self.totals.works += 1;
+                self.totals.duplicates += u64::from(message.works > 0);
+                message.works += 1;
+            }
+            let is_news = run.acked_us.is_some() && !message.is_acked;
+            message.is_acked |= is_news;
+            let (done_on, is_dead) = (message.done_on, message.state == State::Dead);
+            let is_other = message.content != run.content;
+            if is_other {
+                self.fail(None, BrokerCheck::Sourced, vec![node], run.id, now);
+            }
+            // Before it is said to be done, as many brokers must know so as must know of a put.
+            let enough = self.confirm.min(self.fewest_members());
+            if is_news && !is_dead && done_on.len() + self.destroyed < enough && !self.is_late {
+                self.fail(self.forgetful(), BrokerCheck::StaysDone, vec![node], run.id, now);
+            }
+            let waits = confirms && run.acked_us.is_none() && !run.too_late;
+            run.outcome == Outcome::Working || run.outcome == Outcome::Done && waits
+        });
+        if let Some(watched) = self.watched.get_mut(node.index()) {
+            (watched.open, watched.counted) = (open, counted);
+        }
+    }
+
+    /// `held`: what a broker has in its memory.
+    pub(super) fn observe_producer(
+        &mut self,
+        node: NodeId,
+        producer: &Producer,
+        held: impl Fn(Id) -> Option<Record>,
+        now: Now,
+    ) {
+        let puts = producer.puts();
+        // Only the newest may still be without an answer.
+        let is_open = puts.last().is_some_and(|put| put.stored_us.is_none());
+        let answered = puts.len() - usize::from(is_open);
+        let Some(watched) = self.watched.get_mut(node.index()) else { return };
+        let from = std::mem::replace(&mut watched.seen, answered);
+        for place in from..answered {
+            if let Some(put) = puts.get(place).filter(|put| put.stored_us.is_some()) {
+                let id = Id::new(node, put.content.number, 0);
+                // Where writes reach the disk later, it was promised before it is there.
+                if !self.messages.contains_key(&id)
+                    && let Some(record) = held(id)
+                {
+                    self.learn(id, &record, now);
+                }
+                self.hear_stored(node, id, now);
+            }
+        }
+    }
+
+    /// The ledger is about to be asked for the effect of a message.
+    pub(super) fn foresee_booking(&mut self, ledger: &Ledger, id: Id) {
+        let booked = self.booked.get_or_insert_default();
+        let is_known = booked.contains(&id) && self.features.effects_once;
+        booked.insert(id);
+        self.booking = Some((id, ledger.effects(id) + u32::from(!is_known)));
+    }
+
+    pub(super) fn observe_ledger(&mut self, ledger: &Ledger, now: Now) {
+        self.booked.get_or_insert_default();
+        if let Some((id, effects)) = self.booking.take()
+            && ledger.effects(id) != effects
+        {
+            self.fail(None, BrokerCheck::EffectOnce, vec![ledger.setup().node], id, now);
+        }
+    }
+
+    /// How many members the smallest of the last rings had.
+    pub(super) fn fewest_members(&self) -> u32 {
+        self.rings.iter().map(|table| table.ring().members.len()).min().unwrap_or(0)
+    }
+
+    /// A producer hears that a message is stored.
+    pub(super) fn hear_stored(&mut self, node: NodeId, id: Id, now: Now) {
+        // If a put that came again was taken for a new one, either may be the one that is stored.
+        let last = id.with_copy(u8::MAX);
+        let known = self.messages.range(id..=last).max_by_key(|(_, one)| one.disks.len());
+        let (id, disks) = known.map_or((id, NodeSet::EMPTY), |(id, one)| (*id, one.disks));
+        if let Some(message) = self.messages.get_mut(&id) {
+            message.is_promised = true;
+            if !message.is_waiting() {
+                return;
+            }
+        }
+        let enough = self.confirm.min(self.fewest_members());
+        if disks.len() + self.destroyed < enough && !self.is_late {
+            self.fail(self.forgetful(), BrokerCheck::Kept, vec![node], id, now);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+//! What brokers do in front of everybody: by which ring they go, and what they give to whom.
+
+use std::rc::Rc;
+
+use super::lending::Lender;
+use super::{BrokerMonitor, Delivery};
+use crate::check::{Assumption, Now};
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::protocol::member::{Broker, Promise};
+use crate::labs::brokers::protocol::record::{Id, State, Turn};
+use crate::labs::brokers::protocol::ring::{Key, Table};
+use crate::labs::brokers::protocol::setting::Sync;
+use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule::SettingsUnheard;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::world::World;
+
+impl BrokerMonitor {
+    pub(super) fn observe_broker<P: Process>(
+        &mut self,
+        id: NodeId,
+        broker: &Broker,
+        world: &World<P>,
+        now: Now,
+    ) {
+        let ring = *broker.table().ring();
+        let (is_up, newest) = (world.node(id).up, self.newest_epoch());
+        let disk = &mut self.disks[id.index()];
+        if is_up && !std::mem::replace(&mut disk.was_up, is_up) {
+            disk.up_since = newest;
+        }
+        disk.was_up = is_up;
+        if disk.ring != Some(ring) && ring.epoch > 0 {
+            disk.ring = Some(ring);
+            disk.table = Some(Rc::new(Table::new(ring, 0)));
+            self.learn_ring(ring, now);
+            self.compare_rings(id, broker, now);
+        }
+        let now_us = world.node(id).clock.steady_us(world.now_us());
+        self.judge_answer(broker, now);
+        if self.was_bounded && !self.is_late {
+            self.disks[id.index()].count_finishing(broker);
+        }
+        let from = self.disks[id.index()].promises;
+        self.disks[id.index()].promises = broker.promises().len();
+        for place in from..broker.promises().len() {
+            if let Some(promise) = broker.promises().get(place) {
+                self.observe_promise(id, broker, *promise, now);
+                self.lend((broker, now_us), *promise, now);
+            }
+        }
+        self.has_crashed |= !world.node(id).up;
+        if self.is_late {
+            self.hear(id, broker, now_us);
+            self.judge_sync(id, now_us, world);
+        }
+        self.count_deliveries(id, world.node(id).up, now);
+    }
+
+    /// Counts the deliveries that have left: what was not on disk at a crash never did.
+    pub(super) fn count_deliveries(&mut self, node: NodeId, is_up: bool, now: Now) {
+        let is_late = self.features.sync != Sync::Always;
+        while let Some(id) = self.disks[node.index()].left(is_late) {
+            let deliveries = &mut self.deliveries[node.index()];
+            let count = deliveries.get(&id).copied().unwrap_or(0) + 1;
+            deliveries.insert(id, count);
+            if count > self.most_deliveries {
+                self.fail(self.forgot(node), BrokerCheck::DeliveriesLimited, vec![node], id, now);
+            }
+        }
+        if !is_up {
+            self.disks[node.index()].leaving.clear();
+            self.forget_unstored(node);
+            self.forget_promises(node);
+            self.lenders[node.index()] = Lender::down(now.moment.time_us);
+        }
+    }
+
+    /// A broker that crashes knows only what is on its disk of whom it gave a message.
+    pub(super) fn forget_promises(&mut self, node: NodeId) {
+        let has = |id: &Id| self.messages.get(id).is_some_and(|one| one.disks.contains(node));
+        let promises = &mut self.promises[node.index()];
+        let gone: Vec<Id> = promises.keys().copied().filter(|id| !has(id)).collect();
+        gone.into_iter().for_each(|id| {
+            promises.remove(&id);
+        });
+    }
+
+    /// The visibility timeout has changed: it counts for what is still promised. By the rule of old
+    /// a longer one did not.
+    pub(super) fn shift_promises<P: Process>(&mut self, world: &World<P>) {
+        let follows = !world.surroundings().rules.has(SettingsUnheard);
+        for (promises, node) in self.promises.iter_mut().zip(world.nodes()) {
+            let now_us = node.clock.steady_us(world.now_us());
+            for (id, promise) in promises.clone().iter() {
+                let until_us = promise.now_us + self.features.visibility_us;
+                if until_us < promise.until_us || follows && now_us < promise.until_us {
+                    promises.insert(*id, Promise { until_us, ..*promise });
+                }
+            }
+        }
+    }
+
+    pub(super) fn compare_rings(&mut self, id: NodeId, broker: &Broker, now: Now) {
+        let (epoch, own) = (broker.table().ring().epoch, broker.table().fingerprint());
+        match self.fingerprints.get(&epoch) {
+            None => {
+                self.fingerprints.insert(epoch, own);
+            }
+            Some(first) if *first != own => {
+                let place = (Some(u64::from(epoch)), None);
+                self.findings.fail(BrokerCheck::OneRing, vec![id], place, now);
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// A broker has delivered a message, or has given more time for it.
+    pub(super) fn observe_promise(
+        &mut self,
+        node: NodeId,
+        broker: &Broker,
+        promise: Promise,
+        now: Now,
+    ) {
+        let id = promise.id;
+        let before = self.promises[node.index()].insert(id, promise);
+        if !promise.is_new {
+            return;
+        }
+        self.disks[node.index()].leaving.push((broker.written(), id));
+        // It may be delivered before it is on the disk: the message leaves only then.
+        if !self.messages.contains_key(&id)
+            && let Some(record) = broker.store().get(id)
+        {
+            self.learn(id, record, now);
+        }
+        self.mark_stale(id);
+        let Some(message) = self.messages.get_mut(&id) else { return };
+        message.deliveries += 1;
+        self.totals.deliveries += 1;
+        self.totals.redeliveries += u64::from(message.deliveries > 1);
+        let done_on = message.done_on.minus(message.leaving);
+        let (turn, is_acked) = (message.turn, message.is_acked);
+        let (group, key) = (message.content.draft.group.clone(), message.content.key);
+        // A consumer that is down, or has left unheard, is given later messages, but none again
+        // that it still seems to have: that passes nothing over.
+        let has_left = self.watched.get(promise.consumer.index()).is_some_and(|one| one.has_left);
+        let is_taken = self.running.contains(promise.consumer) && !has_left;
+        if is_taken && broker.is_settled() && self.fault_free.has_rested(now.moment.time_us) {
+            // A put that two owners have taken has two turns, and the earlier one counts.
+            let turn = broker.store().get(id).map_or(turn, |record| record.turn.min(turn));
+            let last = &mut self.delivered[node.index()];
+            *last = (*last).max(Some(turn));
+        }
+        if let Some(before) = before
+            && promise.now_us < before.until_us
+            && self.holds(before.consumer, (id, before.delivery, node))
+        {
+            let nodes = vec![node, before.consumer, promise.consumer];
+            self.fail(self.forgot(node), BrokerCheck::OneHolder, nodes, id, now);
+        }
+        if is_acked {
+            let missing = self.forgetful().or(self.ignorant(node, done_on));
+            self.fail(missing, BrokerCheck::StaysDone, vec![node], id, now);
+        }
+        if group.is_some() {
+            self.check_put_order(node, broker, (key, id), now);
+        }
+        let Some(members) = group.as_ref().and_then(|group| self.groups.get(group)) else { return };
+        // Two brokers may have taken the same put: then its place is the earlier one.
+        let turn = broker.store().get(id).map_or(turn, |record| record.turn.min(turn));
+        // What was done a moment ago is not on the disk yet.
+        let is_waiting = |(_, id): &&(Turn, Id)| {
+            let record = broker.store().get(*id);
+            record.is_none_or(|record| record.state == State::Waiting && record.turn < turn)
+        };
+        let Some((_, first)) = members.range(..(turn, id)).find(is_waiting).copied() else {
+            return;
+        };
+        let disks = self.messages.get(&first).map_or(NodeSet::EMPTY, Message::known_disks);
+        let unordered = self.was_unordered.then_some(Assumption::OrderOff);
+        let missing = unordered.or(self.forgetful()).or(self.ignorant(node, disks));
+        self.fail(missing, BrokerCheck::GroupInOrder, vec![node], id, now);
+    }
+
+    /// A message of a group is delivered: none may wait that its producer has put before.
+    fn check_put_order(&mut self, node: NodeId, broker: &Broker, (key, id): (Key, Id), now: Now) {
+        let begin = (key, Id::new(id.producer(), 0, 0));
+        let waits = |message: &Message, first: Id| {
+            let known = broker.store().get(first);
+            // Its producer has gone on as soon as it had heard that it is stored.
+            message.is_promised && known.is_none_or(|record| record.state == State::Waiting)
+        };
+        let first = {
+            let before = self.put_order.range(begin..(key, id)).map(|(_, one)| *one);
+            let before = before.filter(|one| one.copy() == 0);
+            let mut before = before.filter_map(|one| Some((one, self.messages.get(&one)?)));
+            before.find(|(one, message)| waits(message, *one)).map(|(_, message)| message)
+        };
+        let Some(first) = first else { return };
+        let is_astray = first.went_astray
+            || self.trusts_old_rings
+            || self.messages.get(&id).is_some_and(|message| message.went_astray);
+        let missing = (self.was_unordered.then_some(Assumption::OrderOff))
+            .or(is_astray.then_some(Assumption::RingOutdated))
+            .or(self.forgetful())
+            .or(self.ignorant(node, first.known_disks()));
+        self.fail(missing, BrokerCheck::PutInOrder, vec![node], id, now);
+    }
+
+    /// Whether a consumer has a message, by this delivery: it works on it, or will.
+    pub(super) fn holds(&self, consumer: NodeId, delivery: Delivery) -> bool {
+        let watched = self.watched.get(consumer.index());
+        watched.is_some_and(|watched| {
+            watched.prefetched.contains(&delivery) && !watched.past.contains(&delivery)
+        })
+    }
+}

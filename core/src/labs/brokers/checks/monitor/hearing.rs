@@ -1,0 +1,103 @@
+//! What brokers know, and their disks do not yet: where writes reach the disk later, a message may
+//! be done for half a minute before a disk says so.
+
+use super::BrokerMonitor;
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::protocol::member::Broker;
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::record::{Id, State};
+use crate::labs::brokers::protocol::store::Entry;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::time::MILLISECOND_US;
+use crate::sim::world::World;
+
+/// How many syncs a write may take by a clock that runs fast, the one before it included.
+const WRITING: u64 = 8;
+
+impl BrokerMonitor {
+    /// Reads what a broker has written since the last time, whether or not it is on the disk.
+    pub(super) fn hear(&mut self, node: NodeId, broker: &Broker, now_us: u64) {
+        let written = broker.written();
+        let from = std::mem::replace(&mut self.disks[node.index()].heard, written);
+        if from > written {
+            self.forget_leaving(node);
+        }
+        for (place, entry) in (from..).zip(broker.entries(from)) {
+            if let Entry::Stored(id, _) | Entry::StateChanged(id, _) = entry {
+                self.disks[node.index()].unsynced.get_or_insert((place, *id, now_us));
+            }
+            match entry {
+                Entry::Stored(id, record) => {
+                    if let Some(message) = self.messages.get_mut(id) {
+                        message.leaving = message.leaving.without(node);
+                    }
+                    self.know(*id, record.state);
+                }
+                Entry::StateChanged(id, state) => self.know(*id, *state),
+                Entry::Forgotten(id) => {
+                    self.promises[node.index()].remove(id);
+                    if let Some(message) = self.messages.get_mut(id) {
+                        message.leaving = message.leaving.with(node);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Looks whether a change waits for the disk for longer than is set, at this time of the
+    /// broker's steady clock, in microseconds.
+    pub(super) fn judge_sync<P: Process>(&mut self, node: NodeId, now_us: u64, world: &World<P>) {
+        let disk = &mut self.disks[node.index()];
+        disk.unsynced =
+            disk.unsynced.filter(|(place, ..)| world.node(node).runs() && !disk.has(*place));
+        let Some((_, id, since_us)) = disk.unsynced else { return };
+        let writing_us = WRITING * world.surroundings().sync_max_us;
+        if now_us > since_us + self.features.sync.every_us() + writing_us + MILLISECOND_US {
+            self.fail(None, BrokerCheck::SyncedInTime, vec![node], id, world.into());
+        }
+    }
+
+    /// A broker has crashed: what it had deleted, and its disk still has, is there again.
+    fn forget_leaving(&mut self, node: NodeId) {
+        let back = self.messages.iter().filter(|(_, message)| message.leaving.contains(node));
+        let back: Vec<Id> = back.map(|(id, _)| *id).collect();
+        for id in back {
+            if let Some(message) = self.messages.get_mut(&id) {
+                message.leaving = message.leaving.without(node);
+            }
+        }
+    }
+
+    /// A broker knows that a message is in this state.
+    fn know(&mut self, id: Id, state: State) {
+        if self.messages.get(&id).is_some_and(|message| message.state < state) {
+            self.ahead.insert(id, state);
+            self.advance(id, state);
+        }
+    }
+
+    /// Somebody may have crashed: what only memories knew may be forgotten.
+    pub(super) fn look_back<P: Process>(
+        &mut self,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) {
+        let nodes = world.nodes().iter();
+        let brokers: Vec<&Broker> = nodes.filter_map(|node| of(&node.process)?.broker()).collect();
+        for (id, before) in self.ahead.clone().iter() {
+            let records = brokers.iter().filter_map(|broker| broker.store().get(*id));
+            let known = records.map(|record| record.state).max().unwrap_or_default();
+            if known >= *before {
+                continue;
+            }
+            if known == State::Waiting {
+                self.ahead.remove(id);
+            } else {
+                self.ahead.insert(*id, known);
+            }
+            let on_disks = self.messages.get(id).map(|message| message.state_on_disks());
+            self.go_back(*id, known.max(on_disks.unwrap_or_default()));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Who is on the ring, by the heartbeats that have come to its keeper.
+
+use super::BrokerMonitor;
+use crate::check::Now;
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::protocol::keeper::Keeper;
+use crate::labs::brokers::protocol::ring::MAX_BROKERS;
+use crate::labs::brokers::protocol::setting::Features;
+use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// How long the keeper may take to see that something is due, in microseconds.
+const NOTICED_US: u64 = 2 * HEARTBEAT_US;
+/// What it adds to the grace, since heartbeats come at intervals, in microseconds.
+const ALLOWANCE_US: u64 = 3 * HEARTBEAT_US;
+
+/// What has come to the keeper. Times are those of its steady clock, in microseconds.
+#[derive(Clone, Debug)]
+pub(super) struct Keeping {
+    /// By broker: how often it had restarted by its last heartbeat, and when that came.
+    heard: [(u32, Option<u64>); MAX_BROKERS],
+    /// Since when the keeper runs, and how it is set.
+    able: Option<(u64, Features)>,
+    /// The shortest grace under which brokers were ever watched.
+    grace_us: u64,
+    /// Who was on its ring when it was looked at last.
+    members: NodeSet,
+    /// When it is looked at next, if the ring stays.
+    next_us: u64,
+}
+
+impl Default for Keeping {
+    fn default() -> Self {
+        Self {
+            heard: Default::default(),
+            able: None,
+            grace_us: u64::MAX,
+            members: NodeSet::EMPTY,
+            next_us: 0,
+        }
+    }
+}
+
+impl Keeping {
+    /// A heartbeat is about to be handled. One from before a restart says nothing.
+    pub(super) fn foresee_heartbeat(&mut self, broker: NodeId, life: u32, now_us: u64) {
+        if let Some(heard) = self.heard.get_mut(broker.index()).filter(|heard| life >= heard.0) {
+            *heard = (life, Some(now_us));
+        }
+    }
+
+    /// The keeper does not run. If it is down, it forgets its ring and the lives of the brokers.
+    pub(super) fn rest(&mut self, is_down: bool) {
+        self.able = None;
+        if is_down {
+            self.members = NodeSet::EMPTY;
+            self.heard.iter_mut().for_each(|heard| heard.0 = 0);
+        }
+    }
+
+    /// The brokers that are off the ring and should be on it, or the other way round.
+    fn misplaced(&mut self, keeper: &Keeper, now_us: u64) -> NodeSet {
+        let (features, members) = (keeper.setup().features, keeper.ring().members);
+        let before = std::mem::replace(&mut self.members, members);
+        let able_us = match self.able {
+            Some((since_us, set)) if set == features => since_us,
+            _ => self.able.insert((now_us, features)).0,
+        };
+        if features.watched {
+            self.grace_us = self.grace_us.min(features.grace_us);
+        }
+        if before == members && now_us < self.next_us {
+            return NodeSet::EMPTY;
+        }
+        self.next_us = now_us + NOTICED_US;
+        let wanted = NodeSet::first(keeper.setup().layout.brokers).minus(keeper.excluded());
+        let heard_since = |since_us: u64| -> NodeSet {
+            wanted.iter().filter(|broker| self.heard[broker.index()].1 >= Some(since_us)).collect()
+        };
+        let dropped = before.minus(members).intersection(wanted);
+        let too_soon = if now_us < self.grace_us {
+            dropped
+        } else {
+            dropped.intersection(heard_since(now_us - self.grace_us))
+        };
+        if now_us <= able_us + NOTICED_US {
+            return too_soon;
+        }
+        let latest_us = now_us.saturating_sub(features.grace_us + ALLOWANCE_US + NOTICED_US);
+        let must = if features.watched {
+            heard_since(now_us.saturating_sub(features.grace_us))
+        } else {
+            wanted
+        };
+        let may =
+            if features.watched && able_us < latest_us { heard_since(latest_us) } else { wanted };
+        // A ring needs a member: if all are gone, the last ones stay.
+        let too_long = if must.is_empty() { NodeSet::EMPTY } else { members.minus(may) };
+        too_soon.union(must.minus(members)).union(too_long)
+    }
+}
+
+impl BrokerMonitor {
+    /// Looks at a keeper that runs, at this time of its steady clock, in microseconds.
+    pub(super) fn observe_keeper(&mut self, (keeper, now_us): (&Keeper, u64), now: Now) {
+        let misplaced = self.keeping.misplaced(keeper, now_us);
+        if !misplaced.is_empty() {
+            let nodes = [keeper.setup().node].into_iter().chain(misplaced.iter()).collect();
+            let place = (Some(keeper.ring().epoch.into()), None);
+            self.findings.fail(BrokerCheck::RingJustified, nodes, place, now);
+        }
+    }
+}

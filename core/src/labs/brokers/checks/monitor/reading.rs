@@ -1,0 +1,295 @@
+//! What gets to the brokers' disks: messages that are taken, copied, done and forgotten.
+
+use std::rc::Rc;
+
+use super::{BrokerMonitor, Early, Lately, MAX_FINISHED};
+use crate::check::{Assumption, Now};
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::protocol::record::{Id, Record, State};
+use crate::labs::brokers::protocol::ring::{Placement, Table};
+use crate::labs::brokers::protocol::store::Entry;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedSet;
+use crate::sim::time::SECOND_US;
+
+impl BrokerMonitor {
+    /// All that was on a disk is gone.
+    pub(super) fn lose_disk(&mut self, node: NodeId, now: Now) {
+        let had = self.messages.iter().filter(|(_, message)| message.disks.contains(node));
+        let had: Vec<Id> = had.map(|(id, _)| *id).collect();
+        had.into_iter().for_each(|id| self.leave_disk(node, id, now));
+    }
+
+    pub(super) fn leave_disk(&mut self, node: NodeId, id: Id, now: Now) {
+        self.deliveries[node.index()].remove(&id);
+        let Some(message) = self.messages.get_mut(&id) else { return };
+        message.disks = message.disks.without(node);
+        message.done_on = message.done_on.without(node);
+        message.dead_on = message.dead_on.without(node);
+        message.leaving = message.leaving.without(node);
+        let is_lost = message.disks.is_empty() && message.is_promised && message.is_waiting();
+        if is_lost && !self.is_late {
+            let missing = self.forgetful();
+            self.fail(missing, BrokerCheck::Kept, vec![node], id, now);
+        }
+        self.reopen(id);
+    }
+
+    /// If only a disk that is gone knew that a message was done or dead, it is to be delivered
+    /// again: the others still have it as it was before, and its group waits for it.
+    fn reopen(&mut self, id: Id) {
+        let known = self.ahead.get(&id).copied().unwrap_or_default();
+        let Some(message) = self.messages.get(&id) else { return };
+        if !message.disks.is_empty() {
+            self.go_back(id, message.state_on_disks().max(known));
+        }
+    }
+
+    /// A message is in this state after all.
+    pub(super) fn go_back(&mut self, id: Id, state: State) {
+        let Some(message) = self.messages.get_mut(&id) else { return };
+        if message.state == state {
+            return;
+        }
+        self.totals.done -= u64::from(message.state == State::Done);
+        message.state = state;
+        if state == State::Waiting {
+            self.finished.retain(|one| *one != id);
+            self.add_waiting(id);
+        }
+    }
+
+    /// Something got to a broker's disk.
+    pub(super) fn read(&mut self, node: NodeId, entry: &Entry, now: Now) {
+        match entry {
+            Entry::Stored(id, record) => self.read_stored(node, *id, record, now),
+            Entry::StateChanged(id, state) => self.read_state(node, *id, *state, now),
+            Entry::Forgotten(id) => {
+                // If it gets the message back, it goes by what the others' clocks have measured.
+                self.promises[node.index()].remove(id);
+                self.leave_disk(node, *id, now);
+            }
+            Entry::Settled(epoch) => self.disks[node.index()].settled = *epoch,
+            Entry::Delivered(..)
+            | Entry::Replicated(_)
+            | Entry::Unreplicated(_)
+            | Entry::PassedOn(..)
+            | Entry::Ring(_) => {}
+        }
+    }
+
+    pub(super) fn read_stored(&mut self, node: NodeId, id: Id, record: &Record, now: Now) {
+        let belongs = |table: &Rc<Table>| {
+            let places = table.places(record.content.key, record.shift);
+            places.all.contains(node)
+        };
+        let own = self.disks[node.index()].table.iter();
+        if !self.rings.is_empty() && !self.rings.iter().chain(own).any(belongs) {
+            let missing = self.is_late.then_some(Assumption::SyncLate);
+            self.fail(missing, BrokerCheck::FewMoves, vec![node], id, now);
+        }
+        let is_taken = record.by == node && record.deliveries == 0;
+        if is_taken {
+            self.check_put(node, id, record, now);
+            let is_gone = |one: &Message| one.was_stored && one.disks.is_empty();
+            if self.messages.get(&id).is_some_and(|one| is_gone(one) && one.turn != record.turn) {
+                self.forget(id);
+            }
+        }
+        if !self.messages.contains_key(&id) {
+            self.learn(id, record, now);
+        }
+        if let Some(message) = self.messages.get_mut(&id) {
+            message.disks = message.disks.with(node);
+            message.was_stored = true;
+        }
+        if record.state > State::Waiting {
+            self.read_state(node, id, record.state, now);
+        }
+        self.reopen(id);
+    }
+
+    /// There is a message.
+    pub(super) fn learn(&mut self, id: Id, record: &Record, now: Now) {
+        let now_us = now.moment.time_us;
+        let Early { works, is_acked } = self.early.remove(&id).unwrap_or_default();
+        let mut new = Message::new(record, now_us);
+        let taken_in = record.turn.epoch;
+        let up_since = self.disks[record.by.index()].up_since;
+        new.went_astray = (up_since..self.newest_epoch()).contains(&taken_in);
+        self.messages.insert(id, Message { works, is_acked, ..new });
+        self.add_waiting(id);
+        self.check_load(record.by, record, id, now);
+    }
+
+    /// What a broker took and had not on its disk when it crashed was never there.
+    pub(super) fn forget_unstored(&mut self, node: NodeId) {
+        let is_gone = |(_, id): &&(u64, Id)| {
+            self.messages.get(id).is_some_and(|one| one.by == node && one.was_never_there())
+        };
+        let gone: Vec<(u64, Id)> = self.undone.iter().filter(is_gone).copied().collect();
+        gone.into_iter().for_each(|(_, id)| self.forget(id));
+    }
+
+    /// A message is nowhere any more. If it comes again, it has another place in its group; what
+    /// was done for it stays done.
+    pub(super) fn forget(&mut self, id: Id) {
+        if self.messages.get(&id).is_some_and(Message::is_waiting) {
+            self.remove_waiting(id);
+        }
+        let Some(message) = self.messages.remove(&id) else { return };
+        self.totals.done -= u64::from(message.state == State::Done);
+        self.finished.retain(|one| *one != id);
+        self.ahead.remove(&id);
+        let Message { works, is_acked, .. } = message;
+        self.early.insert(id, Early { works, is_acked });
+    }
+
+    /// A put was taken for a new one.
+    pub(super) fn check_put(&mut self, node: NodeId, id: Id, record: &Record, now: Now) {
+        let first = id.with_copy(0);
+        let known = self.messages.range(first..=id).rev().find(|(_, one)| one.was_stored);
+        let Some((before, message)) = known else { return };
+        // The same message, as it was taken: a copy of it came back.
+        if *before == id && message.turn == record.turn && message.by == record.by {
+            return;
+        }
+        // What is written takes a while to get to the disk, longer still if the broker is paused.
+        let seen_us = now.moment.time_us - message.since_us + SECOND_US / 4;
+        let elapsed_us = seen_us.max(record.taken_us.saturating_sub(message.taken_us));
+        let has_settled = self.disks[node.index()].settled
+            == self.rings.last().map_or(0, |table| table.ring().epoch);
+        if elapsed_us < self.window_us && has_settled {
+            let strayed = self.has_strayed.then_some(Assumption::ClocksStray);
+            // Where loads are bounded, a put is passed on only while its group keeps no order. If
+            // that was switched, it may come again to another broker than the one that has it.
+            let is_switched = self.was_bounded && self.was_ordered && self.was_unordered;
+            let missing = (self.forgetful().or(self.ignorant(node, message.known_disks())))
+                .or(strayed)
+                .or(is_switched.then_some(Assumption::LoadsBounded));
+            self.fail(missing, BrokerCheck::PutOnce, vec![node], id, now);
+        }
+    }
+
+    /// A message is to be delivered.
+    fn add_waiting(&mut self, id: Id) {
+        self.mark_stale(id);
+        let Some(message) = self.messages.get(&id) else { return };
+        self.undone.insert((message.since_us, id));
+        self.lately.now += 1;
+        self.loads[message.by.index()] += 1;
+        if let Some(group) = &message.content.draft.group {
+            self.put_order.insert((message.content.key, id));
+            match self.groups.get_mut(group) {
+                Some(members) => members.insert((message.turn, id)),
+                None => {
+                    let mut members = SharedSet::default();
+                    members.insert((message.turn, id));
+                    self.groups.insert(group.clone(), members);
+                }
+            }
+        }
+    }
+
+    /// A message is not to be delivered any more.
+    fn remove_waiting(&mut self, id: Id) {
+        self.mark_stale(id);
+        let Some(message) = self.messages.get(&id) else { return };
+        self.undone.remove(&(message.since_us, id));
+        let load = &mut self.loads[message.by.index()];
+        *load = load.saturating_sub(1);
+        if let Some(group) = &message.content.draft.group
+            && let Some(members) = self.groups.get_mut(group)
+        {
+            members.remove(&(message.turn, id));
+            self.put_order.remove(&(message.content.key, id));
+        }
+    }
+
+    pub(super) fn check_load(&mut self, node: NodeId, record: &Record, id: Id, now: Now) {
+        let Some(table) = self.disks[node.index()].table.clone() else { return };
+        let keeps_order = self.features.ordered && record.content.draft.group.is_some();
+        let now_us = now.moment.time_us;
+        if now_us > self.lately.until_us {
+            self.lately = Lately {
+                until_us: now_us + SECOND_US / 2,
+                now: self.waiting(),
+                before: self.lately.now.max(self.waiting()),
+            };
+        }
+        let lately = self.lately.now.max(self.lately.before);
+        // What went round and round, since all had enough to do, is taken in the end.
+        let went_round = u32::from(record.shift) >= 2 * table.ring().members.len();
+        let is_bounded =
+            table.ring().placement == Placement::Bounded && !keeps_order && !went_round;
+        let load = self.loads[node.index()].saturating_sub(self.disks[node.index()].finishing);
+        if is_bounded && load > table.bound(lately) + 1 {
+            // Brokers that come up do not know yet how much the others have.
+            let is_new = self.has_crashed && now_us < self.unrest_us + SECOND_US;
+            let failed = is_new.then_some(Assumption::NodesFailed).or(self.fault_free.disturbance);
+            // Who has how much is known by who took it, which a new ring changes.
+            let changed = (self.rings.len() > 1).then_some(Assumption::LoadsBounded);
+            let missing = self.is_late.then_some(Assumption::SyncLate).or(changed).or(failed);
+            self.fail(missing, BrokerCheck::LoadBounded, vec![node], id, now);
+        }
+    }
+
+    /// Something has become of a message, on this disk.
+    pub(super) fn read_state(&mut self, node: NodeId, id: Id, state: State, now: Now) {
+        let Some(message) = self.messages.get_mut(&id) else { return };
+        match state {
+            State::Waiting => {}
+            State::Dead => message.dead_on = message.dead_on.with(node),
+            State::Done => message.done_on = message.done_on.with(node),
+        }
+        let is_unbooked = self.booked.as_ref().is_some_and(|booked| !booked.contains(&id));
+        let is_unearned = state == State::Done && (message.works == 0 || is_unbooked);
+        // The message's own count starts again if the broker that took it first crashed before it
+        // was on any disk. This broker's deliveries still count.
+        let own_deliveries = || {
+            let leaving = self.disks[node.index()].leaving.iter().filter(|(_, one)| *one == id);
+            let left = self.deliveries[node.index()].get(&id).copied().unwrap_or(0);
+            leaving.fold(left, |count, _| count + 1)
+        };
+        let is_hasty = state == State::Dead
+            && message.is_waiting()
+            && message.deliveries.max(own_deliveries()) < self.fewest_deliveries;
+        self.advance(id, state);
+        if self.ahead.get(&id).is_some_and(|known| *known <= state) {
+            self.ahead.remove(&id);
+        }
+        if is_hasty {
+            // With a disk, the record of what it had delivered may have gone.
+            let missing = (self.destroyed > 0).then_some(Assumption::DisksDestroyed);
+            self.fail(
+                missing.or(self.forgetful()),
+                BrokerCheck::DeliveriesLimited,
+                vec![node],
+                id,
+                now,
+            );
+        }
+        if is_unearned {
+            self.fail(None, BrokerCheck::DoneByWork, vec![node], id, now);
+        }
+    }
+
+    /// Something has become of a message.
+    pub(super) fn advance(&mut self, id: Id, state: State) {
+        let Some(message) = self.messages.get_mut(&id).filter(|one| one.state < state) else {
+            return;
+        };
+        let was_waiting = message.is_waiting();
+        message.state = state;
+        self.totals.dead += u64::from(state == State::Dead);
+        self.totals.done += u64::from(state == State::Done);
+        if was_waiting {
+            self.remove_waiting(id);
+            if self.finished.len() == MAX_FINISHED {
+                self.finished.remove(0);
+            }
+            self.finished.push(id);
+        }
+    }
+}

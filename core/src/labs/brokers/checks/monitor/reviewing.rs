@@ -1,0 +1,111 @@
+//! Keeps the [`Backlog`] up to date from one look of a calm to the next.
+
+use super::BrokerMonitor;
+use crate::labs::brokers::checks::backlog::{Backlog, Free, Tracked};
+use crate::labs::brokers::protocol::member::Broker;
+use crate::labs::brokers::protocol::record::{Id, State};
+use crate::labs::brokers::protocol::ring::Table;
+use crate::labs::brokers::protocol::store::Entry;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedSet;
+
+/// The state of the nodes at a look.
+#[derive(Clone, Copy)]
+pub(super) struct Nodes<'a> {
+    /// The newest ring.
+    pub table: &'a Table,
+    /// The brokers that are up.
+    pub brokers: &'a [(NodeId, &'a Broker)],
+    /// The messages that consumers have.
+    pub held: &'a SharedSet<Id>,
+}
+
+impl BrokerMonitor {
+    /// Counts how often the checks have examined a waiting message in a calm: a measure of their
+    /// work that does not depend on the machine.
+    #[must_use]
+    pub const fn reviews(&self) -> u64 {
+        self.reviews
+    }
+
+    /// Notes that a message has begun or ceased to wait, or was delivered.
+    pub(super) fn mark_stale(&mut self, id: Id) {
+        if let Some(tracked) = &mut self.tracked {
+            tracked.stale.push(id);
+        }
+    }
+
+    /// Returns the backlog of now. It updates that of the look before, unless there is none, or
+    /// brokers have written more entries since than there are waiting messages.
+    pub(super) fn review_backlog(&mut self, nodes: Nodes<'_>) -> Backlog {
+        let waiting = self.undone.len();
+        let is_cheaper = |tracked: &Tracked| {
+            let unread = |(node, broker): &(NodeId, &Broker)| {
+                broker.written().saturating_sub(tracked.written[node.index()])
+            };
+            nodes.brokers.iter().map(unread).sum::<usize>() < waiting
+        };
+        let (mut backlog, mut stale) = match self.tracked.take().filter(is_cheaper) {
+            Some(Tracked { backlog, mut stale, written }) => {
+                for (node, broker) in nodes.brokers {
+                    stale.extend(broker.entries(written[node.index()]).filter_map(changed_message));
+                }
+                (backlog, stale)
+            }
+            None => (Backlog::default(), self.undone().map(|(id, _)| id).collect()),
+        };
+        // Nothing reports that a consumer has let go of a message, or that another one is first in
+        // its group. These few are reviewed now, and again at the next look.
+        let firsts = self.groups.values().filter_map(|group| Some(group.first()?.1));
+        let volatile: Vec<Id> = firsts.chain(nodes.held.iter().copied()).collect();
+        stale.extend(&volatile);
+        stale.sort_unstable();
+        stale.dedup();
+        self.reviews += stale.len() as u64;
+        stale.into_iter().for_each(|id| self.review(id, nodes, &mut backlog));
+        debug_assert_eq!(backlog, self.whole_backlog(nodes), "a change was not reviewed");
+
+        let mut tracked =
+            Tracked { backlog: backlog.clone(), stale: volatile, ..Tracked::default() };
+        for (node, broker) in nodes.brokers {
+            tracked.written[node.index()] = broker.written();
+        }
+        self.tracked = Some(tracked);
+        backlog
+    }
+
+    /// Computes the backlog from every waiting message.
+    fn whole_backlog(&self, nodes: Nodes<'_>) -> Backlog {
+        let mut backlog = Backlog::default();
+        self.undone().for_each(|(id, _)| self.review(id, nodes, &mut backlog));
+        backlog
+    }
+
+    /// Records in `backlog` whether a message is free, and whether it is misplaced.
+    fn review(&self, id: Id, Nodes { table, brokers, held }: Nodes<'_>, backlog: &mut Backlog) {
+        let records =
+            || brokers.iter().filter_map(|(node, broker)| Some((*node, broker.store().get(id)?)));
+        // A message that no broker has is lost, or was never there: other checks look at that.
+        let is_stored = || records().map(|(_, record)| record.state).max() == Some(State::Waiting);
+        let Some(message) = self.messages.get(&id).filter(|one| one.is_waiting() && is_stored())
+        else {
+            return backlog.set(id, None, false);
+        };
+        let group = message.content.draft.group.as_ref().filter(|_| self.features.ordered);
+        let first = group.and_then(|group| self.groups.get(group)?.first());
+        let is_free = !held.contains(&id) && first.is_none_or(|(_, first)| *first == id);
+        let places = table.places(message.content.key, message.shift);
+        let free = Free { owner: places.owner, turn: message.turn, deliveries: message.deliveries };
+        let has: NodeSet = records().map(|(node, _)| node).collect();
+        backlog.set(id, is_free.then_some(free), has != places.all);
+    }
+}
+
+/// Returns the message whose presence or state an entry changes, if it does.
+const fn changed_message(entry: &Entry) -> Option<Id> {
+    match entry {
+        Entry::Stored(id, _) | Entry::StateChanged(id, _) | Entry::Forgotten(id) => Some(*id),
+        _ => None,
+    }
+}

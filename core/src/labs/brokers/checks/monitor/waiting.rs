@@ -1,0 +1,134 @@
+//! What has to come about: in a calm, and after a loss that nobody saw.
+
+use super::BrokerMonitor;
+use super::reviewing::Nodes;
+use crate::check::{Assumption, Now};
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::checks::fault_free::{Look, Putting, is_connected};
+use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::protocol::member::Broker;
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::record::Id;
+use crate::labs::brokers::protocol::ring::MAX_BROKERS;
+use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::shared_map::SharedSet;
+use crate::sim::time::SECOND_US;
+use crate::sim::world::World;
+
+impl BrokerMonitor {
+    /// Where writes reach the disk later, a crash may have taken what was promised: nobody is
+    /// convicted of it, but it is said.
+    pub(super) fn look_for_lost<P: Process>(
+        &mut self,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) {
+        let nodes = world.nodes().iter();
+        let brokers: Vec<&Broker> = nodes.filter_map(|node| of(&node.process)?.broker()).collect();
+        let is_lost = |(id, message): &(Id, &Message)| {
+            message.is_promised && brokers.iter().all(|broker| broker.store().get(*id).is_none())
+        };
+        let lost = self.undone().filter(is_lost).map(|(id, _)| id).min();
+        if let Some(id) = lost {
+            let missing = self.forgetful();
+            self.fail(missing, BrokerCheck::Kept, Vec::new(), id, Now::from(world));
+        }
+    }
+
+    /// Tells whether the keeper may drop a living broker whose heartbeats wait `write_us` for its
+    /// disk.
+    pub(super) const fn outlasts_grace(&self, write_us: u64) -> bool {
+        write_us > self.features.grace_us + HEARTBEAT_US
+    }
+
+    /// A calm has lasted for a while.
+    pub(super) fn judge_fault_free<P: Process>(
+        &mut self,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) {
+        let Some(table) = self.rings.last().cloned() else { return };
+        let now = Now::from(world);
+        let mut look = Look::default();
+        let mut held: SharedSet<Id> = SharedSet::default();
+        for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
+            let Some(one) = of(&node.process).filter(|_| node.up) else { continue };
+            // It asks whom it knows to be on the ring: they may all be gone.
+            if let Some(producer) = one.producer()
+                && let Some(put) = producer.pending()
+                && producer.members().iter().any(|member| world.node(member).up)
+            {
+                let asked = (id, put, producer.attempts().unwrap_or(0));
+                let members = producer.members().len();
+                look.putting.push(Putting::new(asked, members, self.fault_free.before.as_ref()));
+            }
+            let Some(consumer) = one.consumer() else { continue };
+            look.asking.extend(consumer.pending_acks().map(|(one, delivery)| (id, one, delivery)));
+            consumer.prefetched().for_each(|one| held.insert(one.id));
+            consumer.pending_acks().for_each(|(one, _)| held.insert(one));
+            if consumer.is_subscribed() && consumer.prefetched().len() == 0 {
+                look.idle.push((id, consumer.runs().len()));
+            }
+        }
+        // In a calm, disks have what memories have, or will: memories know first.
+        let nodes = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.up);
+        let brokers = nodes.filter_map(|(id, node)| Some((id, of(&node.process)?.broker()?)));
+        let brokers: Vec<(NodeId, &Broker)> = brokers.collect();
+        // A broker that is down may be the only one who knows what belongs to the others.
+        let members = table.ring().members;
+        let waits =
+            |(id, broker): &(NodeId, &Broker)| members.contains(*id) && !broker.is_settled();
+        let is_whole = world
+            .nodes()
+            .iter()
+            .all(|node| node.up || of(&node.process).is_none_or(|one| one.broker().is_none()));
+        if !is_whole && brokers.iter().any(waits) {
+            (self.fault_free.before, self.tracked) = (None, None);
+            return;
+        }
+        // Nobody can answer for a message that no broker has any more.
+        let is_known = |id: Id| brokers.iter().any(|(_, broker)| broker.store().get(id).is_some());
+        look.asking.retain(|(_, id, _)| is_known(*id));
+        look.backlog = self.review_backlog(Nodes { table: &table, brokers: &brokers, held: &held });
+        // Without one of the brokers the others may have more to do than they can.
+        if !is_whole {
+            look.backlog.clear_free();
+        }
+        let missing = self.forgetful();
+        if self.fault_free.is_copying(brokers.iter().map(|(_, broker)| broker.uncopied()).sum()) {
+            self.fault_free.before = None;
+            return;
+        }
+        // Losses before the calm may hold a stream up for long, or a new connection.
+        let is_late = |due_us: u64| due_us > now.moment.time_us + SECOND_US / 2;
+        if world.flights().any(|flight| is_late(flight.due_us)) || !is_connected(world) {
+            self.fault_free.before = None;
+            return;
+        }
+        if let Some(before) = self.fault_free.before.take() {
+            self.fault_free.was_judged = true;
+            let idles = look.idle.iter().any(|one| before.idle.contains(one));
+            let passed_over = look.backlog.passed_over(&before.backlog, idles, &self.delivered);
+            if let Some((id, owner)) = passed_over {
+                self.fail(missing, BrokerCheck::DeliveredAgain, vec![owner], id, now);
+            }
+            let reports = look.asking.iter().find(|one| before.asking.contains(one));
+            let asks_on = || look.putting.iter().find(|one| one.is_overdue);
+            let unanswered = reports.map(|(node, id, _)| (*node, *id));
+            let unanswered = unanswered.or_else(|| asks_on().map(|one| (one.node, one.id)));
+            if let Some((node, id)) = unanswered {
+                // Each new ring is a new write, so on slow disks the ring may never settle.
+                let write_us = 2 * world.surroundings().sync_max_us;
+                let flaps = before.has_new_ring && self.outlasts_grace(write_us);
+                let missing = missing.or(flaps.then_some(Assumption::DisksSlow));
+                self.fail(missing, BrokerCheck::ClientsAnswered, vec![node], id, now);
+            }
+            if let Some(id) = look.backlog.still_misplaced(&before.backlog) {
+                self.fail(missing, BrokerCheck::InPlace, Vec::new(), id, now);
+            }
+        }
+        self.fault_free.before = Some(look);
+        self.delivered = [None; MAX_BROKERS];
+    }
+}

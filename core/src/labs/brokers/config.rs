@@ -1,0 +1,184 @@
+//! What can be set in the queue lab.
+
+use crate::lab::LabConfig;
+use crate::lab::Names;
+use crate::lab::config::{ConfigProblem, LONGEST_TEXT, Must};
+use crate::labs::brokers::protocol::bug::{Bug, Bugs};
+use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::node::{Node, NodeSettings};
+use crate::labs::brokers::protocol::producer::Pace;
+use crate::labs::brokers::protocol::record::Draft;
+use crate::labs::brokers::protocol::ring::MAX_BROKERS;
+use crate::labs::brokers::protocol::setting::{Features, Setting};
+use crate::labs::brokers::protocol::setup::Layout;
+use crate::registry::OwnConfig;
+use crate::sim::bounds::Bounds;
+use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::time::{MILLISECOND_US, SECOND_US};
+
+/// The most consumers, and the most producers.
+pub const MAX_CLIENTS: u8 = 8;
+/// How long work can be set to take, in microseconds.
+pub const WORK_US: Bounds = Bounds::new(MILLISECOND_US / 10, 600 * SECOND_US);
+/// How many messages can be put at once.
+pub const TIMES: Bounds = Bounds::new(1, 1_000);
+
+/// What makes a configuration that of a queue lab.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct BrokerConfig {
+    /// How many brokers: 1 to 8.
+    pub brokers: u8,
+    /// How many of them, from the first on, belong to the ring at first; 0 for all.
+    pub members: u8,
+    /// How many consumers: 0 to 8.
+    pub consumers: u8,
+    /// How many producers: 0 to 8.
+    pub producers: u8,
+    /// Whether there is a ledger, where work has its effect.
+    pub ledger: bool,
+    /// How long work takes where the message does not say, at least and at most, in microseconds.
+    pub work_us: (u64, u64),
+    /// What is switched on.
+    pub features: Features,
+    /// Bugs that are planted from the beginning, in order.
+    pub bugs: Vec<Bug>,
+}
+
+impl Default for BrokerConfig {
+    /// Never changes: links leave out what is as here.
+    fn default() -> Self {
+        Self {
+            brokers: 3,
+            members: 0,
+            consumers: 2,
+            producers: 1,
+            ledger: false,
+            work_us: (20 * MILLISECOND_US, 60 * MILLISECOND_US),
+            features: Features::default(),
+            bugs: Vec::new(),
+        }
+    }
+}
+
+impl BrokerConfig {
+    /// Whether a lab can be made of it.
+    ///
+    /// # Errors
+    /// The first field that is out of bounds.
+    pub fn check(&self) -> Result<(), ConfigProblem> {
+        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Must| {
+            let problem = ConfigProblem { field, must: must(bounds.low, bounds.high) };
+            if bounds.contains(value) { Ok(()) } else { Err(problem) }
+        };
+        let few = |field, value: u8, low: u8, high: u8| {
+            between(field, value.into(), Bounds::new(low.into(), high.into()), Must::LieBetween)
+        };
+        few("brokers", self.brokers, 1, u8::try_from(MAX_BROKERS).unwrap_or(u8::MAX))?;
+        few("members", self.members, 0, self.brokers)?;
+        few("consumers", self.consumers, 0, MAX_CLIENTS)?;
+        few("producers", self.producers, 0, MAX_CLIENTS)?;
+        between("work", self.work_us.0, WORK_US, Must::LastBetween)?;
+        between("work", self.work_us.1, WORK_US, Must::LastBetween)?;
+        if self.work_us.0 > self.work_us.1 {
+            return Err(ConfigProblem { field: "work", must: Must::Ascend });
+        }
+        if !self.bugs.is_sorted_by(|one, other| one < other) {
+            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+        }
+        for setting in Setting::ALL {
+            let value = self.features.get(setting);
+            between("features", value, setting.bounds(), Must::LieBetween)?;
+        }
+        Ok(())
+    }
+
+    /// Who is who.
+    #[must_use]
+    pub const fn layout(&self) -> Layout {
+        let Self { brokers, members, consumers, producers, ledger, .. } = *self;
+        let members = if members == 0 { brokers } else { members };
+        Layout { brokers, members, consumers, producers, ledger }
+    }
+
+    /// What its nodes are called.
+    #[must_use]
+    pub fn names(&self) -> Names {
+        Names {
+            servers: self.brokers,
+            clients: self.consumers,
+            producers: self.producers,
+            keeper: true,
+            ledger: self.ledger,
+            ..Names::default()
+        }
+    }
+
+    /// Whether somebody here can be asked for this.
+    #[must_use]
+    pub fn has(&self, order: &Order) -> bool {
+        let is_short = |text: &String| text.len() as u64 <= LONGEST_TEXT;
+        match order {
+            Order::Put(Draft { body, group, work_us, .. }, times) => {
+                is_short(body)
+                    && group.as_ref().is_none_or(|group| is_short(group) && !group.is_empty())
+                    && work_us.is_none_or(|work_us| WORK_US.contains(work_us))
+                    && TIMES.contains(u64::from(*times))
+            }
+            Order::Add(node) | Order::Remove(node) => node.0 < self.brokers,
+            Order::Leave | Order::Join => true,
+        }
+    }
+}
+
+impl LabConfig {
+    /// What a queue lab is where nothing else is said: close nodes, which talk over streams. Never
+    /// changes: links leave out what is as here.
+    #[must_use]
+    pub fn of_brokers() -> Self {
+        Self {
+            network: LinkSettings {
+                delay_min_us: 2 * MILLISECOND_US,
+                delay_max_us: 6 * MILLISECOND_US,
+                ..LinkSettings::default()
+            },
+            transport: Transport::Streams,
+            request_timeout_us: 100 * MILLISECOND_US,
+            own: OwnConfig::Brokers(BrokerConfig::default()),
+            ..Self::default()
+        }
+    }
+
+    /// What makes it a queue lab, if it is one.
+    #[must_use]
+    pub const fn brokers(&self) -> Option<&BrokerConfig> {
+        match &self.own {
+            OwnConfig::Brokers(brokers) => Some(brokers),
+            OwnConfig::System(system) => Some(&system.queue),
+            _ => None,
+        }
+    }
+
+    /// The same, to be changed.
+    pub const fn brokers_mut(&mut self) -> Option<&mut BrokerConfig> {
+        match &mut self.own {
+            OwnConfig::Brokers(brokers) => Some(brokers),
+            OwnConfig::System(system) => Some(&mut system.queue),
+            _ => None,
+        }
+    }
+
+    /// The nodes of a queue lab at the beginning, in order.
+    pub(crate) fn broker_nodes(&self) -> Vec<Node> {
+        let Some(brokers) = self.brokers() else { return Vec::new() };
+        let mut bugs = Bugs::default();
+        brokers.bugs.iter().for_each(|bug| bugs.set(*bug, true));
+        let settings = NodeSettings {
+            layout: brokers.layout(),
+            features: brokers.features,
+            bugs,
+            work_us: brokers.work_us,
+            pace: Pace { timeout_us: self.request_timeout_us, load_us: self.load_us },
+        };
+        settings.nodes()
+    }
+}

@@ -1,0 +1,160 @@
+//! How files and results spell what is of the queue lab alone: its configuration, what nodes are
+//! asked, and where messages are.
+
+use serde_json::{Map, Value, json};
+
+use super::BrokerConfig;
+use super::fields::note_fields;
+use super::view::MessageItem;
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::format::{Kind, Problem};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{Field, JsonCodec, named_node};
+use crate::lab::machine::{Ask, Own};
+use crate::lab::{Names, Session};
+use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::record::Draft;
+
+/// The queue lab's spelling.
+pub(crate) struct BrokerCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: BrokerCodec = BrokerCodec;
+
+/// What nodes can be asked.
+const ORDERS: [&str; 5] = ["put", "leave", "join", "add", "remove"];
+
+impl JsonCodec for BrokerCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        config.brokers_mut().map_or(Ok(()), |brokers| read(fields, brokers))
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        if let (Some(brokers), Some(usual)) = (config.brokers(), usual.brokers()) {
+            write(brokers, usual, object);
+        }
+    }
+
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        order(fields, config.names()).map(Ask::Broker)
+    }
+
+    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+        if let Ask::Broker(order) = ask { write_order(order) } else { Map::new() }
+    }
+
+    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
+        if let Own::Broker(note) = note { note_fields(note, names) } else { Vec::new() }
+    }
+
+    /// Where the messages are.
+    fn ending(&self, session: &Session) -> Vec<String> {
+        let view = session.view(0);
+        let Some(queue) = view.queue() else { return Vec::new() };
+        let message = |message: &MessageItem| {
+            let MessageItem { name, state, deliveries, works, copies, .. } = message;
+            let copies: Vec<String> = copies.iter().map(ToString::to_string).collect();
+            let (state, copies) = (state.name(), copies.join(","));
+            format!("{name} {state} deliveries={deliveries} works={works} copies={copies}")
+        };
+        queue.messages.iter().map(message).collect()
+    }
+}
+
+/// A time for all, or the shortest and the longest.
+fn work(reader: &Reader<'_>) -> Result<(u64, u64), Problem> {
+    if reader.text().is_ok() {
+        return reader.duration().map(|work_us| (work_us, work_us));
+    }
+    reader.durations()
+}
+
+/// Reads what is given; the rest stays as it is.
+fn read(fields: &Fields<'_>, brokers: &mut BrokerConfig) -> Result<(), Problem> {
+    fields.read("brokers", &mut brokers.brokers, Reader::few)?;
+    fields.read("members", &mut brokers.members, Reader::few)?;
+    fields.read("consumers", &mut brokers.consumers, Reader::few)?;
+    fields.read("producers", &mut brokers.producers, Reader::few)?;
+    fields.read("ledger", &mut brokers.ledger, Reader::boolean)?;
+    fields.read("work", &mut brokers.work_us, work)
+}
+
+/// Writes what differs from what is usual.
+fn write(brokers: &BrokerConfig, usual: &BrokerConfig, object: &mut Map<String, Value>) {
+    let mut unless = |is_usual: bool, name: &str, value: Value| {
+        if !is_usual {
+            object.insert(name.to_owned(), value);
+        }
+    };
+    unless(brokers.brokers == usual.brokers, "brokers", brokers.brokers.into());
+    unless(brokers.members == usual.members, "members", brokers.members.into());
+    unless(brokers.consumers == usual.consumers, "consumers", brokers.consumers.into());
+    unless(brokers.producers == usual.producers, "producers", brokers.producers.into());
+    unless(brokers.ledger == usual.ledger, "ledger", brokers.ledger.into());
+    let (low_us, high_us) = brokers.work_us;
+    let work = if low_us == high_us {
+        duration(low_us).into()
+    } else {
+        json!([duration(low_us), duration(high_us)])
+    };
+    unless(brokers.work_us == usual.work_us, "work", work);
+}
+
+/// What a node is asked: one thing.
+fn order(fields: &Fields<'_>, names: Names) -> Result<Order, Problem> {
+    let (name, field) = fields.only(&ORDERS, Kind::Task)?;
+    let node = || named_node(&field, field.text()?, names);
+    let is_so = |order| if field.boolean()? { Ok(order) } else { Err(field.not_a(Kind::Task)) };
+    match name {
+        "leave" => is_so(Order::Leave),
+        "join" => is_so(Order::Join),
+        "add" => node().map(Order::Add),
+        "remove" => node().map(Order::Remove),
+        _ => put(&field, fields),
+    }
+}
+
+/// `"put": "…"`, and what more is said of it.
+fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Order, Problem> {
+    let mut draft = Draft { body: body.text()?.to_owned(), ..Draft::default() };
+    let mut times = 1;
+    fields.read("group", &mut draft.group, |group| Ok(Some(group.text()?.to_owned())))?;
+    fields.read("work", &mut draft.work_us, |work| Ok(Some(work.duration()?)))?;
+    fields.read("fails", &mut draft.fails, Reader::few)?;
+    fields.read("kills", &mut draft.kills, Reader::boolean)?;
+    fields.read("times", &mut times, Reader::narrow)?;
+    Ok(Order::Put(draft, times))
+}
+
+fn write_order(order: &Order) -> Map<String, Value> {
+    // Brokers come first, whatever else there is.
+    let broker = |node: &crate::sim::process::NodeId| format!("n{}", node.0 + 1);
+    let value = match order {
+        Order::Leave => json!({ "leave": true }),
+        Order::Join => json!({ "join": true }),
+        Order::Add(node) => json!({ "add": broker(node) }),
+        Order::Remove(node) => json!({ "remove": broker(node) }),
+        Order::Put(draft, times) => {
+            let Draft { body, group, work_us, fails, kills } = draft;
+            let mut value = json!({ "put": body });
+            if let Some(group) = group {
+                value["group"] = group.as_str().into();
+            }
+            if let Some(work_us) = work_us {
+                value["work"] = duration(*work_us).into();
+            }
+            if *fails > 0 {
+                value["fails"] = (*fails).into();
+            }
+            if *kills {
+                value["kills"] = true.into();
+            }
+            if *times != 1 {
+                value["times"] = (*times).into();
+            }
+            value
+        }
+    };
+    value.as_object().cloned().unwrap_or_default()
+}

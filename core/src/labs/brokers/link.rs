@@ -1,0 +1,33 @@
+//! What links say of a queue lab alone.
+
+use super::BrokerConfig;
+use crate::registry::facts::Fact;
+
+impl BrokerConfig {
+    /// What differs from what is usual. (Settings and bugs of every lab are said by themselves.)
+    pub(crate) fn facts(&self, usual: &Self) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let mut unless = |is_usual: bool, fact| facts.extend((!is_usual).then_some(fact));
+        unless(self.brokers == usual.brokers, Fact::Brokers(self.brokers));
+        unless(self.members == usual.members, Fact::Members(self.members));
+        unless(self.consumers == usual.consumers, Fact::Consumers(self.consumers));
+        unless(self.producers == usual.producers, Fact::Producers(self.producers));
+        unless(self.ledger == usual.ledger, Fact::Ledger);
+        unless(self.work_us == usual.work_us, Fact::Work(self.work_us.0, self.work_us.1));
+        facts
+    }
+
+    /// Sets what a fact says. `false`: it says nothing of this lab.
+    pub(crate) const fn set_fact(&mut self, fact: &Fact) -> bool {
+        match *fact {
+            Fact::Brokers(brokers) => self.brokers = brokers,
+            Fact::Members(members) => self.members = members,
+            Fact::Consumers(consumers) => self.consumers = consumers,
+            Fact::Producers(producers) => self.producers = producers,
+            Fact::Ledger => self.ledger = true,
+            Fact::Work(low_us, high_us) => self.work_us = (low_us, high_us),
+            _ => return false,
+        }
+        true
+    }
+}

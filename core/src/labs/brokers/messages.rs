@@ -1,0 +1,63 @@
+//! What there is to see of a message of the queue lab on its way.
+
+use serde::Serialize;
+
+use super::fields::id_name;
+use crate::lab::Names;
+use crate::lab::about::About;
+use crate::lab::view::kind::MessageKind;
+use crate::labs::brokers::protocol::message::Packet;
+use crate::sim::transaction::Transaction;
+
+/// Which kind a message is.
+pub(crate) const fn packet_kind(packet: &Packet) -> MessageKind {
+    match packet {
+        Packet::Put { .. } | Packet::Book { .. } => MessageKind::Request,
+        Packet::Stored { .. }
+        | Packet::Acked { .. }
+        | Packet::TooLate { .. }
+        | Packet::Extended { .. }
+        | Packet::Booked { .. } => MessageKind::Answer,
+        Packet::Moved { .. } => MessageKind::Redirect,
+        Packet::Subscribe { .. } | Packet::Unsubscribe { .. } => MessageKind::Want,
+        Packet::Deliver { .. } => MessageKind::Delivery,
+        Packet::Ack { .. } | Packet::Nack { .. } | Packet::Extend { .. } => MessageKind::Receipt,
+        Packet::Copy { .. } => MessageKind::Copy,
+        Packet::Copied { .. } => MessageKind::Copied,
+        Packet::Given { .. } | Packet::Missing { .. } | Packet::Ring { .. } => MessageKind::Ring,
+        Packet::Heartbeat { .. } => MessageKind::Heartbeat,
+    }
+}
+
+/// What a message of the queue lab is about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PacketView {
+    /// What it says, as the field calls it.
+    pub says: &'static str,
+    /// The message of the queue, if it is about one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    /// How many of them it carries, if it may carry several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub carries: Option<u64>,
+}
+
+/// What there is to see of a message.
+pub(crate) fn packet_view(packet: &Packet, names: Names) -> PacketView {
+    PacketView {
+        says: packet.name(),
+        message: packet.about().map(|id| id_name(id, names)),
+        carries: match packet {
+            Packet::Copy { replicas, .. } => Some(replicas.len() as u64),
+            Packet::Copied { held, .. } => Some(held.len() as u64),
+            _ => None,
+        },
+    }
+}
+
+/// What a message is about: everything about one message of the queue belongs together.
+pub(crate) fn about(packet: &Packet) -> Option<About> {
+    let id = packet.about()?;
+    let transaction = Transaction { requester: id.producer(), number: id.number() };
+    Some(About { transaction, line: 0, says: packet.name() })
+}

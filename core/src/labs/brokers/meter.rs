@@ -1,0 +1,61 @@
+//! What is measured of the queue: what waits, for how long, and what is done more than once.
+
+use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
+use crate::labs::brokers::checks::{BrokerMonitor, Totals};
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::producer::Put;
+
+static MESSAGES: Metric = Metric::level(
+    "queue_messages",
+    "Messages of the queue: ready for a consumer, or out with one.",
+)
+.by("state", &["ready", "out"]);
+static OLDEST: Metric = Metric::age(
+    "queue_oldest_message_age",
+    "Time for which the oldest message that is not done has waited.",
+);
+static PUT: Metric = Metric::duration(
+    "queue_put_latency",
+    "Time from putting a message to hearing that it is stored.",
+);
+static DELIVERIES: Metric = Metric::rate("queue_deliveries", "Messages that a consumer was given.");
+static REDELIVERIES: Metric =
+    Metric::count("queue_redeliveries", "Deliveries of a message that had been delivered before.");
+static DUPLICATES: Metric =
+    Metric::count("queue_duplicate_works", "Work that was done on a message again.");
+static DEAD: Metric = Metric::count("queue_dead_letters", "Messages that were given up.");
+
+/// Measures the queue.
+#[derive(Debug, Default)]
+pub(super) struct BrokerMeter {
+    /// What producers have put.
+    put: Ended,
+}
+
+impl Meter for BrokerMeter {
+    fn metrics(&self) -> Vec<&'static Metric> {
+        vec![&MESSAGES, &OLDEST, &PUT, &DELIVERIES, &REDELIVERIES, &DUPLICATES, &DEAD]
+    }
+
+    fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
+        let nodes = || run.world.nodes().iter().filter_map(|node| node.process.own::<Node>());
+        let queues = || nodes().filter_map(Node::broker).map(|broker| broker.queue());
+        record.set(&MESSAGES, 0, queues().map(|queue| queue.ready_count() as u64).sum());
+        record.set(&MESSAGES, 1, queues().map(|queue| queue.in_flight_count() as u64).sum());
+        for (nth, producer) in nodes().filter_map(Node::producer).enumerate() {
+            let has_ended = |put: &Put| put.stored_us.is_some() || put.is_forgotten;
+            let puts = self.put.of(nth, producer.puts(), has_ended);
+            let times = puts.filter_map(|put| Some(put.stored_us? - put.began_us));
+            times.for_each(|took_us| record.took(&PUT, took_us));
+        }
+        let Some(monitor) = run.monitor.own_as::<BrokerMonitor>() else { return };
+        let Totals { deliveries, redeliveries, duplicates, dead, .. } = monitor.totals();
+        let oldest = monitor.undone().next();
+        let oldest_us = oldest.map_or(0, |(_, message)| now_us - message.since_us);
+        record.set(&OLDEST, 0, oldest_us);
+        record.set(&DELIVERIES, 0, deliveries);
+        record.set(&REDELIVERIES, 0, redeliveries);
+        record.set(&DUPLICATES, 0, duplicates);
+        record.set(&DEAD, 0, dead);
+    }
+}

@@ -1,0 +1,76 @@
+//! What watches the queue in a world of the laboratory.
+
+use super::party::file;
+use super::view::{QueueView, queue_view};
+use crate::check::{Check, Failure, Verdict};
+use crate::lab::LabView;
+use crate::lab::Names;
+use crate::lab::machine::{Machine, Payload};
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::OwnView;
+use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::brokers::protocol::node::Node;
+use crate::raft::Participant;
+use crate::raft::message::Message;
+use crate::sim::monitor::Coming;
+use crate::sim::world::{Stepped, World};
+
+impl LabView {
+    /// The queue, if that is what runs.
+    #[must_use]
+    pub const fn queue(&self) -> Option<&QueueView> {
+        match &self.own {
+            Some(OwnView::Queue(queue)) => Some(queue),
+            Some(OwnView::System(system)) => Some(&system.queue),
+            _ => None,
+        }
+    }
+}
+
+impl OwnMonitor for BrokerMonitor {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn foresee(
+        &mut self,
+        coming: &Coming<'_, Participant<Machine>>,
+        world: &World<Participant<Machine>>,
+    ) {
+        if let Coming::Message(flight) = coming
+            && let Message::Parcel(Payload::Broker(packet)) = &flight.message
+            && let Some(node) = world.node(flight.id.to).process.own::<Node>()
+        {
+            let now_us = world.node(flight.id.to).clock.steady_us(world.now_us());
+            Self::foresee(self, (node, now_us), flight.id.from, packet);
+        }
+    }
+
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+        Self::observe(self, stepped, world, Participant::own::<Node>, file);
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        match check {
+            Check::Broker(check) => Self::verdict(self, check),
+            _ => Verdict::NotReached,
+        }
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        Self::failures(self).map(|(check, failure)| (check.into(), failure)).collect()
+    }
+
+    fn is_settling(&self) -> bool {
+        Self::is_settling(self)
+    }
+
+    fn view(
+        &self,
+        world: &World<Participant<Machine>>,
+        names: Names,
+        _: &LabView,
+    ) -> Option<OwnView> {
+        queue_view(world, names, self).map(OwnView::Queue)
+    }
+}

@@ -1,0 +1,169 @@
+//! What the queue lab adds, in a world without servers.
+
+use super::BrokerConfig;
+use super::answers::{answer, answer_in_run, check_subject, named, topics};
+use super::fields::packet_fields;
+use super::messages::{about, packet_view};
+use super::meter::BrokerMeter;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::{About, Field};
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::{Ask, Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Subject, Topic, Witness};
+use crate::lab::{Lab, Names};
+use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
+use crate::registry::messages::OwnMessageView;
+
+/// The queue lab's part.
+#[derive(Debug)]
+pub struct BrokerPart;
+
+/// How this lab runs.
+pub static PART: BrokerPart = BrokerPart;
+
+/// The queue lab's setup.
+#[derive(Debug)]
+pub struct BrokerSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: BrokerSetup = BrokerSetup;
+
+pub(super) fn own(config: &LabConfig) -> &BrokerConfig {
+    config.brokers().expect("it is a queue lab")
+}
+
+impl Setup for BrokerSetup {
+    fn lab(&self) -> Lab {
+        Lab::Brokers
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_brokers()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        own(config).names()
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        // What has no meaning here is not said: every run has one configuration.
+        let plain = LabConfig {
+            rules: config.rules,
+            network: config.network,
+            transport: config.transport,
+            sync_min_us: config.sync_min_us,
+            sync_max_us: config.sync_max_us,
+            request_timeout_us: config.request_timeout_us,
+            load_us: config.load_us,
+            own: config.own.clone(),
+            ..LabConfig::of_brokers()
+        };
+        if *config != plain {
+            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+        }
+        own(config).check()
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        topics()
+    }
+
+    fn check_subject(
+        &self,
+        config: &LabConfig,
+        _: &str,
+        subject: Subject,
+        name: &str,
+    ) -> Result<(), Vec<String>> {
+        check_subject(config, subject, name)
+    }
+
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        matches!(ask, Ask::Broker(order) if own(config).has(order))
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        let AnySetting::Broker(setting) = setting else { return None };
+        Some(own(config).features.get(setting))
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (AnySetting::Broker(setting), Some(brokers)) = (setting, config.brokers_mut()) {
+            brokers.features.set(setting, value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.iter().copied().map(AnyBug::Broker).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let (AnyBug::Broker(bug), Some(brokers)) = (bug, config.brokers_mut()) else {
+            return Err(Must::BelongToLab);
+        };
+        brokers.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.brokers_mut().into_iter().for_each(|brokers| brokers.bugs.sort_unstable());
+    }
+}
+
+impl Part for BrokerPart {
+    fn lab(&self) -> Lab {
+        Lab::Brokers
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let nodes = config.broker_nodes().into_iter();
+        nodes.map(|node| Party::Own(Box::new(node))).collect()
+    }
+
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(BrokerMonitor::default()))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(BrokerMeter::default()))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        BrokerCheck::ALL.map(Check::Broker).into()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        answer_in_run(run, word, about)
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        if let Payload::Broker(packet) = payload {
+            packet_fields(packet, names)
+        } else {
+            Vec::new()
+        }
+    }
+
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let Payload::Broker(packet) = payload else { return None };
+        Some(OwnMessageView::Packet(packet_view(packet, names)))
+    }
+
+    fn about(&self, payload: &Payload) -> Option<About> {
+        if let Payload::Broker(packet) = payload { about(packet) } else { None }
+    }
+}

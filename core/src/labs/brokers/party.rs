@@ -1,0 +1,84 @@
+//! How the nodes of the queue take part in a world of the laboratory.
+
+use crate::check::{First, LaneState};
+use crate::lab::machine::{Ask, Kept, KeptTogether, Machine, Own, Payload, ProtocolAdapter};
+use crate::labs::brokers::protocol::consumer::Outcome;
+use crate::labs::brokers::protocol::message::{Order, Packet};
+use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::note::Note;
+use crate::labs::brokers::protocol::setting::Setting;
+use crate::labs::brokers::protocol::store::File;
+use crate::raft::participant::{Stored, Timer};
+use crate::sim::numbers::picked;
+
+/// What a party has on its disk, if it is a node of the queue.
+pub(super) fn file(stored: &Stored<Machine>) -> Option<&File> {
+    let kept = stored.party()?;
+    kept.get().or_else(|| kept.get::<KeptTogether>()?.iter().flatten().find_map(Kept::get))
+}
+
+impl ProtocolAdapter for Node {
+    const TIMERS: &'static [Timer] = &[
+        Timer::Heartbeat,
+        Timer::Duty,
+        Timer::Retry,
+        Timer::Retransmission,
+        Timer::Work,
+        Timer::Renewal,
+        Timer::RequestTimeout,
+        Timer::Load,
+    ];
+    const FIRST: u16 = First::BROKER;
+
+    fn parcel(packet: Packet) -> Payload {
+        Payload::Broker(packet)
+    }
+
+    fn message(payload: Payload) -> Option<Packet> {
+        if let Payload::Broker(packet) = payload { Some(packet) } else { None }
+    }
+
+    fn own_note(note: Note) -> Own {
+        Own::Broker(note)
+    }
+
+    fn operation(ask: Ask) -> Option<Order> {
+        if let Ask::Broker(order) = ask { Some(order) } else { None }
+    }
+
+    fn feature(&self, setting: u16) -> Option<u64> {
+        let setting = picked(&Setting::ALL, setting)?;
+        Some(self.setup().features.get(setting))
+    }
+
+    /// What it has put, or worked on.
+    fn begun(&self) -> u64 {
+        let puts = self.producer().map_or(0, |producer| producer.puts().len());
+        let runs = self.consumer().map_or(0, |consumer| consumer.runs().len());
+        (puts + runs) as u64
+    }
+
+    fn completed(&self) -> u64 {
+        let is_putting = self.producer().is_some_and(|producer| producer.attempts().is_some());
+        let is_working = self.consumer().is_some_and(|consumer| consumer.run().is_some());
+        ProtocolAdapter::begun(self) - u64::from(is_putting || is_working)
+    }
+
+    /// Brokers: whether something waits. Consumers: whether they work. The others only serve.
+    fn lane(&self, _: u8) -> LaneState {
+        match self {
+            Self::Broker(broker) if !broker.is_settled() => LaneState::Settling,
+            Self::Broker(broker) if broker.queue().ready_count() > 0 => LaneState::Lined,
+            Self::Broker(broker) if broker.queue().in_flight_count() > 0 => LaneState::Working,
+            Self::Consumer(consumer) if !consumer.is_subscribed() => LaneState::Away,
+            Self::Consumer(consumer) => match consumer.run().map(|run| run.outcome) {
+                Some(Outcome::Working) => LaneState::Working,
+                _ => LaneState::Idle,
+            },
+            Self::Producer(producer) if producer.attempts().is_some() => LaneState::Working,
+            Self::Broker(_) | Self::Keeper(_) | Self::Ledger(_) | Self::Producer(_) => {
+                LaneState::Idle
+            }
+        }
+    }
+}

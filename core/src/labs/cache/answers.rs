@@ -1,0 +1,79 @@
+//! What can be asked about a cache.
+
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::query::{Answers, Subject, Topic, Values, one_of};
+use crate::labs::cache::protocol::address::{Line, Word};
+use crate::labs::cache::protocol::state::CacheState;
+
+/// The names of all states of a copy, the transient ones included.
+pub(crate) const STATES: Values = Values::Words(&{
+    let mut names = [""; CacheState::ALL.len()];
+    let mut place = 0;
+    while place < names.len() {
+        names[place] = CacheState::ALL[place].name();
+        place += 1;
+    }
+    names
+});
+
+static TOPICS: [Topic; 4] = [
+    Topic::new("state", &[Subject::Server, Subject::Name], Answers::OneOf(&["M", "E", "S", "I"]))
+        .giving(STATES),
+    Topic::open("copy", &[Subject::Server, Subject::Name], Values::Numbers).optional(),
+    Topic::open("memory", &[Subject::Name], Values::Numbers),
+    Topic::open("messages", &[], Values::Count),
+];
+
+/// What can be asked in this lab.
+pub(super) fn topics() -> Vec<&'static Topic> {
+    TOPICS.iter().collect()
+}
+
+/// The lines of memory.
+pub(super) fn named(view: &LabView) -> Vec<String> {
+    let lines = view.cache().into_iter().flat_map(|cache| &cache.lines);
+    lines.map(|line| line.name.clone()).collect()
+}
+
+/// What there is to see says to this.
+pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+    let cache = view.cache()?;
+    let copy = || {
+        let name = about.first()?.parse().ok()?;
+        let node = cache.caches.iter().find(|one| one.name == name)?;
+        node.copies.iter().find(|copy| about.get(1) == Some(&&*copy.name))
+    };
+    Some(match word {
+        // Who has no copy has an invalid one.
+        "state" => copy().map_or("I", |copy| copy.state).to_owned(),
+        "copy" => words(&copy().filter(|copy| !copy.words.is_empty())?.words),
+        "memory" => {
+            let line = cache.lines.iter().find(|line| about.first() == Some(&&*line.name))?;
+            words(&line.memory)
+        }
+        "messages" => view.messages.len().to_string(),
+        _ => return None,
+    })
+}
+
+fn words(words: &[Word]) -> String {
+    words.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
+}
+
+/// Checks that a name in a query is that of a line.
+pub(super) fn check_subject(
+    config: &LabConfig,
+    subject: Subject,
+    name: &str,
+) -> Result<(), Vec<String>> {
+    let lines = (0..config.cache().map_or(0, |cache| cache.lines)).map(Line);
+    if subject == Subject::Name { one_of(name, lines) } else { Ok(()) }
+}
+
+/// Checks that an answer has a number for each word of a line.
+pub(super) fn check_answer(config: &LabConfig, answer: &str) -> Result<(), Vec<String>> {
+    let mut line: Vec<Word> = answer.split(' ').map(|word| word.parse().unwrap_or(0)).collect();
+    line.resize(config.cache().map_or(0, |cache| cache.words.into()), 0);
+    one_of(answer, [words(&line)])
+}

@@ -1,0 +1,207 @@
+//! What can be set in the cache lab.
+
+use crate::lab::LabConfig;
+use crate::lab::Names;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::labs::cache::protocol::address::Words;
+use crate::labs::cache::protocol::address::{MAX_LINES, MAX_WORDS};
+use crate::labs::cache::protocol::bug::Bug;
+use crate::labs::cache::protocol::node::{LinkLayer, Node, NodeSettings};
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::cache::protocol::placement::Placement;
+use crate::labs::cache::protocol::setting::{Features, Setting};
+use crate::labs::cache::protocol::table::Interconnect;
+use crate::labs::cache::protocol::workload::Workload;
+use crate::registry::OwnConfig;
+use crate::sim::bounds::Bounds;
+use crate::sim::network::Transport;
+use crate::sim::process::NodeId;
+use crate::sim::process::Process;
+use crate::sim::time::{MILLISECOND_US, SECOND_US};
+
+/// The fewest and the most caches.
+pub const CACHES: Bounds = Bounds::new(2, 8);
+/// The most homes.
+pub const MAX_HOMES: u8 = 4;
+/// How long a processor under a workload can be set to think on average, in microseconds.
+pub const THINK_US: Bounds = Bounds::new(MILLISECOND_US / 10, 10 * SECOND_US);
+/// The greatest exponent of Zipf's law, in hundredths.
+pub const MAX_ZIPF_HUNDREDTHS: u32 = 300;
+
+/// What makes a configuration that of a cache lab.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct CacheConfig {
+    /// How many caches: 2 to 8.
+    pub caches: u8,
+    /// How many homes the lines are dealt out over: 1 to 4. Without meaning on a bus.
+    pub homes: u8,
+    /// How many nodes without a cache follow the caches: see [`Placement::gap`]. 0 in the cache
+    /// lab.
+    pub gap: u8,
+    /// Whether all share a bus, in place of homes with directories.
+    pub interconnect: Interconnect,
+    /// How many lines memory has: 1 to 64.
+    pub lines: u8,
+    /// How many words a line has: 1 to 8.
+    pub words: u8,
+    /// Whether nodes keep what they send to each other in order, and send it again, by themselves:
+    /// reliable links, over whatever the network is.
+    pub reliable: bool,
+    /// What processors do by themselves.
+    pub workload: Workload,
+    /// What is switched on.
+    pub features: Features,
+    /// Bugs that are planted from the beginning, in order.
+    pub bugs: Vec<Bug>,
+}
+
+impl Default for CacheConfig {
+    /// Never changes: links leave out what is as here.
+    fn default() -> Self {
+        Self {
+            caches: 4,
+            homes: 1,
+            gap: 0,
+            interconnect: Interconnect::Directory,
+            lines: 4,
+            words: 1,
+            reliable: false,
+            workload: Workload::default(),
+            features: Features::default(),
+            bugs: Vec::new(),
+        }
+    }
+}
+
+impl CacheConfig {
+    /// Whether a lab can be made of it.
+    ///
+    /// # Errors
+    /// The first field that is out of bounds.
+    pub fn check(&self) -> Result<(), ConfigProblem> {
+        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Must| {
+            let problem = ConfigProblem { field, must: must(bounds.low, bounds.high) };
+            if bounds.contains(value) { Ok(()) } else { Err(problem) }
+        };
+        let few = |field, value: u8, bounds| between(field, value.into(), bounds, Must::LieBetween);
+        let from_one = |most: u8| Bounds::new(1, most.into());
+        few("caches", self.caches, CACHES)?;
+        // One memory is behind a bus: how many homes there are has no meaning, and is not said.
+        few("homes", self.homes, from_one(if self.is_bus() { 1 } else { MAX_HOMES }))?;
+        few("lines", self.lines, from_one(MAX_LINES))?;
+        few("words", self.words, from_one(MAX_WORDS))?;
+        let Workload { pattern: _, writes_percent, think_us, zipf_hundredths } = self.workload;
+        few("workload.writes_percent", writes_percent, Bounds::new(0, 100))?;
+        between("workload.think", think_us, THINK_US, Must::LastBetween)?;
+        let zipf = Bounds::new(0, MAX_ZIPF_HUNDREDTHS.into());
+        between("workload.zipf_hundredths", zipf_hundredths.into(), zipf, Must::LieBetween)?;
+        if !self.bugs.is_sorted_by(|one, other| one < other) {
+            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+        }
+        for setting in Setting::ALL {
+            let value = self.features.get(setting);
+            between("features", value, setting.bounds(), Must::LieBetween)?;
+        }
+        Ok(())
+    }
+
+    /// Whether there is a bus in place of homes.
+    #[must_use]
+    pub const fn is_bus(&self) -> bool {
+        matches!(self.interconnect, Interconnect::Bus)
+    }
+
+    /// What its nodes are called.
+    #[must_use]
+    pub const fn names(&self) -> Names {
+        let bus = self.is_bus();
+        let homes = if bus { 0 } else { self.homes };
+        Names {
+            servers: self.caches,
+            clients: 0,
+            vault: false,
+            collector: false,
+            homes,
+            bus,
+            producers: 0,
+            keeper: false,
+            ledger: false,
+        }
+    }
+
+    /// Whether what a processor is asked is about a line, and a word of it, that exists.
+    #[must_use]
+    pub const fn has(&self, operation: Operation) -> bool {
+        let word = match operation.address() {
+            Some(address) => address.word,
+            None => 0,
+        };
+        operation.line().0 < self.lines && word < self.words
+    }
+
+    /// Who is who.
+    #[must_use]
+    pub const fn placement(&self) -> Placement {
+        let Self { caches, homes, gap, interconnect, .. } = *self;
+        Placement { interconnect, caches, homes, gap }
+    }
+
+    /// What makes up for what the network lacks.
+    pub(crate) const fn links(&self, transport: Transport) -> LinkLayer {
+        match transport {
+            _ if self.reliable => LinkLayer::Reliable,
+            Transport::Streams => LinkLayer::Resumption,
+            Transport::Datagrams if self.gap > 0 => LinkLayer::Reliable,
+            Transport::Datagrams => LinkLayer::Bare,
+        }
+    }
+
+    /// The nodes at the beginning, in order.
+    pub(crate) fn nodes(&self, transport: Transport) -> Vec<Node> {
+        self.with_bugs(self.node_settings(transport).nodes())
+    }
+
+    /// Creates the nodes of a run whose memory is kept on the node `store` and starts as `memory`.
+    pub(crate) fn nodes_with_store(
+        &self,
+        transport: Transport,
+        store: NodeId,
+        memory: &[Words],
+    ) -> Vec<Node> {
+        self.with_bugs(self.node_settings(transport).nodes_with_store(store, memory))
+    }
+
+    const fn node_settings(&self, transport: Transport) -> NodeSettings {
+        let Self { lines, words, features, workload, .. } = *self;
+        let (placement, links) = (self.placement(), self.links(transport));
+        NodeSettings { placement, lines, words, links, features, workload }
+    }
+
+    fn with_bugs(&self, mut nodes: Vec<Node>) -> Vec<Node> {
+        for bug in &self.bugs {
+            nodes.iter_mut().for_each(|node| node.plant(bug.number(), true));
+        }
+        nodes
+    }
+}
+
+impl LabConfig {
+    /// What makes it a cache lab, if it is one.
+    #[must_use]
+    pub const fn cache(&self) -> Option<&CacheConfig> {
+        match &self.own {
+            OwnConfig::Cache(cache) => Some(cache),
+            OwnConfig::System(system) => Some(&system.cache),
+            _ => None,
+        }
+    }
+
+    /// The same, to be changed.
+    pub const fn cache_mut(&mut self) -> Option<&mut CacheConfig> {
+        match &mut self.own {
+            OwnConfig::Cache(cache) => Some(cache),
+            OwnConfig::System(system) => Some(&mut system.cache),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,259 @@
+//! How files and results spell what is of the cache lab alone: its configuration, what processors
+//! are asked, and what they saw.
+
+use std::fmt::Display;
+
+use serde_json::{Map, Value, json};
+
+use super::CacheConfig;
+use super::fields::note_fields;
+use super::view::{CacheNodeView, CopyView, LineView};
+use crate::check::coherence::Memory;
+use crate::check::linearizability::Operation as Seen;
+use crate::check::{Evidence, Failure};
+use crate::format::lazy::LazyJson;
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::format::{Kind, Problem, Wrong};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{Field, JsonCodec};
+use crate::lab::machine::{self, Ask};
+use crate::lab::{Names, Session};
+use crate::labs::cache::checks::Evidence as Own;
+use crate::labs::cache::protocol::address::{Address, Line, Word};
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::cache::protocol::state::{CacheState, DirectoryState};
+use crate::labs::cache::protocol::table::Interconnect;
+use crate::labs::cache::protocol::workload::{Pattern, Workload};
+use crate::sim::process::NodeId;
+
+/// The cache lab's spelling.
+pub(crate) struct CacheCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: CacheCodec = CacheCodec;
+
+impl JsonCodec for CacheCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        config.cache_mut().map_or(Ok(()), |cache| read(fields, cache))
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        if let (Some(cache), Some(usual)) = (config.cache(), usual.cache()) {
+            write(cache, usual, object);
+        }
+    }
+
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        operation(fields, super::part::own(config)).map(Ask::Cache)
+    }
+
+    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+        if let Ask::Cache(asked) = ask { write_operation(*asked) } else { Map::new() }
+    }
+
+    fn note(&self, note: &machine::Own, names: Names) -> Vec<Field> {
+        if let machine::Own::Cache(note) = note { note_fields(note, names) } else { Vec::new() }
+    }
+
+    /// What copies the caches have, and what the directory and memory have of each line.
+    fn ending(&self, session: &Session) -> Vec<String> {
+        let view = session.view(0);
+        let Some(cache) = view.cache() else { return Vec::new() };
+        let node = |node: &CacheNodeView| {
+            let copy =
+                |copy: &CopyView| format!(" {}:{}[{}]", copy.name, copy.state, row(&copy.words));
+            let copies: String = node.copies.iter().map(copy).collect();
+            let up = if node.up { "up" } else { "down" };
+            format!("{} {up} copies:{copies}", node.name)
+        };
+        let line = |line: &LineView| {
+            let LineView { name, state, owner, sharers, memory, .. } = line;
+            let owner = owner.map_or("nobody".to_owned(), |owner| owner.to_string());
+            let state = state.unwrap_or("none");
+            let (sharers, memory) = (row(sharers), row(memory));
+            format!("{name} state={state} owner={owner} sharers={sharers} memory={memory}")
+        };
+        cache.caches.iter().map(node).chain(cache.lines.iter().map(line)).collect()
+    }
+
+    fn history<'a>(&self, session: &'a Session) -> Option<(&'static str, LazyJson<'a>)> {
+        let history = session.memory_history()?;
+        Some(("memory_history", LazyJson::of_list(history, memory_operation)))
+    }
+
+    fn line(&self, failure: &Failure) -> Option<String> {
+        failure.line().map(|line| line.to_string())
+    }
+
+    fn evidence(&self, evidence: &Evidence, names: Names) -> Value {
+        let Evidence::Cache(evidence) = evidence;
+        let name = |node: &NodeId| names.name(*node).to_string();
+        let states = |copies: &[(NodeId, CacheState)]| -> Value {
+            let state = |(node, state): &(NodeId, CacheState)| (name(node), state.name().into());
+            copies.iter().map(state).collect::<Map<String, Value>>().into()
+        };
+        match evidence {
+            Own::Value { seen, node, address, found, written } => json!({
+                "seen": seen.name(),
+                "node": name(node),
+                "address": address.to_string(),
+                "found": found,
+                "written": written,
+            }),
+            Own::States(copies) => json!({ "states": states(copies) }),
+            Own::Directory { home, state, owner, sharers, copies } => json!({
+                "home": name(home),
+                "directory": state.map(DirectoryState::name),
+                "owner": owner.as_ref().map(name),
+                "sharers": sharers.iter().map(|node| name(&node)).collect::<Vec<_>>(),
+                "states": states(copies),
+            }),
+            Own::Waits { node, since_us } => {
+                json!({ "node": name(node), "waits_since_us": since_us })
+            }
+        }
+    }
+}
+
+/// Things in a row, with commas between them.
+fn row(things: &[impl ToString]) -> String {
+    things.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+}
+
+/// A read or a write, as its processor saw it.
+fn memory_operation(operation: &Seen<Memory>) -> Value {
+    json!({
+        "client": operation.client,
+        "operation": operation.action.to_string(),
+        "invoked_us": operation.called,
+        "completed_us": operation.returned,
+        "answer": operation.answer.map(|answer| answer.to_string()),
+    })
+}
+
+/// Reads what is given; the rest stays as it is.
+fn read(fields: &Fields<'_>, cache: &mut CacheConfig) -> Result<(), Problem> {
+    fields.read("caches", &mut cache.caches, Reader::few)?;
+    fields.read("homes", &mut cache.homes, Reader::few)?;
+    let mut bus = cache.is_bus();
+    fields.read("bus", &mut bus, Reader::boolean)?;
+    cache.interconnect = if bus { Interconnect::Bus } else { Interconnect::Directory };
+    fields.read("lines", &mut cache.lines, Reader::few)?;
+    fields.read("words", &mut cache.words, Reader::few)?;
+    fields.read("reliable_links", &mut cache.reliable, Reader::boolean)?;
+    if let Some(workload) = fields.get("workload") {
+        cache.workload = read_workload(&workload)?;
+    }
+    Ok(())
+}
+
+/// A workload, or the name of its pattern alone.
+fn read_workload(reader: &Reader<'_>) -> Result<Workload, Problem> {
+    let pattern = |field: &Reader<'_>| field.one_of(&Pattern::ALL, Pattern::name);
+    let mut workload = Workload::default();
+    if reader.text().is_ok() {
+        return Ok(Workload { pattern: pattern(reader)?, ..workload });
+    }
+    let fields = reader.fields()?;
+    fields.read("pattern", &mut workload.pattern, pattern)?;
+    fields.read("writes_percent", &mut workload.writes_percent, Reader::few)?;
+    fields.read("think", &mut workload.think_us, Reader::duration)?;
+    fields.read("zipf_hundredths", &mut workload.zipf_hundredths, Reader::narrow)?;
+    fields.finish()?;
+    Ok(workload)
+}
+
+/// Writes what differs from what is usual.
+fn write(cache: &CacheConfig, usual: &CacheConfig, object: &mut Map<String, Value>) {
+    let mut unless = |is_usual: bool, name: &str, value: Value| {
+        if !is_usual {
+            object.insert(name.to_owned(), value);
+        }
+    };
+    unless(cache.caches == usual.caches, "caches", cache.caches.into());
+    unless(cache.homes == usual.homes, "homes", cache.homes.into());
+    unless(cache.interconnect == usual.interconnect, "bus", cache.is_bus().into());
+    unless(cache.lines == usual.lines, "lines", cache.lines.into());
+    unless(cache.words == usual.words, "words", cache.words.into());
+    unless(cache.reliable == usual.reliable, "reliable_links", cache.reliable.into());
+    unless(cache.workload == usual.workload, "workload", write_workload(&cache.workload));
+}
+
+fn write_workload(workload: &Workload) -> Value {
+    let Workload { pattern, writes_percent, think_us, zipf_hundredths } = *workload;
+    json!({
+        "pattern": pattern.name(),
+        "writes_percent": writes_percent,
+        "think": duration(think_us),
+        "zipf_hundredths": zipf_hundredths,
+    })
+}
+
+/// A line of this memory.
+fn line(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Line, Problem> {
+    let line = reader.parsed(Kind::Line, |text| text.trim().to_lowercase().parse().ok())?;
+    let all = (0..cache.lines).map(Line);
+    known(reader, line, all)
+}
+
+/// A word of this memory.
+fn address(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Address, Problem> {
+    let address = reader.parsed(Kind::Address, |text| text.trim().to_lowercase().parse().ok())?;
+    let words = |line| (0..cache.words).map(move |word| Address { line: Line(line), word });
+    known(reader, address, (0..cache.lines).flat_map(words))
+}
+
+/// A place in memory, if it is one of all that there are.
+fn known<T: PartialEq + Display>(
+    reader: &Reader<'_>,
+    place: T,
+    all: impl Iterator<Item = T> + Clone,
+) -> Result<T, Problem> {
+    if all.clone().any(|one| one == place) {
+        return Ok(place);
+    }
+    let names: Vec<String> = all.map(|one| one.to_string()).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    Err(reader.unknown(&place.to_string(), &names, Wrong::NoSuchName))
+}
+
+fn word(reader: &Reader<'_>) -> Result<Word, Problem> {
+    reader.narrow()
+}
+
+/// What a processor is asked: one thing.
+fn operation(fields: &Fields<'_>, cache: &CacheConfig) -> Result<Operation, Problem> {
+    let names = ["read", "write", "cas", "own", "evict", "flush", "invalidate"];
+    let (name, field) = fields.only(&names, Kind::Access)?;
+    Ok(match name {
+        "read" => Operation::Read(address(&field, cache)?),
+        "write" => {
+            let [to, value] = field.tuple(Kind::Access)?;
+            Operation::Write(address(&to, cache)?, word(&value)?)
+        }
+        "cas" => {
+            let [at, old, new] = field.tuple(Kind::Access)?;
+            Operation::CompareAndSwap(address(&at, cache)?, word(&old)?, word(&new)?)
+        }
+        "own" => Operation::Own(line(&field, cache)?),
+        "evict" => Operation::Evict(line(&field, cache)?),
+        "flush" => Operation::Flush(line(&field, cache)?),
+        _ => Operation::Invalidate(line(&field, cache)?),
+    })
+}
+
+/// Writes what a processor is asked.
+fn write_operation(operation: Operation) -> Map<String, Value> {
+    let text = |address: Address| address.to_string();
+    let value = match operation {
+        Operation::Read(address) => json!(text(address)),
+        Operation::Write(address, value) => json!([text(address), value]),
+        Operation::CompareAndSwap(address, old, new) => json!([text(address), old, new]),
+        Operation::Own(line)
+        | Operation::Evict(line)
+        | Operation::Flush(line)
+        | Operation::Invalidate(line) => json!(line.to_string()),
+    };
+    [(operation.name().to_owned(), value)].into_iter().collect()
+}

@@ -1,0 +1,36 @@
+//! What links say of a cache lab alone.
+
+use super::CacheConfig;
+use crate::labs::cache::protocol::table::Interconnect;
+use crate::registry::facts::Fact;
+
+impl CacheConfig {
+    /// What differs from what is usual.
+    pub(crate) fn facts(&self, usual: &Self) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let mut unless = |is_usual: bool, fact| facts.extend((!is_usual).then_some(fact));
+        unless(self.caches == usual.caches, Fact::Caches(self.caches));
+        unless(self.homes == usual.homes, Fact::Homes(self.homes));
+        unless(self.lines == usual.lines, Fact::Lines(self.lines));
+        unless(self.words == usual.words, Fact::Words(self.words));
+        unless(!self.is_bus(), Fact::Bus);
+        unless(!self.reliable, Fact::ReliableLinks);
+        unless(self.workload == usual.workload, Fact::Workload(self.workload));
+        facts
+    }
+
+    /// Sets what a fact says. `false`: it says nothing of caches.
+    pub(crate) fn set_fact(&mut self, fact: Fact) -> bool {
+        match fact {
+            Fact::Caches(caches) => self.caches = caches,
+            Fact::Homes(homes) => self.homes = homes,
+            Fact::Bus => self.interconnect = Interconnect::Bus,
+            Fact::Lines(lines) => self.lines = lines,
+            Fact::Words(words) => self.words = words,
+            Fact::ReliableLinks => self.reliable = true,
+            Fact::Workload(workload) => self.workload = workload,
+            _ => return false,
+        }
+        true
+    }
+}

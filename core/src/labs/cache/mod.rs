@@ -1,0 +1,34 @@
+//! The cache lab: nodes with caches, homes or a bus, and what there is to see of them.
+
+pub(crate) mod answers;
+pub mod cells;
+pub mod checks;
+pub mod config;
+mod copies;
+mod faults;
+pub mod fields;
+mod history;
+mod json_codec;
+mod link;
+mod memory;
+pub mod messages;
+mod meter;
+pub mod metrics;
+mod monitor;
+mod part;
+mod party;
+pub mod planted;
+pub mod protocol;
+pub mod seated;
+pub mod situation;
+pub mod stories;
+pub mod tally;
+pub mod view;
+
+pub use config::CacheConfig;
+pub(crate) use faults::FAULT_MODEL;
+pub use history::HISTORIES;
+pub(crate) use json_codec::JSON_CODEC;
+pub use monitor::CacheWatch;
+pub use part::{PART, SETUP};
+pub use view::{CacheView, cache_view};

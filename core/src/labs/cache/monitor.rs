@@ -1,0 +1,113 @@
+//! What watches the cache in a world of the laboratory: its checks, and a tally of its misses.
+
+use super::CacheConfig;
+use super::messages::{CoherenceView, Travelling};
+use super::tally::Tally;
+use super::view::{CacheView, cache_view};
+use crate::check::{Check, Failure, Verdict};
+use crate::lab::LabView;
+use crate::lab::machine::Machine;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::{MessageView, OwnView};
+use crate::lab::{LabMonitor, Names, NodeName};
+use crate::labs::cache::checks::CacheMonitor;
+use crate::raft::Participant;
+use crate::registry::messages::OwnMessageView;
+use crate::sim::network::Transport;
+use crate::sim::world::{Stepped, World};
+
+/// Watches the cache.
+#[derive(Clone, Debug)]
+pub struct CacheWatch {
+    /// The checks.
+    pub checks: CacheMonitor,
+    /// Why reads and writes missed.
+    pub tally: Tally,
+}
+
+impl CacheWatch {
+    /// Watches such a cache.
+    pub(crate) fn new(cache: &CacheConfig, transport: Transport) -> Self {
+        let checks = CacheMonitor::new(cache.placement(), cache.lines, cache.links(transport));
+        Self { checks, tally: Tally::new(cache.caches) }
+    }
+}
+
+impl LabMonitor {
+    /// What watches the cache, if there is one.
+    #[must_use]
+    pub fn cache(&self) -> Option<&CacheWatch> {
+        self.own_as()
+    }
+}
+
+impl LabView {
+    /// The cache, if that is what runs.
+    #[must_use]
+    pub const fn cache(&self) -> Option<&CacheView> {
+        match &self.own {
+            Some(OwnView::Cache(cache)) => Some(cache),
+            Some(OwnView::System(system)) => Some(&system.cache),
+            _ => None,
+        }
+    }
+}
+
+impl MessageView {
+    /// What it is about, if it is of the cache.
+    #[must_use]
+    pub const fn coherence(&self) -> Option<&CoherenceView> {
+        if let Some(OwnMessageView::Coherence(about)) = &self.own { Some(about) } else { None }
+    }
+}
+
+impl OwnMonitor for CacheWatch {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+        self.tally.observe(stepped, world);
+        self.checks.observe(stepped, world, |process, place| match place {
+            0 => process.cache_node(),
+            _ => process.lodger(place),
+        });
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        match check {
+            Check::Cache(check) => self.checks.verdict(check),
+            _ => Verdict::NotReached,
+        }
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        self.checks.failures().map(|(check, failure)| (Check::Cache(check), failure)).collect()
+    }
+
+    fn is_settling(&self) -> bool {
+        self.checks.is_settling()
+    }
+
+    fn view(
+        &self,
+        world: &World<Participant<Machine>>,
+        names: Names,
+        view: &LabView,
+    ) -> Option<OwnView> {
+        let messages: Vec<_> = view.messages.iter().filter_map(travelling).collect();
+        cache_view(world, names, &messages, (&self.checks, &self.tally)).map(OwnView::Cache)
+    }
+}
+
+/// A message on its way, if it is about a line.
+fn travelling(message: &MessageView) -> Option<Travelling<'_>> {
+    let MessageView { name, from, to, sent_us, .. } = *message;
+    let about = message.coherence()?;
+    let end = |name, is_home| match name {
+        NodeName::Server(number) if is_home => NodeName::Home(number),
+        other => other,
+    };
+    let (from, to) = (end(from, about.homes.0), end(to, about.homes.1));
+    Some(Travelling { name, from, to, sent_us, about })
+}

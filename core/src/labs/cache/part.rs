@@ -1,0 +1,186 @@
+//! What the cache lab adds, in a world without servers.
+
+use super::CacheConfig;
+use super::answers::{answer, check_answer, check_subject, named, topics};
+use super::fields::packet_fields;
+use super::messages::{about, coherence_view};
+use super::meter::CacheMeter;
+use super::monitor::CacheWatch;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::{About, Field};
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::{Ask, Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Subject, Topic};
+use crate::lab::{Lab, Names};
+use crate::labs::cache::checks::CacheCheck;
+use crate::registry::OwnConfig;
+use crate::registry::messages::OwnMessageView;
+use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::time::MILLISECOND_US;
+
+/// The cache lab's part.
+#[derive(Debug)]
+pub struct CachePart;
+
+/// How this lab runs.
+pub static PART: CachePart = CachePart;
+
+/// The cache lab's setup.
+#[derive(Debug)]
+pub struct CacheSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: CacheSetup = CacheSetup;
+
+impl LabConfig {
+    /// What a cache lab is where nothing else is said: close nodes, and a network that keeps what
+    /// is sent between two in order. Never changes: links leave out what is as here.
+    #[must_use]
+    pub fn of_cache() -> Self {
+        Self {
+            network: LinkSettings {
+                delay_min_us: 2 * MILLISECOND_US,
+                delay_max_us: 6 * MILLISECOND_US,
+                ..LinkSettings::default()
+            },
+            transport: Transport::Streams,
+            own: OwnConfig::Cache(CacheConfig::default()),
+            ..Self::default()
+        }
+    }
+}
+
+pub(super) fn own(config: &LabConfig) -> &CacheConfig {
+    config.cache().expect("it is a cache lab")
+}
+
+impl Setup for CacheSetup {
+    fn lab(&self) -> Lab {
+        Lab::Cache
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_cache()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        own(config).names()
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        // What has no meaning is not said: every run has one configuration.
+        let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
+        let rules = config.rules;
+        let plain = LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_cache() };
+        if *config != plain {
+            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+        }
+        own(config).check()
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        topics()
+    }
+
+    fn check_subject(
+        &self,
+        config: &LabConfig,
+        _: &str,
+        subject: Subject,
+        name: &str,
+    ) -> Result<(), Vec<String>> {
+        check_subject(config, subject, name)
+    }
+
+    fn check_answer(&self, config: &LabConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
+        check_answer(config, answer)
+    }
+
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        matches!(ask, Ask::Cache(operation) if own(config).has(*operation))
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        let AnySetting::Cache(setting) = setting else { return None };
+        Some(own(config).features.get(setting))
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (AnySetting::Cache(setting), Some(cache)) = (setting, config.cache_mut()) {
+            cache.features.set(setting, value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.iter().copied().map(AnyBug::Cache).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let (AnyBug::Cache(bug), Some(cache)) = (bug, config.cache_mut()) else {
+            return Err(Must::BelongToLab);
+        };
+        cache.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.cache_mut().into_iter().for_each(|cache| cache.bugs.sort_unstable());
+    }
+}
+
+impl Part for CachePart {
+    fn lab(&self) -> Lab {
+        Lab::Cache
+    }
+
+    fn history_check(&self) -> Option<Check> {
+        Some(CacheCheck::CacheHistory.into())
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let nodes = own(config).nodes(config.transport).into_iter();
+        nodes.map(|node| Party::Own(Box::new(node))).collect()
+    }
+
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(CacheWatch::new(own(config), config.transport)))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(CacheMeter::default()))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        CacheCheck::watched().map(Check::Cache).collect()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        payload.cache_packet().map_or_else(Vec::new, |packet| packet_fields(packet, names))
+    }
+
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let mut view = coherence_view(payload.cache_packet()?, names)?;
+        if let Payload::Seated(seated) = payload {
+            view.homes = (seated.from_home, seated.to_home);
+        }
+        Some(OwnMessageView::Coherence(view))
+    }
+
+    fn about(&self, payload: &Payload) -> Option<About> {
+        about(payload.cache_packet()?)
+    }
+}

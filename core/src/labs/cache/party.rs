@@ -1,0 +1,86 @@
+//! How the nodes of the cache take part in a world of the laboratory.
+
+use crate::check::{First, LaneState};
+use crate::lab::machine::{Ask, Machine, Own, Payload, ProtocolAdapter};
+use crate::labs::cache::protocol::address::Line;
+use crate::labs::cache::protocol::node::{Node, Packet};
+use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::cache::protocol::setting::Setting;
+use crate::raft::Participant;
+use crate::raft::participant::Timer;
+use crate::sim::numbers::picked;
+
+impl Participant<Machine> {
+    /// The node of the cache, if it is one.
+    #[must_use]
+    pub fn cache_node(&self) -> Option<&Node> {
+        self.own()
+    }
+
+    /// The same; but its home, where a node has both a cache and a home.
+    #[must_use]
+    pub fn home_node(&self) -> Option<&Node> {
+        self.lodger(1).or_else(|| self.own())
+    }
+}
+
+impl ProtocolAdapter for Node {
+    const TIMERS: &'static [Timer] =
+        &[Timer::Load, Timer::Renewal, Timer::Duty, Timer::Retransmission];
+    const FIRST: u16 = First::CACHE;
+
+    #[inline]
+    fn parcel(packet: Packet) -> Payload {
+        Payload::Cache(packet)
+    }
+
+    #[inline]
+    fn message(payload: Payload) -> Option<Packet> {
+        if let Payload::Cache(packet) = payload { Some(packet) } else { None }
+    }
+
+    fn own_note(note: Note) -> Own {
+        Own::Cache(note)
+    }
+
+    fn operation(ask: Ask) -> Option<Operation> {
+        if let Ask::Cache(operation) = ask { Some(operation) } else { None }
+    }
+
+    fn feature(&self, setting: u16) -> Option<u64> {
+        let setting = picked(&Setting::ALL, setting)?;
+        Some(self.setup().features.get(setting))
+    }
+
+    fn begun(&self) -> u64 {
+        self.cache().map_or(0, |cache| cache.processor().record().len() as u64)
+    }
+
+    fn completed(&self) -> u64 {
+        let Some(cache) = self.cache() else { return 0 };
+        let record = cache.processor().record();
+        // Only the newest can still be pending: a processor does one thing at a time.
+        let pending = record.last().is_some_and(|last| last.completed_us.is_none());
+        (record.len() - usize::from(pending)) as u64
+    }
+
+    /// Its lines: a lane shows one of them.
+    fn aspects(&self) -> u8 {
+        self.lines()
+    }
+
+    fn touched(&self) -> u64 {
+        Self::touched(self)
+    }
+
+    /// Whoever has nothing to do with a line only serves.
+    fn lane(&self, aspect: u8) -> LaneState {
+        let line = Line(aspect);
+        if let Some(cache) = self.cache() {
+            return cache.controller().line(line).state.into();
+        }
+        let home = self.home().filter(|home| home.serves(line));
+        home.map_or(LaneState::Serving, |home| home.line(line).state.into())
+    }
+}

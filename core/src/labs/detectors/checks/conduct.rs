@@ -1,0 +1,83 @@
+//! What a node owes to those who watch it: heartbeats, and a new incarnation after a restart.
+
+use super::DetectorCheck;
+use super::look::{Arrival, Look};
+use crate::labs::detectors::protocol::message::{Group, Packet};
+use crate::labs::detectors::protocol::setting::Sender;
+
+/// The heartbeats that a node has sent in this life.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Pulse {
+    beats: u32,
+    /// Since when it owes the next one, on its steady clock, in microseconds.
+    owed_us: Option<u64>,
+}
+
+impl Pulse {
+    pub(super) fn look(&mut self, look: &mut Look<'_>) {
+        let Look { node, features, now_us, .. } = *look;
+        let is_stuck = features.sent_by == Sender::Worker && node.worker().is_stuck();
+        let owes = features.heartbeats && !is_stuck;
+        let has_sent = std::mem::replace(&mut self.beats, node.beats()) < node.beats();
+        // By other settings the interval begins anew.
+        let owed_us = self.owed_us.filter(|_| look.before.is_none());
+        let is_late = owed_us.is_some_and(|since_us| look.is_late(since_us + features.beat_us));
+        look.fail_if(is_late || has_sent && !owes, DetectorCheck::BeatsRegular, node.setup().node);
+        self.owed_us = owes.then(|| owed_us.filter(|_| !has_sent).unwrap_or(now_us));
+    }
+}
+
+/// A heartbeat that has arrived has had a connection of its own, if that is set.
+pub(super) fn look_at_connection(look: &mut Look<'_>) {
+    if let Some(Arrival { id, packet: Packet::Heartbeat { apart, .. } }) = look.arrival {
+        look.fail_if(*apart != look.features.own_connection, DetectorCheck::BeatsRegular, id.from);
+    }
+}
+
+/// The incarnations of a node that were to be on its disk, by group.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct KeptNumbers {
+    incarnations: [Option<u32>; 2],
+    /// The last incarnation that it had in this life while it did not keep them. Messages that
+    /// carry that one need not have waited for the disk.
+    unkept: [Option<u32>; 2],
+    /// How often its disk had been destroyed.
+    destroyed: u32,
+    /// Whether it has come back with any of them to keep to.
+    pub was_judged: bool,
+}
+
+impl KeptNumbers {
+    /// The node has just come up, and its disk was destroyed so often.
+    pub(super) fn start(&mut self, look: &mut Look<'_>, destroyed: u32) {
+        self.unkept = [None; 2];
+        let has_disk = std::mem::replace(&mut self.destroyed, destroyed) == destroyed;
+        for (group, kept) in Group::ALL.into_iter().zip(std::mem::take(&mut self.incarnations)) {
+            let Some(kept) = kept.filter(|_| has_disk) else { continue };
+            self.was_judged = true;
+            let is_used = look.node.group(group).incarnation() <= kept;
+            look.fail_if(is_used, DetectorCheck::NumberKept, look.node.setup().node);
+        }
+    }
+
+    /// Looks at a node after a step. `is_written`: all that it has written is on its disk.
+    /// `has_sent` tells whether an incarnation of a group left the node in this step.
+    pub(super) fn look(
+        &mut self,
+        look: &Look<'_>,
+        is_written: bool,
+        has_sent: impl Fn(Group, u32) -> bool,
+    ) {
+        for group in Group::ALL {
+            let (place, incarnation) = (group as usize, look.node.group(group).incarnation());
+            let (kept, unkept) = (&mut self.incarnations[place], &mut self.unkept[place]);
+            let is_new = Some(incarnation) > (*kept).max(*unkept);
+            // A group that is switched off begins anew.
+            if !(look.features.kept_number && look.is_timed && look.node.runs(group.detector())) {
+                (*kept, *unkept) = (None, Some(incarnation));
+            } else if is_written || is_new && has_sent(group, incarnation) {
+                *kept = Some(incarnation);
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! Calms: stretches in which nothing is broken, and what must have come about by their end.
+//!
+//! In a calm every node runs or stays down, no link is cut, nothing is lost or held, clocks run
+//! nearly true, and nobody changes the settings. It begins when all has arrived that was on its way
+//! or waiting for a disk. By its end everybody was probed by everybody, suspects had their time,
+//! and whoever was on the other side of a cut has been told of.
+
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::old::OldRule;
+use crate::labs::detectors::protocol::setting::Features;
+use crate::sim::clock::Clock;
+use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule::SettingsUnheard;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::random::Probability;
+use crate::sim::world::World;
+
+use super::disks::Stalls;
+use crate::check::MAX_DRIFT_PPM;
+
+/// After how many periods nobody doubts themselves any more who hears from all others: a good probe
+/// each takes one off a score of seven, and a period is as many times longer.
+const DOUBTS: u64 = 36;
+
+/// What the surroundings allow to promise, while they stay as they are.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct FaultFree {
+    /// When all has arrived that was on its way when somebody meddled last, in microseconds.
+    pub(super) since_us: u64,
+    /// Whether everybody who runs can reach everybody else who does, without a detour.
+    pub(super) is_fault_free: bool,
+    /// Whether they can with at most one detour that helpers find in time.
+    pub(super) is_passable: bool,
+    /// When the calm has lasted long enough to be judged.
+    pub(super) due_us: u64,
+    /// What can delay messages.
+    pub(super) stalls: Stalls,
+    /// How the nodes are set.
+    features: Option<Features>,
+    /// Until when a timer may run that was set when intervals were longer, in microseconds.
+    slow_until_us: u64,
+}
+
+impl FaultFree {
+    /// Looks at the surroundings: somebody has meddled since the last look.
+    pub(super) fn after<P: Process>(
+        last: Self,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) -> Self {
+        let ids = || (0..u8::try_from(world.nodes().len()).unwrap_or(u8::MAX)).map(NodeId);
+        let ids = || ids().filter(|id| of(&world.node(*id).process).is_some());
+        let Some(features) =
+            ids().find_map(|id| Some(of(&world.node(id).process)?.setup().features))
+        else {
+            return Self::default();
+        };
+        let rules = world.surroundings().rules;
+        let by_clock = rules.has(OldRule::GenerationByClock);
+        let up: NodeSet = ids().filter(|id| world.node(*id).up).collect();
+        let is_quiet = ids().all(|id| {
+            let node = world.node(id);
+            // A node without a disk goes by its clock to say that it has restarted.
+            let goes_by_clock = by_clock || node.disk.destroyed() > 0;
+            let strays = if goes_by_clock { Clock::strays } else { Clock::drifts };
+            // Who is down for good is part of a calm, who is frozen is not.
+            !node.paused && !strays(&node.clock, MAX_DRIFT_PPM)
+        });
+        let links = || up.iter().flat_map(|one| up.iter().map(move |other| (one, other)));
+        let links = || links().filter(|(one, other)| one != other);
+        let settings = || links().map(|(one, other)| world.link(one, other).settings);
+        let loses = settings().any(|link| link.loss != Probability::NEVER);
+        let delay_us = settings().map(|link| {
+            // What is overtaken is held up for a few delays more.
+            let factor = if link.reorder == Probability::NEVER { 1 } else { 5 };
+            link.delay_max_us * factor
+        });
+        let delay_us = delay_us.max().unwrap_or(0);
+        let held = world.flights().any(|flight| flight.held_us.is_some());
+        let arrived_us = world.flights().map(|flight| flight.due_us).max().unwrap_or(0);
+        // A write may have to wait for the one before it.
+        let write_us = 2 * world.surroundings().sync_max_us;
+        let is_writing = up.iter().any(|id| world.node(id).disk.is_behind());
+        let written_us = world.now_us() + if is_writing { write_us } else { 0 };
+        let since_us = arrived_us.max(world.connections_settle_us()).max(written_us) + delay_us;
+        let stalls = Stalls { delay_us, write_us, ..last.stalls };
+        let cut =
+            |one: NodeId, other: NodeId| !world.link(one, other).up || !world.link(other, one).up;
+        let cuts = |one: NodeId| up.iter().filter(|other| cut(one, *other)).count();
+        let most_cuts = up.iter().map(cuts).max().unwrap_or(0);
+        let still = is_quiet && !loses && !held;
+        let is_fault_free = still && most_cuts == 0 && delay_us * 4 <= features.period_us;
+        let Features { period_us, ping_timeout_us, helpers, .. } = features;
+        let in_time =
+            ping_timeout_us + 5 * delay_us <= period_us && 3 * delay_us <= ping_timeout_us;
+        // Every other node is a way round a link if no node has more than one that is cut.
+        let is_passable = still && most_cuts <= 1 && helpers > 0 && in_time && up.len() >= 3;
+        let keeps_timers = rules.has(SettingsUnheard);
+        let before = last.features.filter(|_| keeps_timers);
+        let slow_us = before.map_or(0, |last| shortened_us(&last, &features));
+        let slow_until_us = last.slow_until_us.max(world.now_us() + slow_us);
+        let span_us = span_us(&features, u64::from(up.len()).max(2), delay_us);
+        let due_us = since_us.max(slow_until_us) + span_us;
+        let features = Some(features);
+        Self { since_us, is_fault_free, is_passable, due_us, stalls, features, slow_until_us }
+    }
+}
+
+/// The longest of the intervals that were made shorter, in microseconds: by the rule of old, a
+/// timer that runs keeps the one before.
+fn shortened_us(last: &Features, now: &Features) -> u64 {
+    // Whoever doubts themselves probes up to eight times as seldom.
+    let period_us = |features: &Features| {
+        if features.lifeguard { 8 * features.period_us } else { features.period_us }
+    };
+    let intervals = [
+        (last.beat_us, now.beat_us),
+        (last.timeout_us, now.timeout_us),
+        (last.full_sync_us, now.full_sync_us),
+        (period_us(last), period_us(now)),
+    ];
+    let shortened = intervals.into_iter().filter(|(last_us, now_us)| last_us > now_us);
+    shortened.map(|(last_us, _)| last_us).max().unwrap_or(0)
+}
+
+/// How long a calm lasts until everything must have come about, in microseconds.
+fn span_us(features: &Features, nodes: u64, delay_us: u64) -> u64 {
+    let Features { period_us, full_sync_us, suspicion, beat_us, timeout_us, .. } = *features;
+    // Whoever counts as failed is told so at the next sync with them, at the latest.
+    let told_us = if features.swim || features.lifeguard { (nodes + 1) * full_sync_us } else { 0 };
+    let doubts = if features.lifeguard { DOUBTS } else { 0 };
+    let probed_us = (6 * nodes + doubts) * period_us;
+    let objected_us = 7 * u64::from(suspicion) * period_us;
+    let groups = features.swim || features.lifeguard;
+    let by_groups_us = if groups { told_us + probed_us + objected_us } else { 0 };
+    by_groups_us.max(timeout_us + 4 * beat_us) + 20 * delay_us
+}

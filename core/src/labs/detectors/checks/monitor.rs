@@ -1,0 +1,473 @@
+//! What watches the nodes: it keeps what was seen of each, and compares.
+
+use super::DetectorCheck;
+use super::beats::{SeenBeats, Trace};
+use super::conduct::{self, KeptNumbers, Pulse};
+use super::fault_free::FaultFree;
+use super::look::{Arrival, Look};
+use super::news;
+use super::record::Record;
+use super::words::SeenGroup;
+use crate::check::findings::Findings;
+use crate::check::{Assumption, Failure, Verdict};
+use crate::labs::detectors::protocol::message::{Group, Packet};
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::old::OldRule::GenerationByClock;
+use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::setting::{Features, Sender};
+use crate::sim::network::MessageId;
+use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule::SettingsUnheard;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::world::{Flight, Stepped, World};
+
+/// How many periods it takes until a disturbance has no effect on probes any more: one that is
+/// eight times as long, and the next.
+const AFTERMATH: u64 = 16;
+
+/// What was seen of one node since it came up.
+#[derive(Clone, Debug)]
+struct Seen {
+    /// How it was set when it ran last.
+    features: Features,
+    /// Since when it could do what is due, on its steady clock, in microseconds.
+    able_us: u64,
+    /// Whether its timers go by the settings.
+    is_timed: bool,
+    /// Whether something was set, and it has not run since.
+    is_set_anew: bool,
+    /// Whether it is paused.
+    is_paused: bool,
+    /// When it was paused last, in microseconds of true time.
+    paused_us: Option<u64>,
+    /// By node; its own entry is never used.
+    beats: Vec<SeenBeats>,
+    pulse: Pulse,
+    /// Of the groups that run.
+    groups: [Option<SeenGroup>; 2],
+}
+
+/// Watches the nodes.
+#[derive(Clone, Debug, Default)]
+pub struct DetectorMonitor {
+    /// By node; nothing while it is down.
+    seen: Vec<Option<Seen>>,
+    /// By node.
+    kept: Vec<KeptNumbers>,
+    /// The message that is handled in this step.
+    arrival: Option<Arrival>,
+    /// By group and node: the highest incarnation that the node has used.
+    used: [Vec<u32>; 2],
+    fault_free: FaultFree,
+    was_judged: bool,
+    /// Which of [`DetectorCheck::WHILE_FAULT_FREE`] somebody had promised at the end of a calm.
+    promised: [bool; 3],
+    /// Whether a setting was changed in the run.
+    was_set: bool,
+    /// Whose work stands still.
+    stuck: NodeSet,
+    /// Whether there were heartbeats to be looked at, and groups.
+    has_beats: bool,
+    has_groups: bool,
+    record: Record,
+    findings: Findings<DetectorCheck>,
+}
+
+impl DetectorMonitor {
+    /// What a check says of the run so far.
+    #[must_use]
+    pub fn verdict(&self, check: DetectorCheck) -> Verdict {
+        let is_reached = match check {
+            DetectorCheck::DownFound | DetectorCheck::LivingTrusted | DetectorCheck::OneView => {
+                self.promised[check as usize]
+            }
+            DetectorCheck::WindowRight
+            | DetectorCheck::ReadBeforeBlamed
+            | DetectorCheck::NewerRevives
+            | DetectorCheck::SilenceReal
+            | DetectorCheck::SilenceNoticed
+            | DetectorCheck::BeatsRegular => self.has_beats,
+            DetectorCheck::NumberKept => self.kept.iter().any(|kept| kept.was_judged),
+            _ => self.has_groups,
+        };
+        self.findings.verdict(check, is_reached)
+    }
+
+    /// The checks that failed, each with its first failure.
+    pub fn failures(&self) -> impl Iterator<Item = (DetectorCheck, &Failure)> {
+        self.findings.failures()
+    }
+
+    /// How often a detector called somebody failed who had not crashed, and how long it took to
+    /// find each crash, in microseconds.
+    #[must_use]
+    pub fn record(&self, by: Detector) -> (u64, &[u64]) {
+        let place = by as usize;
+        (self.record.mistakes[place], &self.record.found_us[place])
+    }
+
+    /// Counts how often a detector of any node has found a crash, in the whole run.
+    #[must_use]
+    pub const fn detections(&self, by: Detector) -> u64 {
+        self.record.detections[by as usize]
+    }
+
+    /// Counts the jobs that a node has done in the whole run, also before crashes.
+    #[must_use]
+    pub fn jobs_done(&self, node: NodeId) -> u64 {
+        self.record.jobs.get(node.index()).map_or(0, |(earlier, since_crash)| earlier + since_crash)
+    }
+
+    /// The last heartbeats that came to a node from another one, the oldest first.
+    pub fn trace(&self, node: NodeId, about: NodeId) -> impl Iterator<Item = &Trace> {
+        let seen =
+            self.seen.get(node.index()).and_then(|seen| seen.as_ref()?.beats.get(about.index()));
+        seen.into_iter().flat_map(SeenBeats::trace)
+    }
+
+    /// Whether there is a calm that has not lasted long enough to be judged.
+    #[must_use]
+    pub const fn is_settling(&self) -> bool {
+        self.fault_free.is_fault_free && !self.was_judged
+    }
+
+    /// A setting is changed in the next step.
+    pub fn foresee_setting(&mut self) {
+        self.was_set = true;
+        self.seen.iter_mut().flatten().for_each(|seen| seen.is_set_anew = true);
+    }
+
+    /// A message is handled in the next step.
+    pub fn foresee_message(&mut self, id: MessageId, packet: &Packet) {
+        self.arrival = Some(Arrival { id, packet: packet.clone() });
+    }
+
+    /// Looks at the world after a step. `of`: the node that a process is; `packet`: what a message
+    /// says, if it is of the detectors.
+    pub fn observe<P: Process>(
+        &mut self,
+        stepped: Stepped,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+        packet: impl Fn(&P::Message) -> Option<&Packet>,
+    ) {
+        // Whose work stands still may send no heartbeats: a calm ends there, and a new one begins.
+        let is_stuck = |node: NodeId| {
+            let process = &world.node(node).process;
+            of(process).is_some_and(|node| node.worker().is_stuck())
+        };
+        let turned = stepped.node.filter(|node| is_stuck(*node) != self.stuck.contains(*node));
+        if let Some(node) = turned {
+            self.stuck =
+                if is_stuck(node) { self.stuck.with(node) } else { self.stuck.without(node) };
+        }
+        if stepped.meddled || turned.is_some() {
+            self.fault_free = FaultFree::after(self.fault_free, world, &of);
+        }
+        match stepped.node {
+            Some(node) => self.look(node, stepped.meddled, world, &of, &packet),
+            None => {
+                let nodes = (0..).map(NodeId).take(world.nodes().len());
+                nodes.for_each(|node| self.look(node, true, world, &of, &packet));
+            }
+        }
+        if self.fault_free.is_fault_free && world.now_us() >= self.fault_free.due_us {
+            self.judge(world, &of);
+            // One look is enough as long as nobody meddles.
+            (self.fault_free.due_us, self.was_judged) = (u64::MAX, true);
+        }
+    }
+
+    fn look<P: Process>(
+        &mut self,
+        at: NodeId,
+        meddled: bool,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+        packet: impl Fn(&P::Message) -> Option<&Packet>,
+    ) {
+        let (seat, arrival) = (world.node(at), self.arrival.take());
+        let Some(node) = of(&seat.process) else { return };
+        self.record.look(at, node, world);
+        let nodes = usize::from(node.setup().nodes);
+        if self.seen.is_empty() {
+            self.seen.resize(nodes, None);
+            self.kept.resize(nodes, KeptNumbers::default());
+            self.used.iter_mut().for_each(|used| used.resize(nodes, 0));
+        }
+        let (seen, kept) = (&mut self.seen[at.index()], &mut self.kept[at.index()]);
+        if !seat.up {
+            *seen = None;
+            return;
+        }
+        let mut look = Look { arrival: arrival.as_ref(), ..Look::at(node, world) };
+        let seen = seen.get_or_insert_with(|| {
+            kept.start(&mut look, seat.disk.destroyed());
+            Seen::new(&look)
+        });
+        if !seen.follow(&mut look, meddled, world) {
+            return;
+        }
+        self.has_beats |= look.features.heartbeats;
+        let sent = || {
+            let is_now = |flight: &&Flight<P::Message>| flight.sent_by().step() == world.steps();
+            let own = world.flights().filter(is_now).filter(|it| it.id.from == at);
+            let own = own.filter(|flight| flight.id.copy == 0);
+            own.filter_map(|flight| Some((flight.id.to, packet(&flight.message)?)))
+        };
+        kept.look(&look, !seat.disk.is_behind(), |of, number| {
+            sent().any(|(_, packet)| {
+                matches!(*packet, Packet::Member { group, incarnation, .. }
+                    if (group, incarnation) == (of, number))
+            })
+        });
+        // Once something was set, a heartbeat may have been sent by other settings.
+        if !self.was_set {
+            conduct::look_at_connection(&mut look);
+        }
+        seen.look_at_silences(&mut look, meddled, world);
+        for (group, seen) in Group::ALL.into_iter().zip(&mut seen.groups) {
+            let (member, used) = (node.group(group), &mut self.used[group as usize]);
+            used[at.index()] = used[at.index()].max(member.incarnation());
+            // By the rule of old, a group that is switched off runs on until its next timer.
+            if !member.runs() && !node.runs(group.detector()) {
+                *seen = None;
+            }
+            if !node.runs(group.detector()) {
+                continue;
+            }
+            self.has_groups = true;
+            let seen = seen.get_or_insert_with(|| SeenGroup::new(group, &look));
+            if look.features.kept_number && member.incarnation() > seen.incarnation() {
+                self.fault_free.stalls.raised_us = Some(world.now_us());
+            }
+            let reachable = || reachable(&self.fault_free, world, node);
+            let changed = seen.look(&mut look, used, &reachable);
+            // What waits for the disk cannot be seen to leave.
+            if seat.disk.is_behind() {
+                seen.news = NodeSet::EMPTY;
+                continue;
+            }
+            let mut news = seen.news.minus(changed);
+            if !news.is_empty() {
+                news = news::look(&mut look, (group, member), news, sent());
+            }
+            let is_listed =
+                |about: &NodeId| member.member(*about).claim.opinion != Opinion::Forgotten;
+            seen.news = news.union(changed.iter().filter(is_listed).collect());
+        }
+        for (check, about) in look.complaints {
+            let features = &node.setup().features;
+            let since_us = world.now_us().saturating_sub(AFTERMATH * features.period_us);
+            let missing = match check {
+                DetectorCheck::DetourFound => {
+                    self.fault_free.stalls.excuse_detour(features, since_us)
+                }
+                _ => None,
+            };
+            self.findings.fail_unless(missing, check, vec![at, about], (None, None), world);
+        }
+    }
+
+    /// What must have come about by now.
+    fn judge<P: Process>(&mut self, world: &World<P>, of: impl Fn(&P) -> Option<&Node>) {
+        let nodes: Vec<(NodeId, &Node, bool)> = (0..)
+            .map(NodeId)
+            .zip(world.nodes())
+            .filter_map(|(id, seat)| Some((id, of(&seat.process)?, seat.up)))
+            .collect();
+        for (at, node, _) in nodes.iter().filter(|(.., up)| *up) {
+            for (about, other, up) in nodes.iter().filter(|(about, ..)| about != at) {
+                for by in Detector::ALL {
+                    let Some(opinion) = node.opinion(*about, by) else { continue };
+                    let (check, promise, is_kept) = if *up {
+                        let is_kept = opinion == Opinion::Alive;
+                        (
+                            DetectorCheck::LivingTrusted,
+                            promise_to_trust(by, other, &self.fault_free),
+                            is_kept,
+                        )
+                    } else {
+                        let is_kept = matches!(opinion, Opinion::Failed | Opinion::Forgotten);
+                        let promise = promise_to_find(by, node, *about, world);
+                        (DetectorCheck::DownFound, promise, is_kept)
+                    };
+                    self.compare(check, [*at, *about], (promise, is_kept), world);
+                }
+                for group in Group::ALL.into_iter().filter(|_| *up) {
+                    let by = group.detector();
+                    if node.runs(by) {
+                        let known = node.group(group).member(*about).claim;
+                        let is_kept = known.opinion != Opinion::Forgotten
+                            && known.incarnation == other.group(group).incarnation();
+                        let promise = promise_to_trust(by, node, &self.fault_free);
+                        self.compare(
+                            DetectorCheck::OneView,
+                            [*at, *about],
+                            (promise, is_kept),
+                            world,
+                        );
+                    }
+                }
+            }
+        }
+        for check in DetectorCheck::WHILE_FAULT_FREE {
+            let is_promised =
+                |node: &Node| Detector::ALL.into_iter().any(|by| check.is_of(by) && node.runs(by));
+            if nodes.iter().any(|(_, node, up)| *up && is_promised(node)) {
+                self.promised[check as usize] = true;
+            } else {
+                self.findings.void(check, Assumption::Unpromised);
+            }
+        }
+    }
+
+    /// Looks whether what one node thinks of another is as was promised.
+    fn compare<P: Process>(
+        &mut self,
+        check: DetectorCheck,
+        nodes: [NodeId; 2],
+        (promise, is_kept): (Promise, bool),
+        world: &World<P>,
+    ) {
+        let missing = match promise {
+            Promise::Nothing => return,
+            Promise::Made => None,
+            Promise::Without(assumption) => Some(assumption),
+        };
+        if !is_kept {
+            self.findings.fail_unless(missing, check, nodes.into(), (None, None), world);
+        }
+    }
+}
+
+impl Seen {
+    /// A node has come up.
+    fn new(look: &Look<'_>) -> Self {
+        let all = (0..look.node.setup().nodes).map(NodeId);
+        Self {
+            features: *look.features,
+            able_us: look.now_us,
+            is_timed: true,
+            is_set_anew: false,
+            is_paused: false,
+            paused_us: None,
+            beats: all.map(|about| SeenBeats::new(about, look)).collect(),
+            pulse: Pulse::default(),
+            groups: [None, None],
+        }
+    }
+
+    /// Follows pauses and settings, and tells the look of them. Whether the node runs.
+    fn follow<P: Process>(&mut self, look: &mut Look<'_>, meddled: bool, world: &World<P>) -> bool {
+        let is_paused = world.node(look.node.setup().node).paused;
+        let was_paused = std::mem::replace(&mut self.is_paused, is_paused);
+        if is_paused {
+            self.paused_us = if was_paused { self.paused_us } else { Some(world.now_us()) };
+            return false;
+        }
+        // A node works all out anew when something is set, even to what it was.
+        if meddled && (std::mem::take(&mut self.is_set_anew) || self.features != *look.features) {
+            look.before = Some(std::mem::replace(&mut self.features, *look.features));
+            self.is_timed &= !world.surroundings().rules.has(SettingsUnheard);
+        }
+        if was_paused || look.before.is_some() {
+            self.able_us = look.now_us;
+        }
+        (look.able_us, look.is_timed) = (self.able_us, self.is_timed);
+        true
+    }
+
+    /// Looks at heartbeats and connections.
+    fn look_at_silences<P: Process>(
+        &mut self,
+        look: &mut Look<'_>,
+        meddled: bool,
+        world: &World<P>,
+    ) {
+        let (node, at) = (look.node, look.node.setup().node);
+        self.pulse.look(look);
+        // Whoever makes a timer run out early does not let the node read first. Nor does whoever
+        // pauses it and wakes it in the same microsecond: what it had not read comes after its
+        // timers then, and by its clock it has not slept.
+        let can_read = !meddled && self.paused_us != Some(world.now_us());
+        let by_clock = world.surroundings().rules.has(GenerationByClock);
+        for about in node.setup().others() {
+            let has_waiting =
+                || can_read && world.unhandled(at).any(|flight| flight.id.from == about);
+            // A node without a disk goes by its clock to say that it has restarted.
+            let knows_lives = !by_clock && world.node(about).disk.destroyed() == 0;
+            self.beats[about.index()].look(look, has_waiting, knows_lives);
+            if look.arrival.is_none()
+                && let Some(connection) = world.connection(at, about)
+            {
+                let (is_open, seems_open) =
+                    (connection.is_believed_by(at), node.is_connected(about));
+                look.fail_if(seems_open && !is_open, DetectorCheck::SilenceNoticed, about);
+                look.fail_if(is_open && !seems_open, DetectorCheck::SilenceReal, about);
+            }
+        }
+    }
+}
+
+/// What a detector promises of a node by the end of a calm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Promise {
+    /// Nothing, whatever is set.
+    Nothing,
+    /// That its opinion is right.
+    Made,
+    /// The same, but something is missing that it rests on.
+    Without(Assumption),
+}
+
+/// Whether a detector promises that a node which runs counts as alive in a calm.
+fn promise_to_trust(by: Detector, about: &Node, fault_free: &FaultFree) -> Promise {
+    let features = &about.setup().features;
+    let slow_disks = fault_free.stalls.excuse_silence(by, features, fault_free.since_us);
+    let unless_stalled = slow_disks.map_or(Promise::Made, Promise::Without);
+    match by {
+        _ if !DetectorCheck::LivingTrusted.is_of(by) => Promise::Nothing,
+        Detector::Timeout => {
+            let is_silent = matches!(features.sent_by, Sender::Worker) && about.worker().is_stuck();
+            if is_silent || features.timeout_us < 3 * features.beat_us {
+                Promise::Without(Assumption::BeatsRare)
+            } else {
+                unless_stalled
+            }
+        }
+        // Two who believe each other to have failed never find out.
+        _ if features.full_sync_us == 0 => Promise::Without(Assumption::NoFullSyncs),
+        _ => unless_stalled,
+    }
+}
+
+/// Whether a detector promises that a node which is down has failed by now: φ may have learned to
+/// be patient for very long. Whether it has learned rightly is [`DetectorCheck::SilenceNoticed`].
+fn promise_to_find<P: Process>(
+    by: Detector,
+    node: &Node,
+    about: NodeId,
+    world: &World<P>,
+) -> Promise {
+    let is_due = match by {
+        Detector::Connection => world.connection(node.setup().node, about).is_some(),
+        Detector::Swim | Detector::Lifeguard => true,
+        _ => {
+            let watch = node.watch(about);
+            let clock = world.node(node.setup().node).clock;
+            let silent_us = clock.steady_us(world.now_us()) - watch.alive_us();
+            watch.estimate(by).is_some_and(|estimate| silent_us > estimate.allowed_us + 1_000)
+        }
+    };
+    if is_due { Promise::Made } else { Promise::Nothing }
+}
+
+/// Whom a node has no reason to accuse: who runs, can be reached, and could be for a while.
+fn reachable<P: Process>(fault_free: &FaultFree, world: &World<P>, node: &Node) -> NodeSet {
+    let aftermath_us = AFTERMATH * node.setup().features.period_us;
+    if !fault_free.is_passable || world.now_us() < fault_free.since_us + aftermath_us {
+        return NodeSet::EMPTY;
+    }
+    node.setup().others().filter(|other| world.node(*other).runs()).collect()
+}

@@ -1,0 +1,38 @@
+//! That what is new is passed on with the next message (SWIM §4.1).
+
+use super::DetectorCheck;
+use super::look::Look;
+use crate::labs::detectors::protocol::claim::Rumour;
+use crate::labs::detectors::protocol::membership::Membership;
+use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// A message with so many rumours has no room for another.
+const FULL: usize = 6;
+
+/// Looks at what a member has sent in a step, each message with its receiver. `news`: of whom it
+/// had something new to tell. Gives of whom it still has.
+pub(super) fn look<'a>(
+    look: &mut Look<'_>,
+    (of, member): (Group, &Membership),
+    news: NodeSet,
+    sent: impl Iterator<Item = (NodeId, &'a Packet)>,
+) -> NodeSet {
+    let (mut told, mut owed) = (NodeSet::EMPTY, NodeSet::EMPTY);
+    for (to, packet) in sent {
+        let Packet::Member { group, rumours, speech, .. } = packet else { continue };
+        if *group != of || matches!(speech, Speech::Sync(_)) {
+            continue;
+        }
+        let is_newest = |rumour: &&Rumour| rumour.claim == member.member(rumour.about).claim;
+        let named = rumours.iter().filter(is_newest).map(|rumour| rumour.about).collect();
+        told = told.union(if rumours.len() >= FULL { news } else { named });
+        // Nobody is told their own word.
+        owed = owed.union(news.without(to));
+    }
+    for about in owed.minus(told).iter() {
+        look.fail_if(true, DetectorCheck::NewsSpread, about);
+    }
+    news.minus(told).minus(owed)
+}

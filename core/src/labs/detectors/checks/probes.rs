@@ -1,0 +1,124 @@
+//! What follows from a probe (SWIM §3.1), and how much a node of Lifeguard doubts itself for it.
+
+use super::DetectorCheck;
+use super::look::{Look, Said};
+use crate::labs::detectors::protocol::membership::{MAX_SCORE, Membership};
+use crate::labs::detectors::protocol::message::Speech;
+use crate::sim::process::NodeId;
+
+/// A probe that is under way, and what has come for it.
+#[derive(Clone, Copy, Debug)]
+struct Probing {
+    target: NodeId,
+    number: u32,
+    /// When its period is over, at the earliest and at the latest, on the node's steady clock, in
+    /// microseconds. The two differ once the settings have changed.
+    ends_us: (u64, u64),
+    is_answered: bool,
+    helpers: u8,
+    nacks: u8,
+}
+
+/// What was seen of the probes of one member.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct SeenProbes {
+    /// How many it had made.
+    pub count: u32,
+    probing: Option<Probing>,
+    score: u8,
+}
+
+impl SeenProbes {
+    /// Whether helpers were asked for the probe that is under way.
+    pub(super) fn has_helpers(&self) -> bool {
+        self.probing.is_some_and(|probing| probing.helpers > 0)
+    }
+
+    /// Looks at a member after a step in which it has heard this, and was accused so often. Gives
+    /// whom it has to accuse now: a probe of that one has ended without an answer.
+    pub(super) fn look(
+        &mut self,
+        look: &mut Look<'_>,
+        group: &Membership,
+        (said, accused): (Option<Said<'_>>, u8),
+    ) -> Option<NodeId> {
+        let has_begun = std::mem::replace(&mut self.count, group.probes()) < group.probes();
+        if let Some(probing) = &mut self.probing {
+            probing.follow(look, said);
+            look.fail_if(
+                look.is_late(probing.ends_us.1),
+                DetectorCheck::ProbeCounts,
+                probing.target,
+            );
+        }
+        let ended = self.probing.take_if(|_| has_begun || group.probe().is_none());
+        if let Some(ended) = ended.filter(|ended| !ended.is_answered) {
+            look.fail_if(
+                look.is_early(ended.ends_us.0),
+                DetectorCheck::AccusedForCause,
+                ended.target,
+            );
+        }
+        self.judge_score(look, group, ended, accused);
+        if let Some(probe) = group.probe() {
+            // Who doubts itself gives others more time.
+            let end_us = look.now_us + look.features.period_us * (u64::from(self.score) + 1);
+            let probing = self.probing.get_or_insert(Probing {
+                target: probe.target,
+                number: probe.number,
+                ends_us: (end_us, end_us),
+                is_answered: false,
+                helpers: 0,
+                nacks: 0,
+            });
+            probing.helpers = probe.helpers;
+        }
+        ended.filter(|ended| !ended.is_answered).map(|ended| ended.target)
+    }
+
+    /// The score rises with each accusation, and with a probe to which not even the helpers have
+    /// said anything. It falls with each probe that is answered (Lifeguard §IV.A).
+    fn judge_score(
+        &mut self,
+        look: &mut Look<'_>,
+        group: &Membership,
+        ended: Option<Probing>,
+        accused: u8,
+    ) {
+        let before = std::mem::replace(&mut self.score, group.score());
+        let raised = |by: u8| before.saturating_add(by).min(MAX_SCORE);
+        let expected = match ended {
+            _ if !group.is_lifeguard() => 0..=0,
+            None => raised(accused)..=raised(accused),
+            Some(probe) if probe.is_answered => before.saturating_sub(1)..=before.saturating_sub(1),
+            // After a pause, helpers may have been asked in this very step.
+            Some(probe) if probe.helpers == 0 => raised(1)..=MAX_SCORE,
+            Some(probe) => {
+                let silent = probe.helpers.saturating_sub(probe.nacks);
+                raised(silent)..=raised(silent)
+            }
+        };
+        let own = look.node.setup().node;
+        look.fail_if(!expected.contains(&self.score), DetectorCheck::DoubtFollows, own);
+    }
+}
+
+impl Probing {
+    /// Takes note of an answer, and of other settings.
+    fn follow(&mut self, look: &Look<'_>, said: Option<Said<'_>>) {
+        match said.map(|said| said.speech) {
+            Some(Speech::Ack(number)) if number == self.number => self.is_answered = true,
+            Some(Speech::Nack(number)) if number == self.number => {
+                self.nacks = (self.nacks + 1).min(self.helpers);
+            }
+            _ => {}
+        }
+        if look.before.is_some() {
+            let period_us = look.features.period_us;
+            let longest_us = period_us * (u64::from(MAX_SCORE) + 1);
+            let (earliest_us, latest_us) = self.ends_us;
+            self.ends_us =
+                (earliest_us.min(look.now_us + period_us), latest_us.min(look.now_us + longest_us));
+        }
+    }
+}

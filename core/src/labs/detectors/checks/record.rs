@@ -1,0 +1,73 @@
+//! How soon each detector found out, and how often it was wrong: nobody is convicted for either.
+
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::opinion::{Detector, Detectors};
+use crate::sim::process::{NodeId, Process};
+use crate::sim::world::World;
+
+/// How many of the last times are kept.
+const LATEST: usize = 500;
+
+/// What was seen of all detectors.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Record {
+    /// By node: since when it is down, in microseconds.
+    down_us: Vec<Option<u64>>,
+    /// By node and by whom it thinks of: the detectors with which that one counts as failed.
+    failed: Vec<Vec<Detectors>>,
+    /// By detector: how often somebody counted as failed who had not crashed.
+    pub(super) mistakes: [u64; Detector::ALL.len()],
+    /// By detector: how long it took from going down to counting as failed, with each other node.
+    pub(super) found_us: [Vec<u64>; Detector::ALL.len()],
+    /// By detector: how often a node that was down came to count as failed.
+    pub(super) detections: [u64; Detector::ALL.len()],
+    /// By node: the jobs that it has done before its last crash, and since.
+    pub(super) jobs: Vec<(u64, u64)>,
+}
+
+impl Record {
+    /// Looks at a node after a step of it.
+    pub(super) fn look<P: Process>(&mut self, at: NodeId, node: &Node, world: &World<P>) {
+        let (nodes, now_us) = (usize::from(node.setup().nodes), world.now_us());
+        if self.failed.is_empty() {
+            self.down_us.resize(nodes, None);
+            self.jobs.resize(nodes, (0, 0));
+            self.failed.resize_with(nodes, || vec![Detectors::default(); nodes]);
+        }
+        let (earlier, since_crash) = &mut self.jobs[at.index()];
+        let done = u64::from(node.worker().done());
+        // A crash resets the node's own count.
+        *earlier += std::mem::replace(since_crash, done).saturating_sub(done);
+        if !world.node(at).up {
+            self.down_us[at.index()].get_or_insert(now_us);
+            self.failed[at.index()].fill(Detectors::default());
+            return;
+        }
+        self.down_us[at.index()] = None;
+        for about in node.setup().others() {
+            let failed = node.failed_by(about);
+            let before = std::mem::replace(&mut self.failed[at.index()][about.index()], failed);
+            let new = failed.minus(before);
+            if !new.is_empty() {
+                self.count(about, new, now_us);
+            }
+        }
+    }
+
+    /// Some detectors have just come to call a node failed.
+    fn count(&mut self, about: NodeId, new: Detectors, now_us: u64) {
+        for by in Detector::ALL.into_iter().filter(|by| new.contains(*by)) {
+            let place = by as usize;
+            let Some(down_us) = self.down_us[about.index()] else {
+                self.mistakes[place] += 1;
+                continue;
+            };
+            self.detections[place] += 1;
+            let found_us = &mut self.found_us[place];
+            if found_us.len() == LATEST {
+                found_us.remove(0);
+            }
+            found_us.push(now_us - down_us);
+        }
+    }
+}

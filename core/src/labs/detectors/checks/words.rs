@@ -1,0 +1,317 @@
+//! What the members of a group think of each other, and how they came to it.
+//!
+//! What a member should think follows from the words that have come to it, from its own probes, and
+//! from its clock. It is worked out here a second time, and compared.
+
+use super::DetectorCheck;
+use super::look::{Look, Said};
+use super::probes::SeenProbes;
+use crate::labs::detectors::protocol::claim::{Claim, Rumour};
+use crate::labs::detectors::protocol::membership::Membership;
+use crate::labs::detectors::protocol::message::Group;
+use crate::labs::detectors::protocol::normal::log2;
+use crate::labs::detectors::protocol::opinion::Opinion;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// How many times as long as at least a suspicion lasts in Lifeguard that nobody shares.
+const LONGEST: u64 = 6;
+
+/// What one member should think of another. Times are those of its steady clock, in microseconds.
+#[derive(Clone, Copy, Debug)]
+struct Known {
+    claim: Claim,
+    /// Since when.
+    since_us: u64,
+    /// Who accuses it, if it is a suspect.
+    accusers: NodeSet,
+    /// How many further accusers bring its time down to the least.
+    wanted: u32,
+    /// When a suspect has failed, or one that has failed is forgotten.
+    due_us: u64,
+    /// After how many probes it was probed, or came on the list.
+    probed: u32,
+}
+
+/// What was seen of one member of a group.
+#[derive(Clone, Debug)]
+pub(super) struct SeenGroup {
+    group: Group,
+    incarnation: u32,
+    probes: SeenProbes,
+    /// By node; the member's own entry is never used.
+    known: Vec<Known>,
+    /// The earliest time at which something is due for one of them.
+    due_us: u64,
+    /// Of whom it has something new to tell.
+    pub news: NodeSet,
+}
+
+impl SeenGroup {
+    /// A member that has just begun.
+    pub(super) fn new(group: Group, look: &Look<'_>) -> Self {
+        let known = Known {
+            claim: Claim::alive(0),
+            since_us: 0,
+            accusers: NodeSet::EMPTY,
+            wanted: 0,
+            due_us: u64::MAX,
+            probed: 0,
+        };
+        Self {
+            group,
+            incarnation: look.node.group(group).incarnation(),
+            probes: SeenProbes::default(),
+            known: vec![known; look.node.setup().nodes.into()],
+            due_us: u64::MAX,
+            news: NodeSet::EMPTY,
+        }
+    }
+
+    /// Returns the member's incarnation at the last look.
+    pub(super) const fn incarnation(&self) -> u32 {
+        self.incarnation
+    }
+
+    /// Looks at a member after a step of it. `used`: the highest incarnation that each node has
+    /// used; `reachable`: whom nobody has a reason to accuse. Gives of whom it thinks otherwise
+    /// now.
+    pub(super) fn look(
+        &mut self,
+        look: &mut Look<'_>,
+        used: &[u32],
+        reachable: &impl Fn() -> NodeSet,
+    ) -> NodeSet {
+        let (member, said) = (look.node.group(self.group), look.said(self.group));
+        if look.is_late(self.due_us) {
+            self.judge_overdue(look);
+        }
+        // A message of another kind changes nothing here.
+        if look.arrival.is_some() && said.is_none() {
+            return NodeSet::EMPTY;
+        }
+        let accused = self.hear_of_itself(look, member, said);
+        let has_probed = member.probes() > self.probes.count;
+        let had_helpers = self.probes.has_helpers() && !has_probed;
+        let unanswered = self.probes.look(look, member, (said, accused));
+        let mut changed = said.map_or(NodeSet::EMPTY, |said| self.hear(said, look));
+        for about in look.node.setup().others() {
+            let (claim, expected) = (member.member(about).claim, self.known[about.index()].claim);
+            if claim == expected && unanswered != Some(about) {
+                continue;
+            }
+            look.fail_if(claim.incarnation > used[about.index()], DetectorCheck::OwnNumber, about);
+            if said.is_some() {
+                let is_forgotten = expected.opinion.max(claim.opinion) == Opinion::Forgotten;
+                let check = if is_forgotten {
+                    DetectorCheck::StaysForgotten
+                } else {
+                    DetectorCheck::GreatestCounts
+                };
+                look.fail_if(true, check, about);
+            } else {
+                self.judge_conclusion(look, (about, claim), unanswered == Some(about), reachable);
+            }
+            if claim != expected {
+                self.believe(Rumour { about, claim, from: look.node.setup().node }, look);
+                changed = changed.with(about);
+                // One mistake is enough: what follows is measured from where the member stands.
+                self.known[about.index()].since_us = member.member(about).since_us;
+            }
+        } // Somebody else may have been forgotten in this step, and then cannot accuse.
+        let anew =
+            if look.before.is_some() { look.node.setup().others().collect() } else { changed };
+        anew.iter().for_each(|about| self.begin_wait(about, look));
+        if has_probed {
+            self.judge_turns(look, member);
+        }
+        if !had_helpers && changed.is_empty() {
+            self.judge_helpers(look, member);
+        }
+        if said.is_some() {
+            self.judge_deadlines(look, member);
+        }
+        self.due_us = self.known.iter().map(|known| known.due_us).min().unwrap_or(u64::MAX);
+        changed
+    }
+
+    /// Whoever hears that it is accused goes on above that incarnation. Gives how often it was.
+    fn hear_of_itself(
+        &mut self,
+        look: &mut Look<'_>,
+        member: &Membership,
+        said: Option<Said<'_>>,
+    ) -> u8 {
+        let own = look.node.setup().node;
+        let mut least = std::mem::replace(&mut self.incarnation, member.incarnation());
+        let mut accused = 0;
+        for Rumour { claim, .. } in
+            said.iter().flat_map(|said| said.rumours).filter(|it| it.about == own)
+        {
+            if *claim > Claim::alive(least) {
+                accused += u8::from(claim.opinion != Opinion::Alive);
+                least = claim.incarnation + 1;
+            }
+        }
+        look.fail_if(self.incarnation < least, DetectorCheck::AccusedObject, own);
+        accused
+    }
+
+    /// Goes through the words of a message. Gives of whom one was news.
+    fn hear(&mut self, said: Said<'_>, look: &Look<'_>) -> NodeSet {
+        let own_word =
+            Rumour { about: said.by, claim: Claim::alive(said.incarnation), from: said.by };
+        let mut changed = NodeSet::EMPTY;
+        for rumour in std::iter::once(&own_word).chain(said.rumours) {
+            let Rumour { about, claim, from } = *rumour;
+            let before = self.known[about.index()].claim;
+            let is_news = match before.opinion {
+                _ if about == look.node.setup().node => continue,
+                Opinion::Forgotten => about == said.by && claim.opinion == Opinion::Alive,
+                _ => claim > before,
+            };
+            if is_news {
+                self.believe(*rumour, look);
+                changed = changed.with(about);
+            } else if claim == before {
+                self.count_accuser(about, from, look);
+            }
+        }
+        changed
+    }
+
+    /// A member has changed its mind by itself, or a probe has had no answer.
+    fn judge_conclusion(
+        &mut self,
+        look: &mut Look<'_>,
+        (about, claim): (NodeId, Claim),
+        is_unanswered: bool,
+        reachable: &impl Fn() -> NodeSet,
+    ) {
+        let known = self.known[about.index()];
+        let may_object = look.features.suspicion > 0;
+        let (is_wrong, check) = match (known.claim.opinion, claim.opinion) {
+            (Opinion::Alive, Opinion::Alive) => (is_unanswered, DetectorCheck::ProbeCounts),
+            (Opinion::Alive, _) if !is_unanswered => (true, DetectorCheck::AccusedForCause),
+            (Opinion::Alive, opinion) => {
+                look.fail_if(reachable().contains(about), DetectorCheck::DetourFound, about);
+                ((opinion == Opinion::Suspect) != may_object, DetectorCheck::TimeToObject)
+            }
+            (Opinion::Suspect, Opinion::Suspect) => {
+                self.count_accuser(about, look.node.setup().node, look);
+                (!is_unanswered, DetectorCheck::AccusedForCause)
+            }
+            (Opinion::Suspect, Opinion::Failed) => {
+                (look.is_early(known.due_us), DetectorCheck::TimeToObject)
+            }
+            (Opinion::Failed, Opinion::Forgotten) => {
+                (look.is_early(known.due_us), DetectorCheck::StaysForgotten)
+            }
+            _ => (claim != known.claim, DetectorCheck::GreatestCounts),
+        };
+        look.fail_if(is_wrong, check, about);
+    }
+
+    /// As many helpers are asked as is set, of those who count as alive (SWIM §3.1).
+    fn judge_helpers(&self, look: &mut Look<'_>, member: &Membership) {
+        let Some(probe) = member.probe().filter(|probe| probe.helpers > 0) else { return };
+        let can_help = |other: &NodeId| {
+            *other != probe.target && self.known[other.index()].claim.opinion == Opinion::Alive
+        };
+        let able = look.node.setup().others().filter(can_help).count();
+        let is_other = usize::from(probe.helpers) != able.min(look.features.helpers.into());
+        look.fail_if(is_other, DetectorCheck::AccusedForCause, probe.target);
+    }
+
+    /// No suspect is given less time than the rule says, even if it objects in time.
+    fn judge_deadlines(&self, look: &mut Look<'_>, member: &Membership) {
+        let suspects = (0..)
+            .map(NodeId)
+            .zip(&self.known)
+            .filter(|(_, known)| known.claim.opinion == Opinion::Suspect);
+        for (about, known) in suspects {
+            let suspicion = member.member(about).suspicion;
+            let is_short = suspicion.is_some_and(|it| look.is_short(it.until_us, known.due_us));
+            look.fail_if(is_short, DetectorCheck::TimeToObject, about);
+        }
+    }
+
+    /// Somebody is a suspect, or on the list as failed, for longer than the rule says.
+    fn judge_overdue(&self, look: &mut Look<'_>) {
+        for (about, known) in (0..).map(NodeId).zip(&self.known) {
+            let is_suspect = known.claim.opinion == Opinion::Suspect;
+            let check = if is_suspect {
+                DetectorCheck::TimeToObject
+            } else {
+                DetectorCheck::StaysForgotten
+            };
+            look.fail_if(look.is_late(known.due_us), check, about);
+        }
+    }
+
+    /// A probe has begun. Each member has its turn once a round: first in one, last in the next.
+    fn judge_turns(&mut self, look: &mut Look<'_>, member: &Membership) {
+        let longest = 2 * (u32::from(look.node.setup().nodes) - 1);
+        for about in look.node.setup().others() {
+            let known = &mut self.known[about.index()];
+            let is_probed = member.probe().is_some_and(|probe| probe.target == about);
+            if is_probed || known.claim.opinion >= Opinion::Failed {
+                known.probed = self.probes.count;
+            }
+            look.fail_if(
+                self.probes.count - known.probed > longest,
+                DetectorCheck::AllProbed,
+                about,
+            );
+        }
+    }
+
+    /// A word counts from now on.
+    fn believe(&mut self, Rumour { about, claim, from }: Rumour, look: &Look<'_>) {
+        let known = &mut self.known[about.index()];
+        // Whoever has failed is passed over: its wait for a probe begins when it is back.
+        if known.claim.opinion >= Opinion::Failed {
+            known.probed = self.probes.count;
+        }
+        (known.claim, known.since_us, known.accusers) = (claim, look.now_us, NodeSet::of(from));
+        self.begin_wait(about, look);
+    }
+
+    /// Works out how many further accusers are waited for: only in Lifeguard, and only if there
+    /// are so many besides the suspect and its first accuser.
+    fn begin_wait(&mut self, about: NodeId, look: &Look<'_>) {
+        let listed = self.known.iter().filter(|known| known.claim.opinion != Opinion::Forgotten);
+        let wanted = look.features.suspicion.saturating_sub(2);
+        let is_shared = self.group == Group::Lifeguard && listed.count() >= usize::from(wanted) + 2;
+        self.known[about.index()].wanted = if is_shared { wanted.into() } else { 0 };
+        self.known[about.index()].set_due(look);
+    }
+
+    /// Somebody says of a node what is believed already.
+    fn count_accuser(&mut self, about: NodeId, from: NodeId, look: &Look<'_>) {
+        let known = &mut self.known[about.index()];
+        if known.claim.opinion == Opinion::Suspect && known.accusers.len() <= known.wanted {
+            known.accusers = known.accusers.with(from);
+            known.set_due(look);
+        }
+    }
+}
+
+impl Known {
+    fn set_due(&mut self, look: &Look<'_>) {
+        let features = look.features;
+        let least_us = u64::from(features.suspicion) * features.period_us;
+        let lasts_us = match self.claim.opinion {
+            // From the longest time down to the least, by the logarithm of how many accuse.
+            Opinion::Suspect if self.accusers.len() <= self.wanted => {
+                let (part, whole) =
+                    (log2(self.accusers.len().into()), log2(u64::from(self.wanted) + 1));
+                LONGEST * least_us - (LONGEST - 1) * least_us * part / whole
+            }
+            Opinion::Suspect => least_us,
+            Opinion::Failed if features.forget_us > 0 => features.forget_us,
+            _ => u64::MAX,
+        };
+        self.due_us = self.since_us.saturating_add(lasts_us).max(look.now_us);
+    }
+}

@@ -1,0 +1,120 @@
+//! What can be set in the lab of failure detectors.
+
+use crate::lab::LabConfig;
+use crate::lab::Names;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::labs::detectors::protocol::bug::{Bug, Bugs};
+use crate::labs::detectors::protocol::message::Order;
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::setting::{Features, Setting};
+use crate::labs::detectors::protocol::setup::Setup;
+use crate::registry::OwnConfig;
+use crate::sim::bounds::Bounds;
+use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::process::NodeId;
+use crate::sim::time::MILLISECOND_US;
+
+/// How many nodes there can be.
+pub const NODES: Bounds = Bounds::new(2, 9);
+
+/// What makes a configuration that of this lab.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct DetectorConfig {
+    /// How many nodes: 2 to 9.
+    pub nodes: u8,
+    /// What is switched on.
+    pub features: Features,
+    /// Bugs that are planted from the beginning, in order.
+    pub bugs: Vec<Bug>,
+}
+
+impl Default for DetectorConfig {
+    /// Never changes: links leave out what is as here.
+    fn default() -> Self {
+        Self { nodes: 4, features: Features::default(), bugs: Vec::new() }
+    }
+}
+
+impl DetectorConfig {
+    /// Whether a lab can be made of it.
+    ///
+    /// # Errors
+    /// The first field that is out of bounds.
+    pub fn check(&self) -> Result<(), ConfigProblem> {
+        let between = |field, value: u64, bounds: Bounds| {
+            let problem = ConfigProblem { field, must: Must::LieBetween(bounds.low, bounds.high) };
+            if bounds.contains(value) { Ok(()) } else { Err(problem) }
+        };
+        between("nodes", self.nodes.into(), NODES)?;
+        if !self.bugs.is_sorted_by(|one, other| one < other) {
+            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+        }
+        for setting in Setting::ALL {
+            between("features", self.features.get(setting), setting.bounds())?;
+        }
+        Ok(())
+    }
+
+    /// What its nodes are called.
+    #[must_use]
+    pub fn names(&self) -> Names {
+        Names { servers: self.nodes, ..Names::default() }
+    }
+
+    /// Whether somebody here can be asked for this.
+    #[must_use]
+    pub const fn has(&self, order: Order) -> bool {
+        match order {
+            Order::Work(_) => true,
+            Order::Ask(node) => node.0 < self.nodes,
+        }
+    }
+}
+
+impl LabConfig {
+    /// What this lab is where nothing else is said: close nodes, which talk over streams. Never
+    /// changes: links leave out what is as here.
+    #[must_use]
+    pub fn of_detectors() -> Self {
+        Self {
+            network: LinkSettings {
+                delay_min_us: 2 * MILLISECOND_US,
+                delay_max_us: 6 * MILLISECOND_US,
+                ..LinkSettings::default()
+            },
+            transport: Transport::Streams,
+            own: OwnConfig::Detectors(DetectorConfig::default()),
+            ..Self::default()
+        }
+    }
+
+    /// What makes it a lab of failure detectors, if it is one.
+    #[must_use]
+    pub const fn detectors(&self) -> Option<&DetectorConfig> {
+        match &self.own {
+            OwnConfig::Detectors(detectors) => Some(detectors),
+            OwnConfig::System(system) => Some(&system.detectors),
+            _ => None,
+        }
+    }
+
+    /// The same, to be changed.
+    pub const fn detectors_mut(&mut self) -> Option<&mut DetectorConfig> {
+        match &mut self.own {
+            OwnConfig::Detectors(detectors) => Some(detectors),
+            OwnConfig::System(system) => Some(&mut system.detectors),
+            _ => None,
+        }
+    }
+
+    /// The nodes of this lab at the beginning, in order.
+    pub(crate) fn detector_nodes(&self) -> Vec<Node> {
+        let Some(own) = self.detectors() else { return Vec::new() };
+        let mut bugs = Bugs::default();
+        own.bugs.iter().for_each(|bug| bugs.set(*bug, true));
+        let (nodes, load_us, features) = (own.nodes, self.load_us, own.features);
+        let streams = self.transport == Transport::Streams;
+        let setup = |node| Setup { node, nodes, streams, load_us, features, bugs };
+        (0..nodes).map(|node| Node::new(setup(NodeId(node)))).collect()
+    }
+}

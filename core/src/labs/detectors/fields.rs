@@ -1,0 +1,74 @@
+//! What notes and messages of this lab say, field by field.
+
+use crate::format::text::duration;
+use crate::lab::Names;
+use crate::lab::about::Field;
+use crate::labs::detectors::protocol::claim::Rumour;
+use crate::labs::detectors::protocol::message::{Packet, Speech};
+use crate::labs::detectors::protocol::note::{Evidence, Note};
+
+/// What a conclusion rests on.
+fn evidence_fields(evidence: Evidence, names: Names) -> Vec<Field> {
+    match evidence {
+        Evidence::Silence { silent_us, allowed_us } => {
+            vec![("silent", duration(silent_us)), ("allowed", duration(allowed_us))]
+        }
+        Evidence::Heartbeat { number, silent_us } => {
+            vec![("heartbeat", number.to_string()), ("silent", duration(silent_us))]
+        }
+        Evidence::Traffic(silent_us) => {
+            vec![("evidence", "message".to_owned()), ("silent", duration(silent_us))]
+        }
+        Evidence::Connection => vec![("evidence", "connection".to_owned())],
+        Evidence::NoObjection(waited_us) => vec![("no_objection_for", duration(waited_us))],
+        Evidence::Told(by) => vec![("told_by", names.name(by).to_string())],
+        Evidence::OwnWord(incarnation) => vec![("own_word", incarnation.to_string())],
+    }
+}
+
+/// What a note says besides its name.
+#[must_use]
+pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
+    let about = note.about().map(|node| ("about", names.name(node).to_string()));
+    let by = note.detector().map(|detector| ("by", detector.name().to_owned()));
+    let more = match *note {
+        Note::Failed(.., evidence)
+        | Note::Recovered(.., evidence)
+        | Note::Cleared(.., evidence) => evidence_fields(evidence, names),
+        Note::Suspected(_, _, accuser) => vec![("accuser", names.name(accuser).to_string())],
+        Note::Objected(_, incarnation) => vec![("incarnation", incarnation.to_string())],
+        Note::ScoreChanged(score) => vec![("score", score.to_string())],
+        Note::Forgotten(..) | Note::HelpersAsked(..) | Note::WorkStopped | Note::WorkResumed => {
+            Vec::new()
+        }
+    };
+    about.into_iter().chain(by).chain(more).collect()
+}
+
+/// What is said of a node: `n3 suspect 4`.
+fn rumour_text(rumour: &Rumour, names: Names) -> String {
+    let name = names.name(rumour.about);
+    format!("{name} {} {}", rumour.claim.opinion.name(), rumour.claim.incarnation)
+}
+
+/// What a message says.
+#[must_use]
+pub fn packet_fields(packet: &Packet, names: Names) -> Vec<Field> {
+    match packet {
+        Packet::Heartbeat { life, number, .. } => {
+            vec![("number", number.to_string()), ("life", life.to_string())]
+        }
+        Packet::Job(number) | Packet::Done(number) => vec![("number", number.to_string())],
+        Packet::Member { group, incarnation, rumours, speech } => {
+            let about = match speech {
+                Speech::PingRequest(_, node) => Some(("about", names.name(*node).to_string())),
+                _ => None,
+            };
+            let said: Vec<String> = rumours.iter().map(|one| rumour_text(one, names)).collect();
+            let said = (!said.is_empty()).then(|| ("rumours", said.join(", ")));
+            let group = ("group", group.detector().name().to_owned());
+            let incarnation = ("incarnation", incarnation.to_string());
+            [group, incarnation].into_iter().chain(about).chain(said).collect()
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! How files and results spell what is of this lab alone.
+
+use serde_json::{Map, Value, json};
+
+use super::fields::note_fields;
+use super::view::NodeView;
+use crate::format::reader::{Fields, Reader};
+use crate::format::{Kind, Problem};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{Field, JsonCodec, named_node};
+use crate::lab::machine::{Ask, Own};
+use crate::lab::{Names, Session};
+use crate::labs::detectors::protocol::message::Order;
+
+/// This lab's spelling.
+pub(crate) struct DetectorsCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: DetectorsCodec = DetectorsCodec;
+
+/// What nodes can be asked.
+const ORDERS: [&str; 2] = ["work", "ask"];
+
+impl JsonCodec for DetectorsCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        let Some(own) = config.detectors_mut() else { return Ok(()) };
+        fields.read("nodes", &mut own.nodes, Reader::few)
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        if let (Some(own), Some(usual)) = (config.detectors(), usual.detectors())
+            && own.nodes != usual.nodes
+        {
+            object.insert("nodes".to_owned(), own.nodes.into());
+        }
+    }
+
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        let (name, field) = fields.only(&ORDERS, Kind::Task)?;
+        let order = match name {
+            "work" => Order::Work(field.boolean()?),
+            _ => Order::Ask(named_node(&field, field.text()?, config.names())?),
+        };
+        Ok(Ask::Detector(order))
+    }
+
+    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+        let Ask::Detector(order) = ask else { return Map::new() };
+        let value = match order {
+            Order::Work(works) => json!({ "work": works }),
+            Order::Ask(node) => json!({ "ask": format!("n{}", node.0 + 1) }),
+        };
+        value.as_object().cloned().unwrap_or_default()
+    }
+
+    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
+        if let Own::Detector(note) = note { note_fields(note, names) } else { Vec::new() }
+    }
+
+    /// Whom each node does not trust, by which detectors.
+    fn ending(&self, session: &Session) -> Vec<String> {
+        let view = session.view(0);
+        let Some(view) = view.detectors() else { return Vec::new() };
+        let node = |node: &NodeView| {
+            let thoughts = node.thinks.iter().flat_map(|thought| {
+                let bad = thought.opinions.iter().filter(|one| one.opinion.is_bad());
+                bad.map(|one| {
+                    format!(" {}:{}:{}", thought.about, one.by.name(), one.opinion.name())
+                })
+            });
+            let thoughts: String = thoughts.collect();
+            format!("{}{}", node.name, if thoughts.is_empty() { " trusts all" } else { &thoughts })
+        };
+        view.nodes.iter().map(node).collect()
+    }
+}

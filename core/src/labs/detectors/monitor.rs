@@ -1,0 +1,83 @@
+//! What watches the detectors in a world of the laboratory.
+
+use super::view::{DetectorsView, detectors_view};
+use crate::check::{Check, Failure, Verdict};
+use crate::lab::LabView;
+use crate::lab::machine::{Machine, Payload};
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::OwnView;
+use crate::lab::{Choice, Names};
+use crate::labs::detectors::checks::DetectorMonitor;
+use crate::labs::detectors::protocol::message::Packet;
+use crate::labs::detectors::protocol::node::Node;
+use crate::raft::Participant;
+use crate::raft::message::Message;
+use crate::sim::monitor::Coming;
+use crate::sim::world::{Stepped, World};
+
+impl LabView {
+    /// What failure detectors think, if that is what runs.
+    #[must_use]
+    pub const fn detectors(&self) -> Option<&DetectorsView> {
+        match &self.own {
+            Some(OwnView::Detectors(detectors)) => Some(detectors),
+            Some(OwnView::System(system)) => Some(&system.detectors),
+            _ => None,
+        }
+    }
+}
+
+/// What a message says, if it is of the detectors.
+const fn packet(message: &Message<Machine>) -> Option<&Packet> {
+    if let Message::Parcel(Payload::Detector(packet)) = message { Some(packet) } else { None }
+}
+
+impl OwnMonitor for DetectorMonitor {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn foresee(
+        &mut self,
+        coming: &Coming<'_, Participant<Machine>>,
+        _: &World<Participant<Machine>>,
+    ) {
+        match coming {
+            Coming::Message(flight) => {
+                if let Some(packet) = packet(&flight.message) {
+                    self.foresee_message(flight.id, packet);
+                }
+            }
+            Coming::Choice(Choice::Set { .. }) => self.foresee_setting(),
+            Coming::Choice(_) => {}
+        }
+    }
+
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+        Self::observe(self, stepped, world, Participant::own::<Node>, packet);
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        match check {
+            Check::Detector(check) => Self::verdict(self, check),
+            _ => Verdict::NotReached,
+        }
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        Self::failures(self).map(|(check, failure)| (check.into(), failure)).collect()
+    }
+
+    fn is_settling(&self) -> bool {
+        Self::is_settling(self)
+    }
+
+    fn view(
+        &self,
+        world: &World<Participant<Machine>>,
+        names: Names,
+        _: &LabView,
+    ) -> Option<OwnView> {
+        Some(OwnView::Detectors(detectors_view(world, names, self)))
+    }
+}

@@ -1,0 +1,182 @@
+//! What the lab of failure detectors adds, in a world without servers.
+
+use super::DetectorConfig;
+use super::answers::{answer, answer_in_run, check_subject, exact_answer, named, topics};
+use super::fields::packet_fields;
+use super::messages::speech_view;
+use super::meter::DetectorMeter;
+use super::sweep::sweep;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::Field;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::{Ask, Own, Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Subject, Topic, Witness};
+use crate::lab::{Lab, Names, Session};
+use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
+use crate::labs::detectors::protocol::note::{Evidence, Note};
+use crate::registry::messages::OwnMessageView;
+use crate::sim::process::NodeId;
+
+/// This lab's part.
+#[derive(Debug)]
+pub struct DetectorsPart;
+
+/// How this lab runs.
+pub static PART: DetectorsPart = DetectorsPart;
+
+/// This lab's setup.
+#[derive(Debug)]
+pub struct DetectorsSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: DetectorsSetup = DetectorsSetup;
+
+fn own(config: &LabConfig) -> &DetectorConfig {
+    config.detectors().expect("it is a lab of failure detectors")
+}
+
+impl Setup for DetectorsSetup {
+    fn lab(&self) -> Lab {
+        Lab::Detectors
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_detectors()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        own(config).names()
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        // What has no meaning here is not said: every run has one configuration.
+        let plain = LabConfig {
+            rules: config.rules,
+            network: config.network,
+            transport: config.transport,
+            sync_min_us: config.sync_min_us,
+            sync_max_us: config.sync_max_us,
+            load_us: config.load_us,
+            own: config.own.clone(),
+            ..LabConfig::of_detectors()
+        };
+        if *config != plain {
+            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+        }
+        own(config).check()
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        topics()
+    }
+
+    fn check_subject(
+        &self,
+        _: &LabConfig,
+        word: &str,
+        subject: Subject,
+        name: &str,
+    ) -> Result<(), Vec<String>> {
+        check_subject(word, subject, name)
+    }
+
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        matches!(ask, Ask::Detector(order) if own(config).has(*order))
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        let AnySetting::Detector(setting) = setting else { return None };
+        Some(own(config).features.get(setting))
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (AnySetting::Detector(setting), Some(own)) = (setting, config.detectors_mut()) {
+            own.features.set(setting, value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.iter().copied().map(AnyBug::Detector).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let (AnyBug::Detector(bug), Some(own)) = (bug, config.detectors_mut()) else {
+            return Err(Must::BelongToLab);
+        };
+        own.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.detectors_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
+    }
+}
+
+impl Part for DetectorsPart {
+    fn lab(&self) -> Lab {
+        Lab::Detectors
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let nodes = config.detector_nodes().into_iter();
+        nodes.map(|node| Party::Own(Box::new(node))).collect()
+    }
+
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(DetectorMonitor::default()))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(DetectorMeter::default()))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        DetectorCheck::ALL.map(Check::Detector).into()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        answer_in_run(run, word, about)
+    }
+
+    fn exact_answer(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        exact_answer(run, word, about)
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn silent(&self, note: &Own) -> Option<NodeId> {
+        let Own::Detector(Note::Failed(node, _, Evidence::Silence { .. })) = note else {
+            return None;
+        };
+        Some(*node)
+    }
+
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        let Payload::Detector(packet) = payload else { return Vec::new() };
+        packet_fields(packet, names)
+    }
+
+    /// What settings of the detectors cost on the network of a run, with its faults.
+    fn sweep(&self, session: &Session, number: usize) -> Option<(String, u64)> {
+        let (dots, percent) = sweep(session, number)?;
+        let lines: Vec<String> = dots.iter().map(ToString::to_string).collect();
+        Some((lines.join("\n"), percent))
+    }
+
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        let Payload::Detector(packet) = payload else { return None };
+        Some(OwnMessageView::Speech(speech_view(packet, names)))
+    }
+}

@@ -1,0 +1,74 @@
+//! How nodes with failure detectors take part in a world of the laboratory.
+
+use crate::check::{First, LaneState};
+use crate::lab::machine::{Ask, Own, Payload, ProtocolAdapter};
+use crate::labs::detectors::protocol::message::{Order, Packet};
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::note::Note;
+use crate::labs::detectors::protocol::opinion::{Detector, Votes};
+use crate::labs::detectors::protocol::setting::Setting;
+use crate::raft::participant::Timer;
+use crate::sim::numbers::picked;
+
+impl ProtocolAdapter for Node {
+    const TIMERS: &'static [Timer] =
+        &[Timer::Heartbeat, Timer::Silence, Timer::Probe, Timer::OtherProbe, Timer::Load];
+    const FIRST: u16 = First::DETECTOR;
+
+    fn parcel(packet: Packet) -> Payload {
+        Payload::Detector(packet)
+    }
+
+    fn message(payload: Payload) -> Option<Packet> {
+        if let Payload::Detector(packet) = payload { Some(packet) } else { None }
+    }
+
+    fn own_note(note: Note) -> Own {
+        Own::Detector(note)
+    }
+
+    fn operation(ask: Ask) -> Option<Order> {
+        if let Ask::Detector(order) = ask { Some(order) } else { None }
+    }
+
+    fn feature(&self, setting: u16) -> Option<u64> {
+        let setting = picked(&Setting::ALL, setting)?;
+        Some(self.setup().features.get(setting))
+    }
+
+    /// What it has asked others for.
+    fn begun(&self) -> u64 {
+        self.worker().asked().0.into()
+    }
+
+    fn completed(&self) -> u64 {
+        self.worker().asked().1.into()
+    }
+
+    /// One for all detectors together, and one for each.
+    fn aspects(&self) -> u8 {
+        1 + u8::try_from(Detector::ALL.len()).unwrap_or(0)
+    }
+
+    fn touched(&self) -> u64 {
+        u64::MAX
+    }
+
+    /// What it thinks of the one whom it trusts least.
+    fn lane(&self, aspect: u8) -> LaneState {
+        let by = usize::from(aspect).checked_sub(1).map(|place| Detector::ALL[place]);
+        let mut lane = LaneState::Trusting;
+        for about in self.setup().others() {
+            let opinions = Detector::ALL.into_iter();
+            let opinions = opinions.filter_map(|by| Some((by, self.opinion(about, by)?)));
+            let Votes { all, bad, gone } = Votes::of(opinions, by);
+            if all > 0 && gone == all {
+                return LaneState::Missing;
+            }
+            if bad > 0 {
+                lane = LaneState::Doubting;
+            }
+        }
+        lane
+    }
+}

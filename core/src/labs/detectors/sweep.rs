@@ -1,0 +1,241 @@
+//! What each detector costs: how soon it finds out, against how often it is wrong.
+//!
+//! For each setting, the nodes of a run send heartbeats to each other for long, over its network,
+//! and whatever befell them in the run befalls them again and again: who was frozen for a second
+//! in a minute is so in every minute. Whoever counts as failed and has not crashed does so by
+//! mistake. Then one of two nodes crashes and comes back, again and again, and it is measured how
+//! long that takes to be found out. Chen, Toueg and Aguilera compare detectors by these two figures
+//! ("On the quality of service of failure detectors", 2002).
+
+use std::fmt;
+
+use crate::lab::LabConfig;
+use crate::lab::{Choice, Session, Timed};
+use crate::labs::detectors::checks::DetectorMonitor;
+use crate::labs::detectors::protocol::message::Order;
+use crate::labs::detectors::protocol::opinion::Detector;
+use crate::labs::detectors::protocol::setting::Features;
+use crate::registry::OwnConfig;
+use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::process::NodeId;
+use crate::sim::random::Luck;
+use crate::sim::run::Goal;
+use crate::sim::time::{Moment, SECOND_US};
+
+use super::DetectorConfig;
+
+/// The φ that are tried, and with each a timeout, in tenths of the time between two heartbeats.
+const TRIED: [(u8, u64); 8] =
+    [(1, 11), (2, 13), (3, 16), (5, 21), (8, 30), (10, 40), (12, 50), (16, 80)];
+/// How many heartbeats are sent while mistakes are counted.
+const BEATS: u64 = 72_000;
+/// How often a node crashes, and after how many heartbeats each time.
+const CRASHES: u64 = 20;
+const WARM: u64 = 100;
+/// How often the faults of a run come again at most.
+const MAX_REPEATED: u64 = 1_000;
+/// How long a crash lasts, in heartbeats: longer than the most patient detector takes.
+const DOWN: u64 = 60;
+
+/// What one setting of a detector comes to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Dot {
+    /// The detector.
+    pub by: Detector,
+    /// What it is set to: φ, or a timeout in milliseconds.
+    pub value: u64,
+    /// How long it takes on average until a crash is found out, in microseconds.
+    pub found_us: u64,
+    /// How often an hour some node takes another one for failed that has not crashed.
+    pub mistakes: u64,
+}
+
+impl fmt::Display for Dot {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { by, value, found_us, mistakes } = self;
+        write!(formatter, "{} {value} {found_us} {mistakes}", by.name())
+    }
+}
+
+impl Dot {
+    /// A dot as it is written.
+    #[must_use]
+    pub fn read(text: &str) -> Option<Self> {
+        let mut words = text.split(' ');
+        let by = Detector::named(words.next()?)?;
+        let mut number = || words.next()?.parse().ok();
+        Some(Self { by, value: number()?, found_us: number()?, mistakes: number()? })
+    }
+}
+
+/// Tries one setting after the other, where a run is: that of this number, for all detectors that
+/// go by heartbeats. Nothing after the last; and how far it is with that, in percent.
+#[must_use]
+pub fn sweep(session: &Session, number: usize) -> Option<(Vec<Dot>, u64)> {
+    let (threshold, tenths) = *TRIED.get(number)?;
+    let set = session.view(u64::MAX).detectors()?.features;
+    let nodes = session.config().detectors()?.nodes;
+    let features = Features {
+        heartbeats: true,
+        swim: false,
+        lifeguard: false,
+        any_traffic: false,
+        threshold,
+        timeout_us: set.beat_us * tenths / 10,
+        ..set
+    };
+    let of = |nodes: u8| {
+        let own = OwnConfig::Detectors(DetectorConfig { nodes, features, bugs: Vec::new() });
+        LabConfig { own, load_us: None, ..session.config().clone() }
+    };
+    let pairs = u64::from(nodes) * u64::from(nodes - 1);
+    let (faults, lasts_us) = faults(session, (BEATS * set.beat_us / pairs).min(3_600 * SECOND_US));
+    let troubled = record(&of(nodes), &faults, lasts_us);
+    let (crashes, end_us) = crashes(set.beat_us);
+    let broken = record(&of(2), &crashes, end_us);
+    let dots = Detector::BY_HEARTBEATS.into_iter().map(|by| {
+        let mistakes = (troubled(by).0 * 3_600 * SECOND_US).div_ceil(lasts_us);
+        let (_, found_us) = broken(by);
+        let mean_us = found_us.iter().sum::<u64>() / (found_us.len() as u64).max(1);
+        let value =
+            if by == Detector::Timeout { features.timeout_us / 1_000 } else { threshold.into() };
+        Dot { by, value, found_us: mean_us, mistakes }
+    });
+    Some((dots.collect(), (number as u64 + 1) * 100 / TRIED.len() as u64))
+}
+
+/// What befell the nodes of a run up to where it is, again and again, for at least `least_us`; and
+/// how long that takes. Messages that somebody laid a hand on are no part of it: others are sent
+/// where other detectors run.
+fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
+    let now = session.moment();
+    let befell = session.choices().iter().filter(|(moment, choice)| {
+        let is_fault = matches!(
+            choice,
+            Choice::Crash(_)
+                | Choice::DestroyDisk(_)
+                | Choice::Restart(_)
+                | Choice::Pause(_)
+                | Choice::Resume(_)
+                | Choice::Cut { .. }
+                | Choice::Heal { .. }
+                | Choice::HealAll
+                | Choice::Partition(_)
+                | Choice::Network(_)
+                | Choice::Link { .. }
+                | Choice::ClockRate { .. }
+                | Choice::ClockJump { .. }
+                | Choice::Operate { .. }
+        );
+        is_fault && *moment < now
+    });
+    let befell: Vec<&Timed> = befell.collect();
+    if befell.is_empty() {
+        return (Vec::new(), least_us);
+    }
+    let times = least_us.div_ceil(now.time_us.max(1)).min(MAX_REPEATED);
+    let mut all = Vec::new();
+    for from_us in (0..times).map(|time| time * now.time_us) {
+        let again = befell
+            .iter()
+            .map(|(moment, choice)| (Moment::after(from_us + moment.time_us), choice.clone()));
+        all.extend(again);
+        let end = Moment::after(from_us + now.time_us);
+        all.extend(healed(session.config()).map(|choice| (end, choice)));
+    }
+    (all, times * now.time_us)
+}
+
+/// All is well again.
+fn healed(config: &LabConfig) -> impl Iterator<Item = Choice> {
+    let nodes = (0..config.names().count()).map(NodeId);
+    let each = nodes.flat_map(|node| {
+        let (rate_ppm, operation) = (TRUE_RATE_PPM, Order::Work(true).into());
+        [
+            Choice::Restart(node),
+            Choice::Resume(node),
+            Choice::ClockRate { node, rate_ppm },
+            Choice::Operate { node, operation },
+        ]
+    });
+    [Choice::HealAll, Choice::Network(config.network)].into_iter().chain(each)
+}
+
+/// The second node crashes and comes back, each time somewhere else between two heartbeats.
+fn crashes(beat_us: u64) -> (Vec<Timed>, u64) {
+    let (luck, node) = (Luck::new(1), NodeId(1));
+    let mut now_us = 0;
+    let mut choices = Vec::new();
+    for count in 0..CRASHES {
+        now_us += WARM * beat_us + luck.between(count, 0, 0, beat_us);
+        choices.push((Moment::after(now_us), Choice::Crash(node)));
+        now_us += DOWN * beat_us;
+        choices.push((Moment::after(now_us), Choice::Restart(node)));
+    }
+    (choices, now_us)
+}
+
+/// Runs for so long. What there is on record of each detector.
+fn record(
+    config: &LabConfig,
+    choices: &[Timed],
+    until_us: u64,
+) -> impl Fn(Detector) -> (u64, Vec<u64>) + use<> {
+    let mut run = config.begin(1, false);
+    while run.step(choices, Goal::Moment(Moment::after(until_us))).is_some() {}
+    let monitor = run.monitor;
+    move |by| {
+        let own = monitor.own_as::<DetectorMonitor>().expect("it watches this lab");
+        let (mistakes, found_us) = own.record(by);
+        (mistakes, found_us.to_vec())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::Lab;
+
+    /// What all settings come to where a run is after so many seconds.
+    fn swept(config: &LabConfig, choices: Vec<Timed>, seconds: u64) -> Vec<Dot> {
+        let mut session = Session::open(config, 1, choices);
+        session.go(Goal::Moment(Moment::after(seconds * SECOND_US)));
+        let parts: Vec<Vec<Dot>> = (0..).map_while(|part| Some(sweep(&session, part)?.0)).collect();
+        assert_eq!(parts.len(), TRIED.len());
+        parts.concat()
+    }
+
+    #[test]
+    fn whoever_waits_longer_finds_out_later_and_is_wrong_less_often() {
+        let mut config = LabConfig::usual(Lab::Detectors);
+        config.transport = crate::sim::network::Transport::Datagrams;
+        config.network.loss = crate::sim::random::Probability::from_parts(1 << 28).expect("6 %");
+        let all = swept(&config, Vec::new(), 0);
+        for by in [Detector::Timeout, Detector::PhiCassandra] {
+            let dots = || all.iter().filter(|dot| dot.by == by);
+            assert!(dots().map(|dot| dot.found_us).is_sorted());
+            assert!(dots().map(|dot| dot.mistakes).rev().is_sorted());
+            assert!(dots().next().is_some_and(|dot| dot.mistakes > 50));
+            assert_eq!(dots().next_back().map(|dot| dot.mistakes), Some(0));
+        }
+        let dot = all[0];
+        assert_eq!(Dot::read(&dot.to_string()), Some(dot));
+    }
+
+    #[test]
+    fn who_was_frozen_in_the_run_is_frozen_where_other_settings_are_tried() {
+        let config = LabConfig::usual(Lab::Detectors);
+        let at = |time_ms: u64, choice| (Moment::after(time_ms * 1_000), choice);
+        let (pause, resume) = (Choice::Pause(NodeId(1)), Choice::Resume(NodeId(1)));
+        let choices = vec![at(10_000, pause), at(11_000, resume)];
+        let by_timeout = |dots: Vec<Dot>| {
+            let dots = dots.into_iter().filter(|dot| dot.by == Detector::Timeout);
+            dots.map(|dot| (dot.value, dot.mistakes)).collect::<Vec<_>>()
+        };
+        // Once in a minute each of the three others gives it up, unless it waits for a second.
+        let troubled = by_timeout(swept(&config, choices, 60));
+        assert!(troubled.contains(&(500, 180)) && troubled.contains(&(800, 180)), "{troubled:?}");
+        let quiet = by_timeout(swept(&config, Vec::new(), 60));
+        assert!(quiet.contains(&(500, 0)), "{quiet:?}");
+    }
+}

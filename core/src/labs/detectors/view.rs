@@ -1,0 +1,213 @@
+//! What there is to see of failure detectors: plain values, made from the state of the run.
+
+use serde::{Serialize, Serializer};
+
+use super::situation::{DetectorSituation, situation};
+use crate::lab::machine::Machine;
+use crate::lab::times::Times;
+use crate::lab::{Names, NodeName};
+use crate::labs::detectors::checks::{DetectorMonitor, Trace};
+use crate::labs::detectors::protocol::accrual::{Habit, phi};
+use crate::labs::detectors::protocol::message::Group;
+use crate::labs::detectors::protocol::node::Node;
+use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::setting::Features;
+use crate::raft::Participant;
+use crate::sim::process::NodeId;
+use crate::sim::world::World;
+
+/// The nodes, and what they think of each other.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DetectorsView {
+    /// What is going on.
+    pub situation: DetectorSituation,
+    /// The nodes, in order.
+    pub nodes: Vec<NodeView>,
+    /// How well each detector does that runs, in order.
+    pub metrics: Vec<DetectorMetrics>,
+    /// How they are set.
+    #[serde(skip)]
+    pub features: Features,
+}
+
+/// A node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct NodeView {
+    /// Its number in the kernel.
+    #[serde(skip)]
+    pub node: NodeId,
+    /// Its name.
+    pub name: NodeName,
+    /// What its steady clock shows, in microseconds.
+    #[serde(skip)]
+    pub now_us: u64,
+    /// Whether it runs.
+    pub up: bool,
+    /// Whether it is frozen.
+    pub paused: bool,
+    /// Whether its work goes on.
+    pub works: bool,
+    /// How many jobs wait for it.
+    pub waiting: u64,
+    /// How many jobs it has done.
+    pub done: u32,
+    /// How much it doubts itself, in Lifeguard.
+    pub score: u8,
+    /// Its own incarnation in SWIM and in Lifeguard.
+    pub incarnations: [u32; 2],
+    /// What it thinks of all others, in order. Nothing while it is down.
+    pub thinks: Vec<ThoughtView>,
+}
+
+impl NodeView {
+    /// Its own incarnation in a group.
+    #[must_use]
+    pub const fn incarnation(&self, by: Detector) -> Option<u32> {
+        match by {
+            Detector::Swim => Some(self.incarnations[Group::Swim as usize]),
+            Detector::Lifeguard => Some(self.incarnations[Group::Lifeguard as usize]),
+            _ => None,
+        }
+    }
+}
+
+/// What a node thinks of another one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ThoughtView {
+    /// The other one.
+    pub about: NodeName,
+    /// For how long there was no sign of life, in microseconds of the clock of the node.
+    pub silent_us: u64,
+    /// By each detector that runs, in order.
+    pub opinions: Vec<OpinionView>,
+    /// The last heartbeats, the oldest first.
+    #[serde(skip)]
+    pub trace: Vec<Trace>,
+}
+
+impl ThoughtView {
+    /// By one detector, if it runs.
+    #[must_use]
+    pub fn by(&self, by: Detector) -> Option<&OpinionView> {
+        self.opinions.iter().find(|opinion| opinion.by == by)
+    }
+}
+
+/// What one detector makes of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct OpinionView {
+    /// The detector.
+    #[serde(serialize_with = "detector")]
+    pub by: Detector,
+    /// What it thinks.
+    #[serde(serialize_with = "opinion")]
+    pub opinion: Opinion,
+    /// φ in thousandths, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub phi: Option<u64>,
+    /// How long a silence may last, in microseconds, if it goes by heartbeats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub allowed_us: Option<u64>,
+}
+
+fn detector<S: Serializer>(detector: &Detector, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(detector.name())
+}
+
+fn opinion<S: Serializer>(opinion: &Opinion, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(opinion.name())
+}
+
+/// How well a detector does.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DetectorMetrics {
+    /// The detector.
+    #[serde(serialize_with = "detector")]
+    pub by: Detector,
+    /// How often a node counted as failed that had not crashed.
+    pub mistakes: u64,
+    /// From going down to counting as failed with another one.
+    pub found: Times,
+}
+
+impl DetectorsView {
+    /// Every node: whether it is up, and whether it is paused.
+    pub fn nodes(&self) -> impl Iterator<Item = (NodeId, bool, bool)> {
+        self.nodes.iter().map(|node| (node.node, node.up, node.paused))
+    }
+
+    /// What a node thinks of another one.
+    #[must_use]
+    pub fn thought(&self, who: NodeId, about: NodeName) -> Option<&ThoughtView> {
+        let node = self.nodes.iter().find(|node| node.node == who)?;
+        node.thinks.iter().find(|thought| thought.about == about)
+    }
+}
+
+/// Makes the view. `monitor` has watched the nodes.
+pub(super) fn detectors_view(
+    world: &World<Participant<Machine>>,
+    names: Names,
+    monitor: &DetectorMonitor,
+) -> DetectorsView {
+    let seats = names.nodes().map(|(id, name)| (id, name, world.node(id)));
+    let nodes = seats.filter_map(|(id, name, seat)| {
+        let own = seat.process.own::<Node>()?;
+        let now_us = seat.clock.steady_us(world.now_us());
+        let thought = |about| {
+            let trace = monitor.trace(id, about).copied().collect();
+            thought_view(own, about, now_us, names.name(about), trace)
+        };
+        let thinks = if seat.up { own.setup().others().map(thought).collect() } else { Vec::new() };
+        Some(NodeView {
+            node: id,
+            name,
+            now_us,
+            up: seat.up,
+            paused: seat.paused,
+            works: !own.worker().is_stuck(),
+            waiting: own.worker().waiting() as u64,
+            done: own.worker().done(),
+            score: own.group(Group::Lifeguard).score(),
+            incarnations: Group::ALL.map(|group| own.group(group).incarnation()),
+            thinks,
+        })
+    });
+    let nodes: Vec<NodeView> = nodes.collect();
+    let runs = |by: &Detector| {
+        let all = nodes.iter().flat_map(|node| &node.thinks);
+        all.flat_map(|thought| &thought.opinions).any(|opinion| opinion.by == *by)
+    };
+    let metrics = Detector::ALL.into_iter().filter(runs).map(|by| {
+        let (mistakes, found) = monitor.record(by);
+        DetectorMetrics { by, mistakes, found: Times::of(found.to_vec()) }
+    });
+    let metrics = metrics.collect();
+    let own = world.nodes().iter().find_map(|seat| seat.process.own::<Node>());
+    let features = own.map(|own| own.setup().features).unwrap_or_default();
+    let situation_yet = DetectorSituation::Quiet;
+    let mut view = DetectorsView { situation: situation_yet, nodes, metrics, features };
+    view.situation = situation(&view);
+    view
+}
+
+fn thought_view(
+    own: &Node,
+    about: NodeId,
+    now_us: u64,
+    name: NodeName,
+    trace: Vec<Trace>,
+) -> ThoughtView {
+    let watch = own.watch(about);
+    let silent_us = now_us.saturating_sub(watch.alive_us());
+    let features = &own.setup().features;
+    let opinions = Detector::ALL.into_iter().filter_map(|by| {
+        let opinion = own.opinion(about, by)?;
+        let estimate = watch.estimate(by);
+        let phi = estimate
+            .and_then(|estimate| phi(by, silent_us, Habit::from(&estimate.window), features));
+        let allowed_us = estimate.map(|estimate| estimate.allowed_us);
+        Some(OpinionView { by, opinion, phi, allowed_us })
+    });
+    ThoughtView { about: name, silent_us, opinions: opinions.collect(), trace }
+}

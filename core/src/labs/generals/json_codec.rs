@@ -1,0 +1,29 @@
+//! How scenario files spell what only the lab of the two generals has: the hour.
+
+use serde_json::{Map, Value};
+
+use crate::format::Problem;
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::lab::LabConfig;
+use crate::lab::json_codec::JsonCodec;
+
+/// The spelling of this lab.
+pub(crate) struct GeneralsCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: GeneralsCodec = GeneralsCodec;
+
+impl JsonCodec for GeneralsCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        let Some(own) = config.generals_mut() else { return Ok(()) };
+        fields.read("hour", &mut own.hour_us, Reader::duration)
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        let hour_us = |config: &LabConfig| config.generals().map(|own| own.hour_us);
+        if let Some(own_us) = hour_us(config).filter(|own_us| Some(*own_us) != hour_us(usual)) {
+            object.insert("hour".to_owned(), duration(own_us).into());
+        }
+    }
+}

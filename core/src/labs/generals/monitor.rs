@@ -1,0 +1,71 @@
+//! What watches the two generals in a world of the laboratory.
+
+use super::view::GeneralView;
+use crate::check::{Check, Failure, Verdict};
+use crate::lab::LabView;
+use crate::lab::Names;
+use crate::lab::machine::Machine;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::OwnView;
+use crate::labs::generals::checks::{GeneralsCheck, GeneralsMonitor};
+use crate::labs::generals::protocol::General;
+use crate::raft::Participant;
+use crate::sim::world::{Stepped, World};
+
+impl LabView {
+    /// The two generals, if it is their lab.
+    #[must_use]
+    pub fn generals(&self) -> Option<&[GeneralView]> {
+        if let Some(OwnView::Generals(generals)) = &self.own { Some(generals) } else { None }
+    }
+}
+
+/// Watches the two generals.
+#[derive(Clone, Debug, Default)]
+pub(super) struct GeneralsWatch {
+    pub(super) checks: GeneralsMonitor,
+}
+
+impl OwnMonitor for GeneralsWatch {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn observe(&mut self, _: Stepped, world: &World<Participant<Machine>>) {
+        self.checks.observe(world, Participant::own::<General>);
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        match check {
+            Check::Generals(check) => self.checks.verdict(check),
+            _ => Verdict::NotReached,
+        }
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        let failures = self.checks.failures();
+        failures.map(|(check, failure): (GeneralsCheck, _)| (check.into(), failure)).collect()
+    }
+
+    fn view(
+        &self,
+        world: &World<Participant<Machine>>,
+        names: Names,
+        _: &LabView,
+    ) -> Option<OwnView> {
+        let view = |(node, name)| {
+            let there = world.node(node);
+            let general: &General = there.process.own()?;
+            Some(GeneralView {
+                node,
+                name,
+                up: there.up,
+                paused: there.paused,
+                confirmations: general.confirmations(),
+                heard: general.heard(),
+                attacked: general.attacked(),
+            })
+        };
+        Some(OwnView::Generals(names.nodes().filter_map(view).collect()))
+    }
+}

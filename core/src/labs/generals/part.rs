@@ -1,0 +1,150 @@
+//! What the lab of the two generals adds to what all labs share.
+
+use super::GeneralsConfig;
+use super::meter::GeneralsMeter;
+use super::monitor::GeneralsWatch;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::Field;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::{Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Answers, Subject, Topic, Witness};
+use crate::lab::{Lab, Names};
+use crate::labs::generals::checks::GeneralsCheck;
+use crate::labs::generals::protocol::General;
+use crate::labs::generals::protocol::rules::Setting;
+use crate::registry::messages::OwnMessageView;
+use crate::sim::process::Process;
+
+/// The setup of this lab.
+#[derive(Debug)]
+pub struct GeneralsSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: GeneralsSetup = GeneralsSetup;
+
+/// The part of this lab.
+#[derive(Debug)]
+pub struct GeneralsPart;
+
+/// How this lab runs.
+pub static PART: GeneralsPart = GeneralsPart;
+
+/// What can be asked in this lab.
+static ATTACKS: Topic =
+    Topic::new("attacks", &[Subject::Server], Answers::OneOf(&["yes", "no"])).optional();
+
+fn own(config: &LabConfig) -> &GeneralsConfig {
+    config.generals().expect("it is a lab of generals")
+}
+
+impl Setup for GeneralsSetup {
+    fn lab(&self) -> Lab {
+        Lab::Generals
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_generals()
+    }
+
+    fn names(&self, _: &LabConfig) -> Names {
+        Names { servers: 2, ..Names::default() }
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        vec![&ATTACKS]
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        // What is said of servers and clients has no meaning here, so it stays as it usually is.
+        let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
+        let rules = config.rules;
+        let plain =
+            LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_generals() };
+        if *config != plain {
+            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+        }
+        own(config).check()
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        let AnySetting::Generals(Setting::Confirmations) = setting else { return None };
+        Some(own(config).confirmations.into())
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (AnySetting::Generals(setting), Some(own)) = (setting, config.generals_mut()) {
+            own.confirmations = setting.clamped(value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.iter().copied().map(AnyBug::Generals).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let (AnyBug::Generals(bug), Some(own)) = (bug, config.generals_mut()) else {
+            return Err(Must::BelongToLab);
+        };
+        own.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.generals_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
+    }
+}
+
+impl Part for GeneralsPart {
+    fn lab(&self) -> Lab {
+        Lab::Generals
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let GeneralsConfig { hour_us, confirmations, ref bugs } = *own(config);
+        let mut general = General::new(hour_us, confirmations);
+        bugs.iter().for_each(|bug| general.plant(*bug as u16, true));
+        vec![Party::Own(Box::new(general)); 2]
+    }
+
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(GeneralsWatch::default()))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(GeneralsMeter))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        GeneralsCheck::ALL.map(Check::Generals).into()
+    }
+
+    /// Whether a general attacked, once that is decided.
+    fn answer(&self, view: &LabView, _: &str, about: &[&str]) -> Option<String> {
+        let name = about.first()?.parse().ok()?;
+        let general = view.generals()?.iter().find(|general| general.name == name)?;
+        Some(if general.attacked? { "yes" } else { "no" }.to_owned())
+    }
+
+    /// Answers from the monitor's record: a general who crashes forgets his attack.
+    fn answer_in_run(&self, run: &Witness<'_>, _: &str, about: &[&str]) -> Option<String> {
+        let general = run.names().id(about.first()?.parse().ok()?)?;
+        let attacked = run.monitor().own_as::<GeneralsWatch>()?.checks.attacked(general)?;
+        Some(if attacked { "yes" } else { "no" }.to_owned())
+    }
+
+    fn message(&self, payload: &Payload, _: Names) -> Option<OwnMessageView> {
+        let Payload::Generals(message) = payload else { return None };
+        Some(OwnMessageView::Number(message.0))
+    }
+
+    fn fields(&self, payload: &Payload, _: Names) -> Vec<Field> {
+        let Payload::Generals(message) = payload else { return Vec::new() };
+        vec![("number", message.0.to_string())]
+    }
+}

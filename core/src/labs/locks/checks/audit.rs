@@ -1,0 +1,320 @@
+//! Going through a table's journal: whether each line may follow on those before.
+//!
+//! An entry of the log is audited once, when the first server has applied it: what the others make
+//! of it is compared line by line ([`super::monitor`]). First comes what the entry itself says (a
+//! call renews the session of who calls; a client that lets go of everything ends its transaction),
+//! then each line that it led to, and at its end what must be true between entries.
+
+use super::calls::Meant;
+use super::cycles;
+use super::monitor::{Circumstances, Move, Moved};
+use super::reasons::Asked;
+use super::shadow::{Person, Shadow, Waiting};
+use super::{Findings, LockCheck};
+use crate::check::{Assumption, Now};
+use crate::labs::locks::protocol::command::Cause;
+use crate::labs::locks::protocol::journal::{Ending, Happening, What};
+use crate::labs::locks::protocol::mode::Mode;
+use crate::labs::locks::protocol::policy::{Policy, Victim};
+use crate::labs::locks::protocol::queue::Grant;
+use crate::labs::locks::protocol::{Owner, Place, Token};
+use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
+
+/// How often somebody who waits may be overtaken to break a deadlock. Nothing keeps it from
+/// happening again, to somebody who always waits where others deadlock; but each time takes another
+/// cycle, through it.
+pub const MAX_OVERTAKEN: u32 = 16;
+
+/// The circumstances of an audit.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Setting {
+    /// The server whose journal it is.
+    pub server: NodeId,
+    pub now: Now,
+    /// What is missing if clocks must be right.
+    pub stray: Option<Assumption>,
+    pub circumstances: Circumstances,
+    /// Who gives way in a deadlock, unless that was ever changed.
+    pub victim: Option<Victim>,
+    /// Whether readers were ever allowed to overtake.
+    pub may_overtake: bool,
+    /// Whether somebody else than the youngest may have had to give way in a deadlock.
+    pub ignores_age: bool,
+}
+
+/// What an entry has done to the graph of who waits for whom.
+#[derive(Debug, Default)]
+pub(super) struct Growth {
+    /// Who has begun to wait.
+    pub waits: Vec<Owner>,
+    /// Whether somebody may wait for somebody now for whom it did not wait before: else no cycle
+    /// can have closed.
+    pub edges: bool,
+}
+
+/// Puts something into a sorted list, unless it is there: a set of a few.
+fn enter<T: Ord>(list: &mut Vec<T>, item: T) {
+    if let Err(place) = list.binary_search(&item) {
+        list.insert(place, item);
+    }
+}
+
+/// One entry being audited.
+pub(super) struct Audit<'a> {
+    pub setting: Setting,
+    pub shadow: &'a mut Shadow,
+    /// The other tables, if it is split.
+    pub others: Vec<&'a Shadow>,
+    pub findings: &'a mut Findings,
+    /// What is noted for whoever judges the clients' history.
+    pub moves: &'a mut SharedList<Moved>,
+    pub index: u64,
+    pub term: Option<u64>,
+    /// What changed.
+    places: Vec<Place>,
+    /// Who must have nothing at its end.
+    emptied: Vec<Owner>,
+    growth: Growth,
+    /// What it asks for, if it asks for a lock.
+    pub(super) asked: Option<Asked>,
+    /// Who calls in it, and what for.
+    pub(super) call: Option<(Owner, Meant)>,
+    /// By which policy it is carried out.
+    pub(super) policy: Option<Policy>,
+}
+
+impl<'a> Audit<'a> {
+    pub(super) fn new(
+        setting: Setting,
+        (shadow, others): (&'a mut Shadow, Vec<&'a Shadow>),
+        findings: &'a mut Findings,
+        moves: &'a mut SharedList<Moved>,
+        index: u64,
+    ) -> Self {
+        Self {
+            setting,
+            shadow,
+            others,
+            findings,
+            moves,
+            index,
+            term: None,
+            places: Vec::new(),
+            emptied: Vec::new(),
+            growth: Growth::default(),
+            asked: None,
+            call: None,
+            policy: None,
+        }
+    }
+
+    /// These contradict what a check says.
+    pub(super) fn fail(&mut self, check: LockCheck, owners: &[Owner]) {
+        self.fail_unless(None, check, owners);
+    }
+
+    pub(super) fn fail_unless(
+        &mut self,
+        missing: Option<Assumption>,
+        check: LockCheck,
+        owners: &[Owner],
+    ) {
+        let owners = owners.iter().filter_map(|owner| owner.node());
+        let nodes = [self.setting.server].into_iter().chain(owners).collect();
+        let place = (self.term, Some(self.index));
+        self.findings.fail_unless(missing, check, nodes, place, self.setting.now);
+    }
+
+    /// A line that the entry led to.
+    pub(super) fn line(&mut self, line: &Happening) {
+        let owner = line.owner;
+        self.judge_line(line);
+        match line.what {
+            What::Began { transaction, attempt, age } => {
+                self.begin(owner, (transaction, attempt), age);
+            }
+            What::Granted { place, mode, token, request, waited } => {
+                self.moved(owner, place, Move::Given { request, mode, token });
+                self.grant(owner, place, Grant { mode, token }, waited);
+            }
+            What::Queued { place, mode, request, upgrade } => {
+                self.judge_queued(owner);
+                self.begin_wait(owner);
+                let waiting = Waiting { owner, request, mode, upgrade, overtaken: 0 };
+                self.shadow.lock(place).enqueue(waiting);
+                enter(&mut self.places, place);
+                self.growth.edges = true;
+                enter(&mut self.growth.waits, owner);
+            }
+            What::Withdrew { place, .. } => {
+                self.shadow.lock(place).dequeue(owner);
+                enter(&mut self.places, place);
+            }
+            What::Released { place, token, ending, .. } => {
+                self.release(owner, place, token, ending);
+            }
+            What::Downgraded { place, token } => self.downgrade(owner, place, token),
+            What::TimedOut { .. } => self.judge_wait(owner, false),
+            What::Aborted { cause, claimed, .. } => {
+                if cause == Cause::Deadlock {
+                    self.judge_victim(owner, claimed);
+                }
+                self.shadow.person(owner).is_over = true;
+                if !claimed {
+                    self.judge_reason(owner, cause);
+                }
+                enter(&mut self.emptied, owner);
+            }
+            What::Expired { session, .. } => self.expire(owner, session),
+            What::Overtook { place, before } => self.overtake(owner, place, before),
+        }
+    }
+
+    fn moved(&mut self, owner: Owner, place: Place, what: Move) {
+        let at_us = self.setting.now.moment.time_us;
+        self.moves.push(Moved { at_us, owner, place, what });
+    }
+
+    fn begin(&mut self, owner: Owner, attempt: (u64, u64), age: u64) {
+        if self.shadow.has(owner) {
+            self.fail(LockCheck::NothingLeftBehind, &[owner]);
+        }
+        let person = self.shadow.person(owner);
+        let same = person.attempt.0 == attempt.0;
+        let kept = !same || person.age.is_none_or(|before| before == age);
+        (person.attempt, person.age) = (attempt, Some(age));
+        (person.was_youngest, person.was_cheapest) = (false, false);
+        if !same {
+            (person.wronged, person.misjudged) = (0, 0);
+        }
+        if !kept {
+            self.fail(LockCheck::AgeKept, &[owner]);
+        }
+    }
+
+    fn grant(&mut self, owner: Owner, place: Place, grant: Grant, waited: bool) {
+        enter(&mut self.places, place);
+        let before = self.shadow.last_token;
+        self.shadow.last_token = grant.token.max(before);
+        if grant.token <= before {
+            self.fail(LockCheck::TokensGrow, &[owner]);
+        }
+        let lock = self.shadow.lock(place);
+        let held = lock.holders.insert(owner, grant);
+        let against = lock.against(owner, grant.mode).next();
+        let position = lock.position(owner).filter(|_| waited);
+        let ahead = &lock.queue[..position.unwrap_or(lock.queue.len())];
+        // Who holds the lock already asks for more of it, and does not come later.
+        let passed = ahead.iter().filter(|_| held.is_none());
+        let passed = passed.filter(|other| !other.mode.is_compatible(grant.mode));
+        let passed = passed.map(|other| other.owner).next();
+        if waited {
+            lock.dequeue(owner);
+        }
+        // Who still waits for the lock waits for who has got it.
+        self.growth.edges |= !lock.queue.is_empty();
+        if let Some(other) = against {
+            self.fail(LockCheck::Compatibility, &[owner, other]);
+        }
+        if held.is_some_and(|held| held.mode.covers(grant.mode)) {
+            self.fail(LockCheck::GrantsStand, &[owner]);
+        }
+        if let Some(other) = passed {
+            self.fail(LockCheck::Fairness, &[owner, other]);
+        }
+    }
+
+    fn release(&mut self, owner: Owner, place: Place, token: Token, ending: Ending) {
+        enter(&mut self.places, place);
+        let lock = self.shadow.lock(place);
+        let own = lock.holders.get(&owner).is_some_and(|grant| grant.token == token);
+        let with_token = lock.holders.iter().find(|(_, grant)| grant.token == token);
+        let holder = if own { Some(owner) } else { with_token.map(|(other, _)| *other) };
+        if let Some(holder) = holder {
+            lock.holders.remove(&holder);
+        }
+        if holder != Some(owner) {
+            let owners: Vec<Owner> = [owner].into_iter().chain(holder).collect();
+            self.fail(LockCheck::GrantsStand, &owners);
+        }
+        match ending {
+            Ending::Released | Ending::Ended => {}
+            Ending::Aborted | Ending::Expired | Ending::Superseded => {
+                self.moved(holder.unwrap_or(owner), place, Move::Taken);
+            }
+        }
+    }
+
+    fn downgrade(&mut self, owner: Owner, place: Place, token: Token) {
+        enter(&mut self.places, place);
+        let exclusive = Grant { mode: Mode::Exclusive, token };
+        let shared = Grant { mode: Mode::Shared, token };
+        let before = self.shadow.lock(place).holders.insert(owner, shared);
+        if before != Some(exclusive) {
+            self.growth.edges = true;
+            self.fail(LockCheck::GrantsStand, &[owner]);
+        }
+    }
+
+    /// Somebody is aborted to break a deadlock. It must be in one.
+    fn judge_victim(&mut self, owner: Owner, claimed: bool) {
+        let tables = std::iter::once(&*self.shadow).chain(self.others.iter().copied());
+        if !cycles::is_on_cycle(tables, owner) {
+            self.shadow.needless = Some(self.index);
+            let missing = (claimed && !self.others.is_empty()).then_some(Assumption::GraphsApart);
+            self.fail_unless(missing, LockCheck::NoNeedlessVictim, &[owner]);
+        }
+    }
+
+    /// A lease is over.
+    fn expire(&mut self, owner: Owner, session: u64) {
+        self.judge_lease(owner, session);
+        *self.shadow.person(owner) = Person { ended: session, ..Person::default() };
+        enter(&mut self.emptied, owner);
+    }
+
+    fn overtake(&mut self, owner: Owner, place: Place, before: Owner) {
+        if !self.setting.may_overtake {
+            self.fail(LockCheck::PolicyKept, &[owner, before]);
+        }
+        enter(&mut self.places, place);
+        let lock = self.shadow.lock(place);
+        let (Some(from), Some(to)) = (lock.position(owner), lock.position(before)) else { return };
+        if to >= from {
+            return;
+        }
+        self.growth.edges = true;
+        let waiting = lock.queue.remove(from);
+        let mode = waiting.mode;
+        lock.queue.insert(to, waiting);
+        let mut over = None;
+        let passed = lock.queue[to + 1..=from].iter_mut();
+        for other in passed.filter(|other| !other.mode.is_compatible(mode)) {
+            other.overtaken += 1;
+            if other.overtaken > MAX_OVERTAKEN {
+                over = Some(other.owner);
+            }
+        }
+        if let Some(other) = over {
+            self.fail(LockCheck::Fairness, &[owner, other]);
+        }
+    }
+
+    /// What must be true once an entry was carried out.
+    pub(super) fn close(mut self) -> Growth {
+        self.judge_asked();
+        self.judge_call();
+        for place in std::mem::take(&mut self.places) {
+            if let Some(owner) = self.shadow.lock(place).overlooked() {
+                self.fail(LockCheck::NoLostWakeUp, &[owner]);
+            }
+        }
+        for owner in std::mem::take(&mut self.emptied) {
+            if self.shadow.has(owner) {
+                self.fail(LockCheck::NothingLeftBehind, &[owner]);
+            }
+        }
+        self.growth
+    }
+}

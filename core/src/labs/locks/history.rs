@@ -1,0 +1,59 @@
+//! What became of locks, as the clients know it, as a history that can be judged.
+
+use crate::check::linearizability::{Judge, Operation, Violation};
+use crate::lab::linearizability::{Charge, Histories, Judging, Seen};
+use crate::lab::{Lab, Session};
+use crate::labs::locks::checks::history;
+use crate::labs::locks::checks::history::{FencedLock, Known};
+use crate::labs::locks::protocol::Owner;
+
+/// What became of the locks in a run; nothing where there are none.
+fn lock_history(seen: Seen<'_>) -> Option<Vec<Operation<FencedLock>>> {
+    let locks = seen.config.locks()?;
+    let resources: Vec<_> = (0..locks.groups).map(|group| locks.resources_of(group)).collect();
+    let tables: Vec<Known<'_>> = seen
+        .monitor
+        .locks()?
+        .moves()
+        .zip(&resources)
+        .map(|((moves, until_us), resources)| Known { resources, moves, until_us })
+        .collect();
+    let client = |(node, _)| {
+        let client = seen.world.node(node).process.lock_party()?.client()?;
+        Some((Owner::from(node), client.record()))
+    };
+    Some(history::history(seen.config.names().nodes().filter_map(client), &tables))
+}
+
+impl Session {
+    /// What became of the locks, as the clients know it; nothing where there are none.
+    #[must_use]
+    pub fn lock_history(&self) -> Option<Vec<Operation<FencedLock>>> {
+        lock_history(self.seen())
+    }
+}
+
+/// The histories of the lock lab.
+#[derive(Debug)]
+pub struct LockHistories;
+
+/// What judges the histories of this lab.
+pub static HISTORIES: LockHistories = LockHistories;
+
+impl Histories for LockHistories {
+    fn lab(&self) -> Lab {
+        Lab::Locks
+    }
+
+    fn judge(&self, seen: Seen<'_>, budget: u64) -> Box<dyn Judging> {
+        let history = lock_history(seen).unwrap_or_default();
+        Box::new(Judge::new(&history, budget))
+    }
+
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
+        let history = lock_history(seen).unwrap_or_default();
+        let of = |place: &usize| history.get(*place)?.action.owner.node();
+        let nodes = violation.unorderable.iter().filter_map(of).collect();
+        Charge { conviction: violation.clone(), nodes, explained: None }
+    }
+}

@@ -1,0 +1,161 @@
+//! How files and results spell what is of the lock lab alone: its configuration, what clients are
+//! told, and what became of locks.
+
+use serde_json::{Map, Value, json};
+
+use super::LockConfig;
+use super::fields::note_fields;
+use super::view::{BeliefView, LockerView, ShelfView};
+use crate::check::linearizability::Operation;
+use crate::format::lazy::LazyJson;
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::format::{Kind, Must, Problem, Wrong};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{Field, JsonCodec, named_node};
+use crate::lab::machine::{Ask, Own};
+use crate::lab::{Names, Session};
+use crate::labs::locks::checks::history::FencedLock;
+use crate::labs::locks::protocol::Resource;
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::script::Script;
+use crate::sim::process::NodeId;
+
+/// The lock lab's spelling.
+pub(crate) struct LockCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: LockCodec = LockCodec;
+
+impl JsonCodec for LockCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        config.locks_mut().map_or(Ok(()), |locks| read(fields, locks))
+    }
+
+    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        let names = config.names();
+        config.locks_mut().map_or(Ok(()), |locks| read_scripts(fields, names, locks))
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        if let (Some(locks), Some(usual)) = (config.locks(), usual.locks()) {
+            write(locks, usual, config.names(), object);
+        }
+    }
+
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
+        order(fields).map(Ask::Lock)
+    }
+
+    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+        let (name, value) = match ask {
+            Ask::Lock(Order::Run(script)) => ("run", script.to_string().into()),
+            Ask::Lock(Order::Stop) => ("stop", true.into()),
+            _ => return Map::new(),
+        };
+        [(name.to_owned(), value)].into_iter().collect()
+    }
+
+    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
+        if let Own::Lock(note) = note { note_fields(note, names) } else { Vec::new() }
+    }
+
+    /// Where clients are, and what the vault holds.
+    fn ending(&self, session: &Session) -> Vec<String> {
+        let view = session.view(0);
+        let Some(locks) = view.locks() else { return Vec::new() };
+        let client = |client: &LockerView| {
+            let LockerView { name, ended, aborted, .. } = client;
+            let doing = client.doing.name();
+            let held =
+                |held: &BeliefView| format!(" {}:{}@{}", held.resource, held.mode, held.token);
+            let holds: String = client.holds.iter().map(held).collect();
+            format!("{name} {doing} ended={ended} aborted={aborted} holds:{holds}")
+        };
+        let shelf = |shelf: &ShelfView| {
+            let ShelfView { resource, value, writes, lost, .. } = shelf;
+            format!("vault {resource}={value} writes={writes} lost={lost}")
+        };
+        let clients = locks.clients.iter().map(client);
+        clients.chain(locks.vault.shelves.iter().map(shelf)).collect()
+    }
+
+    fn history<'a>(&self, session: &'a Session) -> Option<(&'static str, LazyJson<'a>)> {
+        let names = session.names();
+        let history = session.lock_history()?;
+        Some(("lock_history", LazyJson::of_list(history, move |one| lock_operation(one, names))))
+    }
+}
+
+/// What happened to a lock, as it is judged: that a client asked for it, and when it was answered;
+/// or that one lost it.
+fn lock_operation(operation: &Operation<FencedLock>, names: Names) -> Value {
+    let client = operation.action.owner.node().map(|node| names.name(node).to_string());
+    json!({
+        "client": client,
+        "operation": operation.action.to_string(),
+        "invoked_us": operation.called,
+        "completed_us": operation.returned,
+        "answer": operation.answer.map(|answer| answer.to_string()),
+    })
+}
+
+/// A script. What is wrong with one is said with its place.
+fn script(reader: &Reader<'_>) -> Result<Script, Problem> {
+    let text = reader.text()?;
+    text.parse().map_err(|error| reader.problem(Wrong::BadScript(error)))
+}
+
+/// What a client is told: `"run": "…"`, or `"stop": true`.
+fn order(fields: &Fields<'_>) -> Result<Order, Problem> {
+    match fields.only(&["run", "stop"], Kind::Order)? {
+        ("run", run) => script(&run).map(Order::Run),
+        (_, stop) if stop.boolean()? => Ok(Order::Stop),
+        (_, stop) => Err(stop.not_a(Kind::Order)),
+    }
+}
+
+/// Reads what is given; the rest stays as it is. Whether clients exist is checked with the whole.
+fn read(fields: &Fields<'_>, locks: &mut LockConfig) -> Result<(), Problem> {
+    if let Some(resources) = fields.get("resources") {
+        let names = resources.list()?;
+        locks.resources =
+            names.iter().map(|name| name.text().map(Resource::from)).collect::<Result<_, _>>()?;
+    }
+    fields.read("groups", &mut locks.groups, Reader::few)?;
+    fields.read("collect_every", &mut locks.collect_us, Reader::duration)?;
+    fields.read("back_off", &mut locks.back_off_us, Reader::duration)
+}
+
+/// Reads the scripts of clients, who are known by now.
+fn read_scripts(fields: &Fields<'_>, names: Names, locks: &mut LockConfig) -> Result<(), Problem> {
+    let Some(scripts) = fields.get("scripts") else { return Ok(()) };
+    for (name, field) in scripts.fields()?.all() {
+        let client = named_node(&field, name, names)?.0.checked_sub(names.servers);
+        let client = client.filter(|client| *client < names.clients);
+        let nobody = || field.problem(Wrong::OutOfBounds(Must::NameClients));
+        locks.scripts.push((client.ok_or_else(nobody)?, script(&field)?));
+    }
+    locks.scripts.sort_unstable_by_key(|(client, _)| *client);
+    Ok(())
+}
+
+/// Writes what differs from what is usual.
+fn write(locks: &LockConfig, usual: &LockConfig, names: Names, object: &mut Map<String, Value>) {
+    let mut unless = |is_usual: bool, name: &str, value: Value| {
+        if !is_usual {
+            object.insert(name.to_owned(), value);
+        }
+    };
+    let resources: Vec<&str> = locks.resources.iter().map(AsRef::as_ref).collect();
+    unless(locks.resources == usual.resources, "resources", resources.into());
+    unless(locks.groups == usual.groups, "groups", locks.groups.into());
+    let every = duration(locks.collect_us);
+    unless(locks.collect_us == usual.collect_us, "collect_every", every.into());
+    let rest = duration(locks.back_off_us);
+    unless(locks.back_off_us == usual.back_off_us, "back_off", rest.into());
+    let name = |client: u8| names.name(NodeId(names.servers + client)).to_string();
+    let scripts = locks.scripts.iter();
+    let scripts = scripts.map(|(client, script)| (name(*client), script.to_string().into()));
+    unless(locks.scripts.is_empty(), "scripts", Value::Object(scripts.collect()));
+}

@@ -1,0 +1,36 @@
+//! What links say of a lock lab alone.
+
+use super::LockConfig;
+use crate::registry::facts::Fact;
+
+impl LockConfig {
+    /// What differs from what is usual.
+    pub(crate) fn facts(&self, usual: &Self) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        if self.resources != usual.resources {
+            facts.push(Fact::Resources(self.resources.iter().map(ToString::to_string).collect()));
+        }
+        let scripts = self.scripts.iter();
+        facts.extend(scripts.map(|(client, script)| Fact::Script(*client, script.clone())));
+        let mut unless = |is_usual: bool, fact| facts.extend((!is_usual).then_some(fact));
+        unless(self.groups == usual.groups, Fact::Groups(self.groups));
+        unless(self.collect_us == usual.collect_us, Fact::CollectEvery(self.collect_us));
+        unless(self.back_off_us == usual.back_off_us, Fact::BackOff(self.back_off_us));
+        facts
+    }
+
+    /// Sets what a fact says. `false`: it says nothing of locks.
+    pub(crate) fn set_fact(&mut self, fact: Fact) -> bool {
+        match fact {
+            Fact::Resources(names) => {
+                self.resources = names.into_iter().map(Into::into).collect();
+            }
+            Fact::Script(client, script) => self.scripts.push((client, script)),
+            Fact::Groups(groups) => self.groups = groups,
+            Fact::CollectEvery(every_us) => self.collect_us = every_us,
+            Fact::BackOff(rest_us) => self.back_off_us = rest_us,
+            _ => return false,
+        }
+        true
+    }
+}

@@ -1,0 +1,83 @@
+//! How a lock table is carried by a cluster of the laboratory.
+
+use crate::lab::machine::carried::{Carried, LeaderTaskOf, PartyOf};
+use crate::lab::machine::{Answer, Ask, Command, LeaderTask, Machine, Own, Payload};
+use crate::labs::locks::protocol::party::Party;
+use crate::labs::locks::protocol::setting::Setting;
+use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::locks::protocol::{command, leader_task, note, payload};
+use crate::raft::Participant;
+use crate::raft::state_machine::OWN;
+use crate::sim::numbers::picked;
+
+impl Carried for LockTable {
+    const FIRST: u16 = OWN;
+
+    fn command(command: command::Command) -> Command {
+        Command::Lock(command)
+    }
+
+    fn own_command(command: &Command) -> Option<&command::Command> {
+        if let Command::Lock(command) = command { Some(command) } else { None }
+    }
+
+    fn answer(answer: command::Answer) -> Answer {
+        Answer::Lock(answer)
+    }
+
+    fn own_answer(answer: Answer) -> Option<command::Answer> {
+        if let Answer::Lock(answer) = answer { Some(answer) } else { None }
+    }
+
+    fn parcel(payload: payload::Payload) -> Payload {
+        Payload::Lock(payload)
+    }
+
+    fn own_parcel(payload: Payload) -> Option<payload::Payload> {
+        if let Payload::Lock(payload) = payload { Some(payload) } else { None }
+    }
+
+    fn own_ask(ask: Ask) -> Option<payload::Order> {
+        if let Ask::Lock(order) = ask { Some(order) } else { None }
+    }
+
+    fn note(note: note::Note) -> Own {
+        Own::Lock(note)
+    }
+
+    fn setting(leader_task: &leader_task::LeaderTask, setting: u16) -> Option<u64> {
+        Some(leader_task.features().get(picked(&Setting::ALL, setting)?))
+    }
+
+    fn completed(party: &Party) -> u64 {
+        let Some(client) = party.client() else { return 0 };
+        let record = client.record();
+        // Only the newest can still be pending: a client asks one thing at a time.
+        let pending = record.last().is_some_and(|last| last.completed_us.is_none());
+        (record.len() - usize::from(pending)) as u64
+    }
+}
+
+impl Machine {
+    /// The lock table, if it is one.
+    #[must_use]
+    pub fn locks(&self) -> Option<&LockTable> {
+        self.own()
+    }
+}
+
+impl LeaderTask {
+    /// The steward of a lock table, if it is one.
+    #[must_use]
+    pub fn locks(&self) -> Option<&leader_task::LeaderTask> {
+        self.own::<LeaderTaskOf<LockTable>>().map(|leader_task| &leader_task.0)
+    }
+}
+
+impl Participant<Machine> {
+    /// The party of the lock manager, if it is one.
+    #[must_use]
+    pub fn lock_party(&self) -> Option<&Party> {
+        self.own::<PartyOf<LockTable>>().map(|party| &party.0)
+    }
+}

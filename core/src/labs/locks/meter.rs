@@ -1,0 +1,60 @@
+//! What is measured of the lock manager: how long clients wait, and how many are turned away.
+
+use super::metrics::got;
+use crate::lab::machine::Own;
+use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
+use crate::lab::{Event, Note, What};
+use crate::labs::locks::protocol::client::record::Outcome;
+use crate::labs::locks::protocol::command::Cause;
+use crate::labs::locks::protocol::note::Note as LockNote;
+
+static WAIT: Metric =
+    Metric::duration("lock_wait", "Time from a client's asking for a lock to its having it.");
+static WAITERS: Metric = Metric::level("lock_waiters", "Requests that wait for a lock.");
+static GRANTS: Metric = Metric::rate("lock_grants", "Locks that were granted.");
+static ABORTS: Metric = Metric::count("transaction_aborts", "Transactions that were aborted.").by(
+    "cause",
+    &[
+        Cause::Deadlock.name(),
+        Cause::Died.name(),
+        Cause::Wounded.name(),
+        Cause::NoWait.name(),
+        Cause::WaitedTooLong.name(),
+    ],
+);
+
+/// Measures the lock manager.
+#[derive(Debug, Default)]
+pub(super) struct LockMeter {
+    /// What clients have done.
+    done: Ended,
+}
+
+impl Meter for LockMeter {
+    fn metrics(&self) -> Vec<&'static Metric> {
+        vec![&WAIT, &WAITERS, &GRANTS, &ABORTS]
+    }
+
+    fn see(&mut self, event: &Event, record: &mut Record) {
+        match &event.what {
+            What::Noted(Note::Own(Own::Lock(LockNote::Granted { .. }))) => record.count(&GRANTS, 0),
+            What::Noted(Note::Own(Own::Lock(LockNote::Aborted { cause, .. }))) => {
+                record.count(&ABORTS, *cause as usize);
+            }
+            _ => {}
+        }
+    }
+
+    fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
+        let clients = run.world.nodes().iter().filter_map(|node| node.process.lock_party());
+        let clients = clients.filter_map(|party| party.client()).enumerate();
+        for (nth, client) in clients {
+            let done = self.done.of(nth, client.record(), |one| one.outcome != Outcome::Pending);
+            done.filter_map(got).for_each(|(took_us, _)| record.took(&WAIT, took_us));
+        }
+        let tables = super::view::tables(&run.world);
+        let queues = tables.iter().flat_map(|(_, table)| table.locks());
+        let waiters = queues.map(|(_, lock)| u64::from(lock.queue_length())).sum();
+        record.set(&WAITERS, 0, waiters);
+    }
+}

@@ -1,0 +1,31 @@
+//! The lock laboratory: the same servers as in the Raft lab, which carry a lock table; clients that
+//! run scripts; a vault that the locks protect; and, where the table is split over two clusters, a
+//! collector.
+
+mod answers;
+pub mod checks;
+mod clients;
+pub mod config;
+mod faults;
+pub mod fields;
+mod history;
+mod json_codec;
+pub mod landmarks;
+mod link;
+mod machine;
+mod meter;
+pub mod metrics;
+mod monitor;
+pub mod operation_outcome;
+mod part;
+pub mod protocol;
+pub mod situation;
+pub mod stories;
+pub mod view;
+
+pub use config::LockConfig;
+pub(crate) use faults::FAULT_MODEL;
+pub use history::HISTORIES;
+pub(crate) use json_codec::JSON_CODEC;
+pub use part::{PART, SETUP};
+pub use view::{LocksView, locks_view};

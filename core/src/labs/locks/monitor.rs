@@ -1,0 +1,327 @@
+//! Shows the lock manager's monitor what has changed in a world of the laboratory.
+
+use super::view::{LocksView, locks_view};
+use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, Verdict};
+use crate::lab::LabView;
+use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::OwnView;
+use crate::lab::{Choice, LabMonitor, Names};
+use crate::labs::locks::checks::{Asker, Circumstances, Entry, Leader, LockMonitor, Look, Peace};
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::policy::{Policy, Victim};
+use crate::labs::locks::protocol::setting::Features;
+use crate::raft::Participant;
+use crate::raft::message::{Message, Reply};
+use crate::raft::participant::Timer;
+use crate::raft::server::Server;
+use crate::sim::monitor::Coming;
+use crate::sim::network::LinkSettings;
+use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule;
+use crate::sim::process::NodeId;
+use crate::sim::random::Probability;
+use crate::sim::world::{Node, Stepped, World};
+
+impl LabMonitor {
+    /// What watches the lock manager, if there is one.
+    #[must_use]
+    pub fn locks(&self) -> Option<&LockMonitor> {
+        self.own_as()
+    }
+}
+
+impl LabView {
+    /// The lock manager that the cluster carries, if it does.
+    #[must_use]
+    pub const fn locks(&self) -> Option<&LocksView> {
+        match &self.own {
+            Some(OwnView::Locks(locks)) => Some(locks),
+            Some(OwnView::System(system)) => Some(&system.locks),
+            _ => None,
+        }
+    }
+}
+
+impl OwnMonitor for LockMonitor {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn foresee(
+        &mut self,
+        coming: &Coming<'_, Participant<Machine>>,
+        world: &World<Participant<Machine>>,
+    ) {
+        let client = |node: NodeId| {
+            world.node(node).process.lock_party()?.client().filter(|_| world.node(node).runs())
+        };
+        match *coming {
+            Coming::Message(flight) => match &flight.message {
+                Message::Answer {
+                    request, reply: Reply::Applied(Answer::Lock(answer)), ..
+                } => {
+                    if let Some(client) = client(flight.id.to) {
+                        self.foresee_answer(
+                            (flight.id.to, client),
+                            flight.id.from,
+                            (*request, answer),
+                        );
+                    }
+                }
+                Message::Parcel(Payload::Lock(payload)) => {
+                    self.foresee_payload(
+                        (flight.id, flight.sent_by().step()),
+                        payload,
+                        world.into(),
+                    );
+                }
+                _ => {}
+            },
+            Coming::Choice(Choice::Operate { node, operation: Ask::Lock(Order::Stop) }) => {
+                if let Some(client) = client(*node) {
+                    self.foresee_stop(*node, client);
+                }
+            }
+            Coming::Choice(_) => {}
+        }
+    }
+
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+        if stepped.meddled {
+            self.survey(circumstances(world), world.now_us());
+        } else {
+            self.settle();
+        }
+        match stepped.node {
+            Some(node) => observe_node(self, node, world),
+            None => {
+                for node in 0..world.nodes().len() {
+                    observe_node(
+                        self,
+                        NodeId(u8::try_from(node).expect("at most 64 nodes")),
+                        world,
+                    );
+                }
+            }
+        }
+        if self.is_due(world.now_us()) {
+            self.look(|servers| leader_of(world, servers), &askers(world), world.into());
+        }
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        match check {
+            Check::Lock(check) => Self::verdict(self, check),
+            _ => Verdict::NotReached,
+        }
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        Self::failures(self).map(|(check, failure)| (Check::Lock(check), failure)).collect()
+    }
+
+    fn view(
+        &self,
+        world: &World<Participant<Machine>>,
+        names: Names,
+        view: &LabView,
+    ) -> Option<OwnView> {
+        locks_view(world, names, (&view.servers, &view.cuts), self).map(OwnView::Locks)
+    }
+}
+
+fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<Machine>>) {
+    let node = world.node(id);
+    if let Some(server) = node.process.server() {
+        observe_server(locks, (server, node.up), world);
+    }
+    let party = node.process.lock_party();
+    if let Some(vault) = party.and_then(|party| party.vault()) {
+        locks.observe_vault((id, vault), world.into());
+    } else if let Some(client) = party.and_then(|party| party.client()) {
+        let renews = || !node.runs() || world.timer(id, Timer::Renewal).is_some();
+        locks.observe_client((id, client), renews, world.into());
+    }
+}
+
+fn observe_server(
+    locks: &mut LockMonitor,
+    (server, up): (&Server<Machine>, bool),
+    world: &World<Participant<Machine>>,
+) {
+    let Some(table) = server.machine().locks() else { return };
+    if up && locks.is_as_before(server.id(), server.last_applied(), table) {
+        return;
+    }
+    let Some(leader_task) = server.leader_task().locks() else { return };
+    let entry = |index| {
+        let entry = server.log().entry(index)?;
+        let command = match entry.proposal.command().map(AsRef::as_ref) {
+            Some(Command::Lock(command)) => Some(command),
+            _ => None,
+        };
+        let (owner, request) = (entry.proposal.client.map(Into::into), entry.proposal.request);
+        Some(Entry { term: entry.term, owner, request, command })
+    };
+    locks.observe_server(&Look {
+        server: server.id(),
+        up,
+        leads: server.is_leader().then(|| server.current_term()),
+        applied: server.last_applied(),
+        last_index: server.log().last_index(),
+        table,
+        steward: leader_task,
+        entry: &entry,
+        now: Now::from(world),
+    });
+}
+
+/// What is switched on, and whether clocks are right. A setting is that of all servers.
+fn circumstances(world: &World<Participant<Machine>>) -> Circumstances {
+    let nodes = world.nodes();
+    let strays = nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
+    let leader_task = nodes.iter().find_map(|node| node.process.server()?.leader_task().locks());
+    let features = leader_task.map(|leader_task| leader_task.features());
+    let vault = nodes.iter().find_map(|node| node.process.lock_party()?.vault());
+    let ids = || (0..).map(NodeId).zip(nodes);
+    let reaches = |one, other| {
+        let there = world.node(other);
+        let links = one == other || world.link(one, other).up && world.link(other, one).up;
+        there.up && !there.paused && links
+    };
+    let is_able = |(id, node): (NodeId, &Node<Participant<Machine>>)| {
+        let members = node.process.server()?.configuration();
+        let reached = members.all_voters().iter().filter(|other| reaches(id, *other)).collect();
+        (reaches(id, id) && members.reached(reached)).then_some(id)
+    };
+    let able: NodeSet = ids().filter_map(is_able).collect();
+    let collects = |(id, node): (NodeId, &Node<Participant<Machine>>)| {
+        let collector = node.process.lock_party().and_then(|party| party.collector());
+        collector.is_some() && reaches(id, id) && able.iter().all(|server| reaches(id, server))
+    };
+    Circumstances {
+        fencing: vault.is_none_or(|vault| vault.fencing()),
+        features: features.copied().unwrap_or_default(),
+        follows_settings: !world.surroundings().rules.has(OldRule::SettingsUnheard),
+        has_vault: vault.is_some(),
+        strays,
+        able,
+        collects: ids().any(collects),
+        disks_destroyed: nodes
+            .iter()
+            .any(|node| node.process.server().is_some() && node.disk.destroyed() > 0),
+        ignores_age: features.is_some_and(|features| match features.policy {
+            Policy::Detect => features.victim != Victim::Youngest,
+            Policy::WaitDie | Policy::WoundWait => false,
+            Policy::NoWait | Policy::TimeOut => true,
+        }),
+        peace: features.and_then(|features| peace(world, features, able)),
+    }
+}
+
+/// Who leads the highest term of these servers. Nobody, if one that was removed may not know it,
+/// and sends clients to one that is down for ever.
+fn leader_of(world: &World<Participant<Machine>>, servers: NodeSet) -> Option<Leader> {
+    let running = servers.iter().map(|server| world.node(server)).filter(|node| node.up);
+    let leads = running.filter_map(|node| node.process.server()).filter(|one| one.is_leader());
+    let leader = leads.max_by_key(|server| server.current_term())?;
+    let up: NodeSet = servers.iter().filter(|server| world.node(*server).up).collect();
+    if up != servers && !up.minus(leader.configuration().members()).is_empty() {
+        return None;
+    }
+    let last_index = leader.log().last_index();
+    let (node, term, applied) = (leader.id(), leader.current_term(), leader.last_applied());
+    let has_backlog = leader.log().term_at(applied + 1).is_some_and(|of| of < term);
+    Some(Leader { node, term, last_index, applied, has_backlog })
+}
+
+fn askers(world: &World<Participant<Machine>>) -> Vec<Asker<'_>> {
+    let mut found = Vec::new();
+    for (node, one) in (0..).map(NodeId).zip(world.nodes()) {
+        if let Some(client) = one.process.lock_party().and_then(|party| party.client()) {
+            found.push(Asker { node, is_awake: one.up && !one.paused, client });
+        }
+    }
+    found
+}
+
+/// What can be promised while all is as it is now: everybody runs but perhaps clients and a
+/// minority of each table's servers, no link is cut, and nothing is lost. `able`: who reaches a
+/// majority.
+fn peace(world: &World<Participant<Machine>>, features: &Features, able: NodeSet) -> Option<Peace> {
+    let lease_us = features.lease_us;
+    let nodes = || (0..).map(NodeId).zip(world.nodes());
+    let client = |node: &'_ Node<Participant<Machine>>| {
+        node.process
+            .lock_party()
+            .and_then(|party| party.client())
+            .map(|client| client.settings().clone())
+    };
+    let runs = |node: &Node<Participant<Machine>>| node.up && !node.paused;
+    // A server that is no member may not know who leads, and send a client around for ever.
+    let is_member = |node: &Node<Participant<Machine>>| {
+        let server = node.process.server();
+        server.is_none_or(|server| server.configuration().members().contains(server.id()))
+    };
+    let is_absent = |node: &Node<Participant<Machine>>| !node.up && node.process.server().is_some();
+    let is_well = |(id, node): (NodeId, &Node<Participant<Machine>>)| match node.process.server() {
+        Some(_) => is_absent(node) || able.contains(id) && is_member(node),
+        None => runs(node) || client(node).is_some(),
+    };
+    if world.is_stream_held() || !nodes().all(is_well) {
+        return None;
+    }
+    // Clients and the collector may ask each of these in vain, before and after an election.
+    let absent = nodes().filter(|(_, node)| is_absent(node)).count() as u64;
+    let awake = || nodes().filter(|(_, node)| runs(node)).map(|(id, _)| id);
+    let pairs = awake().flat_map(|from| awake().map(move |to| (from, to)));
+    let links = pairs.filter(|(from, to)| from != to).map(|(from, to)| world.link(from, to));
+    let mut slowest_us = 0;
+    for link in links {
+        let LinkSettings { loss, reorder, delay_max_us, .. } = link.settings;
+        if !link.up || loss != Probability::NEVER || reorder != Probability::NEVER {
+            return None;
+        }
+        slowest_us = slowest_us.max(delay_max_us);
+    }
+    let server = nodes().find_map(|(_, node)| node.process.server())?;
+    let clients: Vec<_> = nodes().filter_map(|(_, node)| client(node)).collect();
+    let patience_us = clients.iter().map(|one| 2 * (1 + absent) * one.request_timeout_us).max()?;
+    // A write may have to wait for the one before it, and a call for those of the others.
+    let round_us = 2 * (slowest_us + 2 * world.surroundings().sync_max_us);
+    let answer_us = (2 * clients.len() as u64 + 6) * round_us + 2 * server.settings().heartbeat_us;
+    let flights = world.flights().filter(|flight| flight.held_us.is_none());
+    let arrived_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
+    let since_us = arrived_us.max(attended_us(world)?).max(world.connections_settle_us());
+    let collector = nodes().find_map(|(_, node)| node.process.lock_party()?.collector());
+    let gathered_us = collector.map_or(0, |collector| (6 + 2 * absent) * collector.every_us());
+    Some(Peace {
+        since_us,
+        round_us,
+        bound_us: lease_us + lease_us / 4 + patience_us + answer_us + gathered_us,
+        leases_last: absent == 0 && lease_us / 3 > 4 * round_us + server.settings().heartbeat_us,
+        detects: features.policy != Policy::TimeOut,
+    })
+}
+
+/// When all leaders will have looked at what is due by the settings of now, in microseconds; `None`
+/// if one of them may never do so.
+///
+/// Leases and waits end when a leader's timer runs out, or when it applies something. Where nobody
+/// calls any more, a timer that was set by a longer lease still has to run out, and one that
+/// somebody made run out early is not set again.
+fn attended_us(world: &World<Participant<Machine>>) -> Option<u64> {
+    let now_us = world.now_us();
+    let mut attended_us = now_us;
+    for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
+        let leader = node.process.server().filter(|server| server.is_leader());
+        let next_us = leader.and_then(|leader| leader.leader_task().locks()?.next_us());
+        let Some(next_us) = next_us else { continue };
+        let timer = world.timer(id, Timer::Duty)?;
+        if timer.due_us > node.clock.reaches_us(next_us, now_us) {
+            attended_us = attended_us.max(timer.due_us);
+        }
+    }
+    Some(attended_us)
+}

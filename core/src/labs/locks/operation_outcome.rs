@@ -1,0 +1,304 @@
+//! What became of a client's wishes: which locks its last transaction got, who was in its way, and
+//! why an attempt was aborted.
+//!
+//! The client's record says what it asked for, and when. Who held what at that time, the journal of
+//! the lock table tells: it is read backwards from the line in question, so that an answer costs as
+//! much after an hour as after a second.
+
+use super::view::{lockers, tables};
+use crate::lab::{Names, NodeName, Session};
+use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal};
+use crate::labs::locks::protocol::journal::{Happening, What};
+use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::locks::protocol::{Owner, Place, Token};
+use crate::sim::shared::SharedList;
+
+/// How many lines of a journal are read for an answer. Who has held a lock for longer is not named.
+const MAX_LINES: usize = 4_096;
+/// How many wishes are told of, the latest.
+const MAX_TURNS: usize = 12;
+
+/// What became of a wish, or of the whole attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Turn {
+    /// When, in microseconds.
+    pub at_us: u64,
+    /// What.
+    pub became: Became,
+}
+
+/// What can become of a wish.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Became {
+    /// It has the lock.
+    Granted {
+        /// Of what.
+        resource: String,
+        /// With which fencing token.
+        token: Token,
+    },
+    /// It was told to wait.
+    Queued {
+        /// For what.
+        resource: String,
+        /// Who held it then.
+        holders: Vec<NodeName>,
+    },
+    /// It was refused.
+    Refused {
+        /// What.
+        resource: String,
+        /// Why.
+        refusal: Refusal,
+    },
+    /// It waited for as long as it was ready to, in vain.
+    TimedOut {
+        /// For what.
+        resource: String,
+    },
+    /// The attempt was aborted.
+    Aborted {
+        /// Why.
+        cause: Cause,
+        /// Who waited for whom, or would have: for a deadlock, all round the circle.
+        waits: Vec<Wait>,
+    },
+}
+
+/// Somebody wants what somebody else holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Wait {
+    /// Who wants it.
+    pub client: NodeName,
+    /// What.
+    pub resource: String,
+    /// Who holds it.
+    pub holder: NodeName,
+}
+
+impl Session {
+    /// What became of what a client of the lock manager wanted in its last transaction, in order.
+    #[must_use]
+    pub fn lock_outcome(&self, client: NodeName) -> Vec<Turn> {
+        let (world, names) = (self.seen().world, self.names());
+        let tables: Vec<&LockTable> = tables(world).into_iter().map(|(_, table)| table).collect();
+        let Some((id, .., locker)) = lockers(world, names).find(|one| one.1 == client) else {
+            return Vec::new();
+        };
+        let record = locker.record();
+        let last = record.last().map(|one| one.transaction);
+        let places = (0..record.len()).rev().map_while(|place| record.get(place));
+        let own = places.take_while(|one| Some(one.transaction) == last);
+        let wishes = own.filter_map(|operated| Wish::of(Owner::from(id), operated, &tables, names));
+        let mut turns: Vec<Turn> = wishes.take(MAX_TURNS).flat_map(|wish| wish.turns()).collect();
+        turns.reverse();
+        turns
+    }
+}
+
+/// A lock that a client has asked for.
+struct Wish<'a> {
+    owner: Owner,
+    resource: &'a str,
+    request: u64,
+    operated: &'a Operated,
+    table: &'a LockTable,
+    names: Names,
+}
+
+impl<'a> Wish<'a> {
+    fn of(
+        owner: Owner,
+        operated: &'a Operated,
+        tables: &[&'a LockTable],
+        names: Names,
+    ) -> Option<Self> {
+        let Operation::Call { group, request, ask, .. } = &operated.operation else { return None };
+        let (Ask::Acquire { resource, .. } | Ask::Upgrade { resource, .. }) = ask else {
+            return None;
+        };
+        let table = *tables.get(usize::from(*group))?;
+        Some(Self { owner, resource, request: *request, operated, table, names })
+    }
+
+    /// What became of it, the latest first.
+    fn turns(&self) -> Vec<Turn> {
+        let resource = || self.resource.to_owned();
+        let became = match &self.operated.outcome {
+            Outcome::Answered(Answer::Granted { token, .. }) => {
+                Some(Became::Granted { resource: resource(), token: *token })
+            }
+            Outcome::Answered(Answer::Refused(refusal)) => {
+                Some(Became::Refused { resource: resource(), refusal: *refusal })
+            }
+            Outcome::Answered(Answer::TimedOut) => Some(Became::TimedOut { resource: resource() }),
+            Outcome::Answered(Answer::Aborted { transaction, attempt, cause }) => {
+                let waits = self.waits(*cause, (*transaction, *attempt));
+                Some(Became::Aborted { cause: *cause, waits })
+            }
+            _ => None,
+        };
+        let ended = became.zip(self.operated.completed_us);
+        let ended = ended.map(|(became, at_us)| Turn { at_us, became });
+        let queued = self.operated.queued_us.map(|at_us| {
+            let line = self.line(
+                |what| matches!(what, What::Queued { request, .. } if *request == self.request),
+            );
+            let holders = line.map_or_else(Vec::new, |line| self.holders(line));
+            Turn { at_us, became: Became::Queued { resource: resource(), holders } }
+        });
+        ended.into_iter().chain(queued).collect()
+    }
+
+    fn journal(&self) -> &'a SharedList<Happening> {
+        self.table.journal()
+    }
+
+    /// The last line that says this of the client.
+    fn line(&self, says: impl Fn(&What) -> bool) -> Option<usize> {
+        let lines = before(self.journal(), self.journal().len());
+        let mut own = lines.filter(|(_, line)| line.owner == self.owner && says(&line.what));
+        own.next().map(|(line, _)| line)
+    }
+
+    fn name(&self, owner: Owner) -> NodeName {
+        owner.node().map_or(NodeName::Vault, |node| self.names.name(node))
+    }
+
+    fn wait(&self, (from, place, to): (Owner, Place, Owner)) -> Wait {
+        let resource = self.table.resources()[usize::from(place)].to_string();
+        Wait { client: self.name(from), resource, holder: self.name(to) }
+    }
+
+    /// Who else held it before a line.
+    fn holders(&self, line: usize) -> Vec<NodeName> {
+        let Some(place) = self.table.place(self.resource) else { return Vec::new() };
+        let standing = Standing::before(self.journal(), line);
+        standing.holders(place).filter(|one| *one != self.owner).map(|one| self.name(one)).collect()
+    }
+
+    /// Who waited for whom when the attempt was aborted, as far as it was for that.
+    fn waits(&self, cause: Cause, aborted: (u64, u64)) -> Vec<Wait> {
+        let is_it = |what: &What| match what {
+            What::Aborted { transaction, attempt, .. } => (*transaction, *attempt) == aborted,
+            _ => false,
+        };
+        let (Some(line), Some(place)) = (self.line(is_it), self.table.place(self.resource)) else {
+            return Vec::new();
+        };
+        let standing = Standing::before(self.journal(), line);
+        match cause {
+            Cause::Deadlock => {
+                standing.circle(self.owner).into_iter().map(|wait| self.wait(wait)).collect()
+            }
+            // The older one's wish is carried out by the same entry of the log.
+            Cause::Wounded => {
+                let index = self.journal().get(line).map(|line| line.index);
+                let after = (line..self.journal().len()).map_while(|line| self.journal().get(line));
+                let mut same = after.take_while(|line| Some(line.index) == index);
+                let older = same.find_map(|line| match line.what {
+                    What::Granted { place, .. } | What::Queued { place, .. }
+                        if line.owner != self.owner =>
+                    {
+                        Some((line.owner, place, self.owner))
+                    }
+                    _ => None,
+                });
+                older.map(|wait| self.wait(wait)).into_iter().collect()
+            }
+            Cause::Died | Cause::NoWait | Cause::WaitedTooLong => {
+                let others = standing.holders(place).filter(|one| *one != self.owner);
+                others.map(|holder| self.wait((self.owner, place, holder))).collect()
+            }
+        }
+    }
+}
+
+/// The lines before one, the nearest first, as far as is looked.
+fn before(
+    journal: &SharedList<Happening>,
+    line: usize,
+) -> impl Iterator<Item = (usize, &Happening)> {
+    let lines = (0..line).rev().take(MAX_LINES);
+    lines.filter_map(|line| Some((line, journal.get(line)?)))
+}
+
+/// Who held what, and who waited for what, before a line of a journal.
+#[derive(Debug, Default)]
+struct Standing {
+    held: Vec<(Owner, Place)>,
+    /// The last to come is the first here.
+    awaited: Vec<(Owner, Place)>,
+}
+
+impl Standing {
+    /// Whatever was granted or awaited, and not let go of or given up after that.
+    fn before(journal: &SharedList<Happening>, line: usize) -> Self {
+        let mut standing = Self::default();
+        let (mut free, mut idle) = (Vec::new(), Vec::new());
+        for (_, line) in before(journal, line) {
+            match line.what {
+                What::Granted { place, .. } => {
+                    let lock = (line.owner, place);
+                    if !free.contains(&lock) && !standing.held.contains(&lock) {
+                        standing.held.push(lock);
+                    }
+                    idle.push(line.owner);
+                }
+                What::Released { place, .. } => {
+                    let lock = (line.owner, place);
+                    if !standing.held.contains(&lock) {
+                        free.push(lock);
+                    }
+                }
+                What::Queued { place, .. } if !idle.contains(&line.owner) => {
+                    standing.awaited.push((line.owner, place));
+                    idle.push(line.owner);
+                }
+                What::Withdrew { .. } => idle.push(line.owner),
+                _ => {}
+            }
+        }
+        standing
+    }
+
+    fn holders(&self, place: Place) -> impl Iterator<Item = Owner> {
+        self.held.iter().filter(move |(_, other)| *other == place).map(|(owner, _)| *owner)
+    }
+
+    /// For whom somebody waits: who holds what it wants, and whoever came before it for that.
+    fn ahead_of(&self, owner: Owner) -> Vec<(Owner, Place, Owner)> {
+        let Some(nth) = self.awaited.iter().position(|(other, _)| *other == owner) else {
+            return Vec::new();
+        };
+        let (_, place) = self.awaited[nth];
+        let earlier = self.awaited[nth + 1..].iter().filter(|(_, other)| *other == place);
+        let ahead = self.holders(place).chain(earlier.map(|(other, _)| *other));
+        ahead.filter(|other| *other != owner).map(|other| (owner, place, other)).collect()
+    }
+
+    /// A shortest way from somebody back to itself; nothing if it waited in no circle.
+    fn circle(&self, owner: Owner) -> Vec<(Owner, Place, Owner)> {
+        let mut ways: Vec<Vec<(Owner, Place, Owner)>> = vec![Vec::new()];
+        let mut seen = vec![owner];
+        while !ways.is_empty() {
+            let mut longer = Vec::new();
+            for way in ways {
+                let last = way.last().map_or(owner, |(.., to)| *to);
+                for wait in self.ahead_of(last) {
+                    let next = [way.clone(), vec![wait]].concat();
+                    if wait.2 == owner {
+                        return next;
+                    }
+                    if !seen.contains(&wait.2) {
+                        seen.push(wait.2);
+                        longer.push(next);
+                    }
+                }
+            }
+            ways = longer;
+        }
+        Vec::new()
+    }
+}

@@ -1,0 +1,213 @@
+//! What the lock lab adds to a cluster.
+
+use super::LockConfig;
+use super::answers::{answer, answer_in_run, check_answer, check_subject, named, topics};
+use super::config::MAX_LOCKERS;
+use super::fields::{command_words, payload_fields};
+use super::meter::LockMeter;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::Field;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::carried::{LeaderTaskOf, PartyOf};
+use crate::lab::machine::{Ask, Command, LeaderTask, Machine, Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Subject, Topic, Witness};
+use crate::lab::{Lab, Names};
+use crate::labs::locks::checks::{LockCheck, LockMonitor};
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::table::LockTable;
+use crate::raft::setting::Features;
+use crate::registry::OwnConfig;
+use crate::sim::network::LinkSettings;
+use crate::sim::process::NodeId;
+use crate::sim::time::MILLISECOND_US;
+
+/// The lock lab's part.
+#[derive(Debug)]
+pub struct LocksPart;
+
+/// How this lab runs.
+pub static PART: LocksPart = LocksPart;
+
+/// The lock lab's setup.
+#[derive(Debug)]
+pub struct LocksSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: LocksSetup = LocksSetup;
+
+impl LabConfig {
+    /// What a lock lab is where nothing else is said: three servers close to each other, with what
+    /// a cluster in production has switched on, and three clients. Never changes: links leave out
+    /// what is as here.
+    #[must_use]
+    pub fn of_locks() -> Self {
+        let features = Features {
+            pre_vote: true,
+            check_quorum: true,
+            blank_entry: true,
+            ..Features::default()
+        };
+        Self {
+            servers: 3,
+            clients: 3,
+            network: LinkSettings {
+                delay_min_us: 2 * MILLISECOND_US,
+                delay_max_us: 6 * MILLISECOND_US,
+                ..LinkSettings::default()
+            },
+            request_timeout_us: 300 * MILLISECOND_US,
+            features,
+            own: OwnConfig::Locks(LockConfig::default()),
+            ..Self::default()
+        }
+    }
+}
+
+fn own(config: &LabConfig) -> &LockConfig {
+    config.locks().expect("it is a lock lab")
+}
+
+impl Setup for LocksSetup {
+    fn lab(&self) -> Lab {
+        Lab::Locks
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_locks()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        let (servers, clients, collector) =
+            (config.servers, config.clients, own(config).groups > 1);
+        Names { servers, clients, vault: true, collector, ..Names::default() }
+    }
+
+    fn most_clients(&self) -> u8 {
+        MAX_LOCKERS
+    }
+
+    fn groups(&self, config: &LabConfig) -> u8 {
+        own(config).groups
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        if own(config).scripts.iter().any(|(_, script)| script.is_order()) {
+            return Err(ConfigProblem { field: "scripts", must: Must::BelongToLab });
+        }
+        own(config).check(config.servers, config.clients)
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        topics()
+    }
+
+    fn check_subject(
+        &self,
+        config: &LabConfig,
+        _: &str,
+        subject: Subject,
+        name: &str,
+    ) -> Result<(), Vec<String>> {
+        check_subject(config, subject, name)
+    }
+
+    fn check_answer(&self, config: &LabConfig, _: &str, answer: &str) -> Result<(), Vec<String>> {
+        check_answer(config, answer)
+    }
+
+    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
+        match ask {
+            Ask::Lock(Order::Run(script)) => !script.is_order(),
+            other => matches!(other, Ask::Lock(_)),
+        }
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        let AnySetting::Lock(setting) = setting else { return None };
+        Some(own(config).features.get(setting))
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (AnySetting::Lock(setting), Some(locks)) = (setting, config.locks_mut()) {
+            locks.features.set(setting, value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.iter().copied().map(AnyBug::Lock).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let (AnyBug::Lock(bug), Some(locks)) = (bug, config.locks_mut()) else {
+            return Err(Must::BelongToLab);
+        };
+        locks.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.locks_mut().into_iter().for_each(|locks| locks.bugs.sort_unstable());
+    }
+}
+
+impl Part for LocksPart {
+    fn lab(&self) -> Lab {
+        Lab::Locks
+    }
+
+    fn history_check(&self) -> Option<Check> {
+        Some(LockCheck::LockHistory.into())
+    }
+
+    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
+        let locks = own(config);
+        let leader_task = LeaderTaskOf::<LockTable>(locks.leader_task());
+        (Machine::Own(Box::new(locks.table(config, group))), LeaderTask::Own(Box::new(leader_task)))
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let parties = own(config).parties(config).into_iter();
+        parties.map(|party| Party::Own(Box::new(PartyOf::<LockTable>(party)))).collect()
+    }
+
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(LockMonitor::of(config.clusters())))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(LockMeter::default()))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        LockCheck::watched().map(Check::Lock).collect()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        answer_in_run(run, word, about)
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn command_words(&self, command: &Command, client: Option<NodeId>, names: Names) -> String {
+        match command {
+            Command::Lock(command) => command_words(command, client, names),
+            other => other.to_string(),
+        }
+    }
+
+    fn fields(&self, payload: &Payload, _: Names) -> Vec<Field> {
+        if let Payload::Lock(payload) = payload { payload_fields(payload) } else { Vec::new() }
+    }
+}

@@ -1,0 +1,48 @@
+//! Random weather in the Raft lab: what befalls every cluster, and nothing else.
+
+use crate::lab::faults::{BRANCHES, FaultModel, LabRun, Nemesis};
+use crate::lab::machine::Machine;
+use crate::raft::Participant;
+use crate::raft::server::{Role, Server};
+use crate::sim::process::NodeId;
+
+/// For how many requests a run goes on in which a server is lost, so that clients come past it.
+const REQUESTS: u64 = 4;
+
+/// The Raft lab's weather.
+pub(crate) struct RaftFaults;
+
+/// What random weather does in this lab.
+pub(crate) static FAULT_MODEL: RaftFaults = RaftFaults;
+
+impl FaultModel for RaftFaults {
+    /// A candidate, a leader that has something under way or nothing committed yet, and whoever
+    /// has a change of members or a snapshot that is new.
+    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+        node.server().is_some_and(|server: &Server<Machine>| {
+            let (log, leading) = (server.log(), server.leading());
+            let is_busy =
+                leading.transfer.is_some() || leading.target.is_some() || leading.reads.len() > 1;
+            let is_new = log.term_at(server.commit_index()) != Some(server.current_term());
+            matches!(server.role(), Role::Candidate { .. })
+                || server.is_leader() && (is_busy || is_new)
+                || log.configuration_index() > server.commit_index()
+                || log.base().index > 0 && log.base().index == log.last_index()
+        })
+    }
+
+    /// The leader, or another server.
+    fn dispensable(&self, nemesis: &mut Nemesis, run: &LabRun) -> Option<NodeId> {
+        let config = &nemesis.profile.config;
+        nemesis.profile.rests_us = nemesis
+            .profile
+            .rests_us
+            .max(2 * config.election_max_us + REQUESTS * config.request_timeout_us);
+        let any = NodeId(nemesis.rng.small(0, config.servers - 1));
+        nemesis.leader(run).filter(|_| nemesis.rng.once_in(2)).or(Some(any))
+    }
+
+    fn branches(&self) -> &'static [&'static str] {
+        &BRANCHES
+    }
+}

@@ -1,0 +1,134 @@
+//! What the clients of a key-value store saw, as a history that can be judged.
+
+use std::collections::BTreeSet;
+
+use crate::check::Assumption;
+use crate::check::linearizability::{Judge, Kv, Operation, Verdict, Violation};
+use crate::check::raft::RaftCheck;
+use crate::lab::Lab;
+use crate::lab::LabConfig;
+use crate::lab::cluster::clients::{merged_records, operations};
+use crate::lab::linearizability::{Charge, Histories, HistoryJudge, Judging, Seen};
+use crate::lab::view::{OperationView, OutcomeView};
+use crate::raft::store;
+
+/// Judges what was asked of a store.
+#[derive(Clone, Debug)]
+struct StoreJudge {
+    judge: Judge<Kv>,
+    /// How many entries stood in the servers' logs at the beginning: they come first in the history
+    /// that is judged.
+    preset: usize,
+}
+
+impl Judging for StoreJudge {
+    fn copied(&self) -> Box<dyn Judging> {
+        Box::new(self.clone())
+    }
+
+    fn work(&mut self, steps: u64) -> bool {
+        self.judge.work(steps)
+    }
+
+    fn verdict(&self) -> Option<Verdict> {
+        let verdict = self.judge.verdict()?;
+        let Verdict::NotLinearizable(violation) = verdict else { return Some(verdict.clone()) };
+        let named = |judged: &[usize]| {
+            judged.iter().filter_map(|place| place.checked_sub(self.preset)).collect()
+        };
+        Some(Verdict::NotLinearizable(Violation {
+            operations: named(&violation.operations),
+            unorderable: named(&violation.unorderable),
+            ..violation.clone()
+        }))
+    }
+}
+
+impl HistoryJudge {
+    /// A judge of these operations of a store, with at most `budget` steps for the verdict and as
+    /// many for what shows it.
+    ///
+    /// What stands in the servers' logs when the run begins may be committed in it: each such entry
+    /// is an open operation, called at the beginning.
+    #[must_use]
+    pub fn new(config: &LabConfig, operations: &[OperationView], budget: u64) -> Self {
+        Self(Some(Box::new(StoreJudge::new(config, operations.iter().map(observed), budget))))
+    }
+}
+
+impl StoreJudge {
+    fn new(
+        config: &LabConfig,
+        operations: impl Iterator<Item = Operation<Kv>>,
+        budget: u64,
+    ) -> Self {
+        let preset = config.preset_operations();
+        let begun = preset.iter().map(|action| Operation {
+            client: "log".into(),
+            action: action.clone().into(),
+            called: 0,
+            returned: None,
+            answer: None,
+        });
+        let history: Vec<Operation<Kv>> = begun.chain(operations).collect();
+        let judge = Judge::new(&history, budget);
+        Self { judge, preset: preset.len() }
+    }
+}
+
+/// An operation as its client saw it.
+fn observed(view: &OperationView) -> Operation<Kv> {
+    let (returned, answer) = match view.outcome {
+        OutcomeView::Ok => (view.completed_us, view.answer.clone()),
+        OutcomeView::Pending | OutcomeView::Unknown => (None, None),
+    };
+    let client = view.client.to_string().into();
+    let action = view.operation.clone().into();
+    Operation { client, action, called: view.invoked_us, returned, answer }
+}
+
+impl LabConfig {
+    /// What stands in the logs of the servers when the run begins. The same entry in several logs
+    /// counts once.
+    fn preset_operations(&self) -> Vec<store::Operation> {
+        let mut entries = BTreeSet::new();
+        for (_, preset) in &self.presets {
+            entries.extend((1_u64..).zip(preset.operations()));
+        }
+        entries.into_iter().map(|(_, (_, operation))| operation).collect()
+    }
+}
+
+/// The histories of the Raft lab.
+#[derive(Debug)]
+pub struct StoreHistories;
+
+/// What judges the histories of this lab.
+pub static HISTORIES: StoreHistories = StoreHistories;
+
+impl Histories for StoreHistories {
+    fn lab(&self) -> Lab {
+        Lab::Raft
+    }
+
+    fn judge(&self, seen: Seen<'_>, budget: u64) -> Box<dyn Judging> {
+        let operations = merged_records(seen.world, seen.config.names(), usize::MAX);
+        Box::new(StoreJudge::new(seen.config, operations.map(|view| observed(&view)), budget))
+    }
+
+    /// A command was carried out twice because there was no session, or a read was stale because a
+    /// lease could not be trusted: the checks on these know.
+    fn excuse(&self, seen: Seen<'_>) -> Option<Assumption> {
+        let explains = [RaftCheck::SessionExactness, RaftCheck::ReadFreshness];
+        let verdicts = explains.into_iter().map(|check| seen.monitor.verdict(check.into()));
+        verdicts.filter(|verdict| verdict.failure().is_some()).find_map(|it| it.assumption())
+    }
+
+    fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
+        let names = seen.config.names();
+        let operations = operations(seen.world, names, usize::MAX);
+        let of = |place: &usize| names.id(operations.get(*place)?.client);
+        let nodes = violation.unorderable.iter().filter_map(of).collect();
+        Charge { conviction: violation.clone(), nodes, explained: None }
+    }
+}

@@ -1,0 +1,78 @@
+//! What the Raft lab adds to a cluster: clients of its key-value store.
+
+use crate::check::Check;
+use crate::check::raft::RaftCheck;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::cluster::answers::{OF_SERVERS, OF_STORE, answer, answer_in_run, named};
+use crate::lab::machine::{Ask, Party};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Topic, Witness};
+use crate::lab::{Lab, Names};
+use crate::raft::client::Client;
+
+/// The Raft lab's part.
+#[derive(Debug)]
+pub struct RaftPart;
+
+/// How this lab runs.
+pub static PART: RaftPart = RaftPart;
+
+/// The Raft lab's setup.
+#[derive(Debug)]
+pub struct RaftSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: RaftSetup = RaftSetup;
+
+impl Setup for RaftSetup {
+    fn lab(&self) -> Lab {
+        Lab::Raft
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::default()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        Names { servers: config.servers, clients: config.clients, ..Names::default() }
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        OF_SERVERS.iter().chain(&OF_STORE).collect()
+    }
+
+    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
+        matches!(ask, Ask::Store(_))
+    }
+}
+
+impl Part for RaftPart {
+    fn lab(&self) -> Lab {
+        Lab::Raft
+    }
+
+    fn history_check(&self) -> Option<Check> {
+        Some(RaftCheck::LinearizableHistory.into())
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        answer_in_run(run, word, about)
+    }
+
+    fn reads_logs(&self, word: &str) -> bool {
+        matches!(word, "kept" | "copies")
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        (0..config.clients).map(|_| Party::Client(Client::new(config.client()))).collect()
+    }
+}

@@ -1,0 +1,81 @@
+//! The names and files of the stories in which one of Raft's planted bugs is detected.
+
+use crate::raft::bug::Bug;
+
+/// Returns the name of the story of a bug.
+pub(crate) const fn broken_name(bug: Bug) -> &'static str {
+    match bug {
+        Bug::VoteTwice => "bug-vote-twice",
+        Bug::VoteNotPersisted => "bug-vote-not-persisted",
+        Bug::VoteForStaleLog => "bug-vote-for-stale-log",
+        Bug::LeaderDropsEntries => "bug-leader-drops-entries",
+        Bug::NoConsistencyCheck => "bug-no-consistency-check",
+        Bug::CommitUnmatched => "bug-commit-unmatched",
+        Bug::CommitOldTerm => "bug-commit-old-term",
+        Bug::AnswerBeforeSync => "bug-answer-before-sync",
+        Bug::NoStepDown => "bug-no-step-down",
+        Bug::TruncateAlways => "bug-truncate-always",
+        Bug::ReadWithoutQuorum => "bug-read-without-quorum",
+        Bug::ReadBeforeCommit => "bug-read-before-commit",
+        Bug::LeaseAfterTransfer => "bug-lease-after-transfer",
+        Bug::VoteDespiteLeader => "bug-vote-despite-leader",
+        Bug::ChangeBeforeCommit => "bug-change-before-commit",
+        Bug::TwoChangesAtOnce => "bug-two-changes-at-once",
+        Bug::CountNewMajorityOnly => "bug-count-new-majority-only",
+        Bug::CountLearners => "bug-count-learners",
+        Bug::SnapshotForgetsSessions => "bug-snapshot-forgets-sessions",
+        Bug::SnapshotForgetsMembers => "bug-snapshot-forgets-members",
+        Bug::SnapshotDropsLog => "bug-snapshot-drops-log",
+        Bug::CommitGoesBack => "bug-commit-goes-back",
+        Bug::SilentToOldLeader => "bug-silent-to-old-leader",
+        Bug::CountWhenSent => "bug-count-when-sent",
+        Bug::HeartbeatsIgnored => "bug-heartbeats-ignored",
+        Bug::JointNotLeft => "bug-joint-not-left",
+        Bug::CommitNeedsEntries => "bug-commit-needs-entries",
+        Bug::OneReadWaits => "bug-one-read-waits",
+        Bug::PreVoteRaisesTerm => "bug-pre-vote-raises-term",
+        Bug::OneFollowerEnough => "bug-one-follower-enough",
+        Bug::TransferNeverEnds => "bug-transfer-never-ends",
+        Bug::NewcomerVotesAtOnce => "bug-newcomer-votes-at-once",
+        Bug::WaitsForAll => "bug-waits-for-all",
+    }
+}
+
+/// Returns the scenario file of the story of a bug.
+pub(crate) const fn broken_json(bug: Bug) -> &'static str {
+    match bug {
+        Bug::VoteTwice => include_str!("stories/bug-vote-twice.json"),
+        Bug::VoteNotPersisted => include_str!("stories/bug-vote-not-persisted.json"),
+        Bug::VoteForStaleLog => include_str!("stories/bug-vote-for-stale-log.json"),
+        Bug::LeaderDropsEntries => include_str!("stories/bug-leader-drops-entries.json"),
+        Bug::NoConsistencyCheck => include_str!("stories/bug-no-consistency-check.json"),
+        Bug::CommitUnmatched => include_str!("stories/bug-commit-unmatched.json"),
+        Bug::CommitOldTerm => include_str!("stories/bug-commit-old-term.json"),
+        Bug::AnswerBeforeSync => include_str!("stories/bug-answer-before-sync.json"),
+        Bug::NoStepDown => include_str!("stories/bug-no-step-down.json"),
+        Bug::TruncateAlways => include_str!("stories/bug-truncate-always.json"),
+        Bug::ReadWithoutQuorum => include_str!("stories/bug-read-without-quorum.json"),
+        Bug::ReadBeforeCommit => include_str!("stories/bug-read-before-commit.json"),
+        Bug::LeaseAfterTransfer => include_str!("stories/bug-lease-after-transfer.json"),
+        Bug::VoteDespiteLeader => include_str!("stories/bug-vote-despite-leader.json"),
+        Bug::ChangeBeforeCommit => include_str!("stories/bug-change-before-commit.json"),
+        Bug::TwoChangesAtOnce => include_str!("stories/bug-two-changes-at-once.json"),
+        Bug::CountNewMajorityOnly => include_str!("stories/bug-count-new-majority-only.json"),
+        Bug::CountLearners => include_str!("stories/bug-count-learners.json"),
+        Bug::SnapshotForgetsSessions => include_str!("stories/bug-snapshot-forgets-sessions.json"),
+        Bug::SnapshotForgetsMembers => include_str!("stories/bug-snapshot-forgets-members.json"),
+        Bug::SnapshotDropsLog => include_str!("stories/bug-snapshot-drops-log.json"),
+        Bug::CommitGoesBack => include_str!("stories/bug-commit-goes-back.json"),
+        Bug::SilentToOldLeader => include_str!("stories/bug-silent-to-old-leader.json"),
+        Bug::CountWhenSent => include_str!("stories/bug-count-when-sent.json"),
+        Bug::HeartbeatsIgnored => include_str!("stories/bug-heartbeats-ignored.json"),
+        Bug::JointNotLeft => include_str!("stories/bug-joint-not-left.json"),
+        Bug::CommitNeedsEntries => include_str!("stories/bug-commit-needs-entries.json"),
+        Bug::OneReadWaits => include_str!("stories/bug-one-read-waits.json"),
+        Bug::PreVoteRaisesTerm => include_str!("stories/bug-pre-vote-raises-term.json"),
+        Bug::OneFollowerEnough => include_str!("stories/bug-one-follower-enough.json"),
+        Bug::TransferNeverEnds => include_str!("stories/bug-transfer-never-ends.json"),
+        Bug::NewcomerVotesAtOnce => include_str!("stories/bug-newcomer-votes-at-once.json"),
+        Bug::WaitsForAll => include_str!("stories/bug-waits-for-all.json"),
+    }
+}

@@ -1,0 +1,161 @@
+//! The check `shipped_in_time`: the shop goes on while a minority of the machines is stopped.
+//!
+//! A *plain* order locks an item, asks its price, sells it and sends the message. It must be
+//! shipped or refused as sold out within [`DEADLINE_US`] of its start or of the last fault,
+//! whichever is later. The promise needs the default settings, and rests while
+//!
+//! - more than a minority of the machines is stopped, or any other node;
+//! - a machine is only partly cut off;
+//! - a client runs another kind of script, which may hold a lock for as long as it likes.
+
+use super::{ShopCheck, ShopMonitor};
+use crate::check::{Assumption, Now};
+use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::cache::protocol::processor::Processor;
+use crate::labs::locks::protocol::client::Client;
+use crate::labs::locks::protocol::mode::Mode;
+use crate::labs::locks::protocol::script::{Errand, Script, Step};
+use crate::labs::system::protocol::order::OrderId;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::shared_map::SharedMap;
+use crate::sim::time::SECOND_US;
+use crate::sim::world::World;
+
+/// The time within which an order is shipped.
+pub const DEADLINE_US: u64 = 5 * SECOND_US;
+/// The most sold orders that may wait ahead of an order for the deadline to apply to it.
+pub(super) const MAX_BACKLOG: usize = 8;
+
+const CHECK: ShopCheck = ShopCheck::ShippedInTime;
+
+/// The orders that have a deadline, and the conditions of the promise.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Deadlines {
+    /// The plain orders that are not shipped yet, each with the time of its start.
+    open: SharedMap<OrderId, u64>,
+    /// The machines that are crashed, paused or cut off from all nodes.
+    stopped: NodeSet,
+    /// Whether more has failed than the promise allows.
+    is_suspended: bool,
+    /// The clients that do other work than plain orders.
+    busy: NodeSet,
+    /// The time of the last fault, or the end of other work.
+    since_us: u64,
+    /// No deadline lies before this time.
+    next_us: u64,
+    /// Whether an order with a deadline was shipped.
+    pub(super) was_met: bool,
+}
+
+impl Deadlines {
+    const fn applies(&self) -> bool {
+        !self.is_suspended && self.busy.is_empty()
+    }
+
+    pub(super) fn begin(&mut self, order: OrderId, began_us: u64) {
+        self.open.insert(order, began_us);
+    }
+
+    /// Takes away the deadline of `order`.
+    pub(super) fn release(&mut self, order: OrderId) {
+        self.open.remove(&order);
+    }
+
+    pub(super) fn ship(&mut self, order: OrderId) {
+        self.was_met |= self.open.contains_key(&order) && self.applies();
+        self.release(order);
+    }
+}
+
+/// Tells whether `script` is a plain order.
+pub(super) fn is_plain(script: &Script) -> bool {
+    matches!(
+        script.steps(),
+        [
+            Step::Lock { resource, mode: Mode::Exclusive, within_us: None },
+            Step::Ask(Errand::Price(_)),
+            Step::Sell { .. },
+            Step::Ask(Errand::Send),
+        ] if script.item() == Some(resource)
+    )
+}
+
+impl ShopMonitor {
+    /// Records which nodes have failed after an intervention. The first `machines` are machines.
+    pub fn survey_faults<P: Process>(&mut self, world: &World<P>, machines: u8) {
+        let all = NodeSet::first(u8::try_from(world.nodes().len()).expect("there are few nodes"));
+        let links_up = |node: NodeId, among: NodeSet| {
+            let others = among.without(node).iter();
+            others.flat_map(move |other| [world.link(node, other).up, world.link(other, node).up])
+        };
+        let is_stopped =
+            |node: &NodeId| !world.node(*node).runs() || links_up(*node, all).all(|up| !up);
+        let stopped: NodeSet = NodeSet::first(machines).iter().filter(is_stopped).collect();
+        let rest = all.minus(stopped);
+        let is_well = |node: NodeId| world.node(node).runs() && links_up(node, rest).all(|up| up);
+        let is_suspended = 2 * stopped.len() >= machines.into()
+            || !rest.iter().all(is_well)
+            || world.flights().any(|flight| flight.held_us.is_some());
+        // A delayed message is a fault until it arrives.
+        let delayed = world.flights().filter(|flight| flight.is_meddled_with());
+        let since_us = delayed.map(|flight| flight.due_us).fold(world.now_us(), u64::max);
+        (self.deadlines.stopped, self.deadlines.is_suspended) = (stopped, is_suspended);
+        self.deadlines.since_us = since_us;
+        if is_suspended {
+            self.findings.void(CHECK, Assumption::TooManyFaults);
+        }
+    }
+
+    /// Records whether the worker or shop on `node` does other work than plain orders.
+    pub fn observe_work(
+        &mut self,
+        node: NodeId,
+        client: &Client,
+        processor: &Processor,
+        now_us: u64,
+    ) {
+        let runs_other = client.current().is_some_and(|current| !is_plain(current.script()));
+        let deadlines = &mut self.deadlines;
+        if runs_other || processor.waiting().nth(MAX_BACKLOG).is_some() {
+            deadlines.busy = deadlines.busy.with(node);
+            self.findings.void(CHECK, Assumption::OtherWork);
+        } else if deadlines.busy.contains(node) {
+            deadlines.busy = deadlines.busy.without(node);
+            deadlines.since_us = deadlines.since_us.max(now_us);
+        }
+    }
+
+    /// Fails the check for each order whose deadline has passed.
+    pub fn observe_deadlines(&mut self, queue: &BrokerMonitor, now: Now) {
+        let now_us = now.moment.time_us;
+        if now_us <= self.deadlines.next_us || !self.deadlines.applies() {
+            return;
+        }
+        self.deadlines.next_us = now_us + DEADLINE_US;
+        for (&order, began_us) in self.deadlines.open.clone().iter() {
+            let due_us = self.deadlines.since_us.max(*began_us) + DEADLINE_US;
+            if now_us <= due_us {
+                self.deadlines.next_us = self.deadlines.next_us.min(due_us);
+                continue;
+            }
+            let missing = self.missing[CHECK as usize].or_else(|| self.excuse(order, queue));
+            self.findings.fail_unless(missing, CHECK, vec![self.node_of(order)], (None, None), now);
+            self.deadlines.release(order);
+        }
+    }
+
+    /// Returns the reason for which the queue cannot deliver the message of `order`, if any.
+    fn excuse(&self, order: OrderId, queue: &BrokerMonitor) -> Option<Assumption> {
+        let mut messages = queue.undone().map(|(_, message)| message);
+        let message =
+            messages.find(|it| OrderId::of_message(&it.content.draft.body) == Some(order));
+        match message {
+            // Several faults have met: every broker that has stored the message is stopped.
+            Some(message) => (message.is_promised
+                && message.disks.minus(self.deadlines.stopped).is_empty())
+            .then_some(Assumption::TooManyFaults),
+            None => (queue.totals().dead > 0).then_some(Assumption::DeadLetter),
+        }
+    }
+}

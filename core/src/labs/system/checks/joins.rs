@@ -1,0 +1,63 @@
+//! The checks of the parts that join two layers: the till, and the store's handling of reports.
+//!
+//! No layer's own checks see these parts fail. To the lock manager a stuck errand is long work, and
+//! to the queue a broker that stays out was removed by a person.
+
+use super::{ShopCheck, ShopMonitor};
+use crate::check::Now;
+use crate::labs::locks::protocol::client::transaction::Phase;
+use crate::labs::locks::protocol::script::{Errand, Step};
+use crate::labs::system::protocol::report::Report;
+use crate::labs::system::protocol::till::Neighbours;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The reasons for which brokers may be outside the ring.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Removals {
+    /// The brokers that were outside at the start, or that a person has removed.
+    by_hand: NodeSet,
+    /// The highest term of a report that counted.
+    term: u64,
+    /// The brokers that the report of this step takes for failed.
+    reported: Option<NodeSet>,
+}
+
+impl ShopMonitor {
+    /// Checks that a shop whose script waits for an errand has a request under way for it.
+    pub fn observe_errand(&mut self, shop: NodeId, neighbours: Neighbours<'_>, now: Now) {
+        let Neighbours { client, processor, producer } = neighbours;
+        let working = client.current().filter(|current| *current.phase() == Phase::Working);
+        let is_stuck = match working.and_then(|current| current.step()) {
+            Some(Step::Ask(Errand::Price(_))) => !processor.is_busy(),
+            Some(Step::Ask(Errand::Send)) => producer.pending().is_none(),
+            _ => false,
+        };
+        if is_stuck {
+            self.fail(ShopCheck::ErrandUnderWay, vec![shop], now);
+        }
+    }
+
+    /// Records that a person is about to put `broker` outside the ring.
+    pub fn foresee_removal(&mut self, broker: NodeId) {
+        self.removals.by_hand = self.removals.by_hand.with(broker);
+    }
+
+    /// Records a report that the store is about to handle while reports count.
+    pub fn foresee_report(&mut self, report: Report) {
+        if report.term >= self.removals.term {
+            (self.removals.term, self.removals.reported) = (report.term, Some(report.failed));
+        }
+    }
+
+    /// Checks that after a report the keeper excludes no broker that the report trusts.
+    pub fn observe_ring(&mut self, store: NodeId, excluded: NodeSet, now: Now) {
+        // A broker that is back in the ring is no longer out by a person's order.
+        self.removals.by_hand = self.removals.by_hand.intersection(excluded);
+        let Some(failed) = self.removals.reported.take() else { return };
+        let forgotten = excluded.minus(failed).minus(self.removals.by_hand);
+        if !forgotten.is_empty() {
+            self.fail(ShopCheck::RingRestored, forgotten.with(store).iter().collect(), now);
+        }
+    }
+}

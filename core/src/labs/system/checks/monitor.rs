@@ -1,0 +1,257 @@
+//! Watches the shop: it reads what is new in each record, and keeps what became of each order.
+
+use super::ShopCheck;
+use super::deadline::{Deadlines, MAX_BACKLOG};
+use super::joins::Removals;
+use super::orders::Counter;
+use super::prices::Prices;
+use crate::check::findings::Findings;
+use crate::check::{Assumption, Failure, Now, Verdict};
+use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
+use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
+use crate::labs::cache::protocol::address::{Line, Word};
+use crate::labs::cache::protocol::processor::Processor;
+use crate::labs::locks::protocol::payload;
+use crate::labs::locks::protocol::vault::Vault;
+use crate::labs::system::protocol::order::OrderId;
+use crate::labs::system::protocol::post::Post;
+use crate::labs::system::protocol::till::Till;
+use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
+use crate::sim::shared_map::{SharedMap, SharedSet};
+
+/// What has become of an order outside its shop.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OrderOutcome {
+    /// How many writes the vault has accepted for it.
+    pub sales: u32,
+    /// How many parcels the post has shipped for it.
+    pub parcels: u32,
+}
+
+/// What is known of an item.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Item {
+    pieces: u32,
+    sold: u32,
+    /// The highest count that the vault can have had: sales, on top of what scripts have written.
+    pub(super) highest_count: u64,
+    prices: Prices,
+}
+
+/// Watches the shop.
+#[derive(Clone, Debug, Default)]
+pub struct ShopMonitor {
+    /// The number of the node before that of the first shop.
+    before_shops: u8,
+    pub(super) items: Vec<Item>,
+    outcomes: SharedMap<OrderId, OrderOutcome>,
+    /// Orders that are sold and not shipped, and since when, in microseconds.
+    owed: SharedMap<OrderId, u64>,
+    /// How much was read of the vault's record, of the post's, and of each till's quotes.
+    accesses: usize,
+    parcels: usize,
+    quotes: Vec<usize>,
+    pub(super) counters: Vec<Counter>,
+    pub(super) deadlines: Deadlines,
+    pub(super) removals: Removals,
+    /// By check: the first thing that it rests on and that was taken away.
+    pub(super) missing: [Option<Assumption>; ShopCheck::ALL.len()],
+    /// When the stretch of calm began that is judged next, and when it ends, in microseconds.
+    fault_free_since_us: u64,
+    fault_free_due_us: Option<u64>,
+    was_fault_free: bool,
+    pub(super) findings: Findings<ShopCheck>,
+}
+
+impl ShopMonitor {
+    /// Watches so many shops from a node on, which have so many pieces of each item.
+    #[must_use]
+    pub fn new(first: NodeId, shops: u8, pieces: impl Iterator<Item = u32>) -> Self {
+        let items = pieces.map(|pieces| Item { pieces, ..Item::default() }).collect();
+        let (quotes, counters) = (vec![0; shops.into()], vec![Counter::default(); shops.into()]);
+        Self { before_shops: first.0 - 1, items, quotes, counters, ..Self::default() }
+    }
+
+    /// What a check says of the run so far.
+    #[must_use]
+    pub fn verdict(&self, check: ShopCheck) -> Verdict {
+        let is_reached = match check {
+            ShopCheck::SoldIsShipped => self.was_fault_free,
+            ShopCheck::ShippedInTime => self.deadlines.was_met,
+            _ => true,
+        };
+        self.findings.verdict(check, is_reached)
+    }
+
+    /// The checks that failed, each with its first failure.
+    pub fn failures(&self) -> impl Iterator<Item = (ShopCheck, &Failure)> {
+        self.findings.failures()
+    }
+
+    /// What has become of an order.
+    #[must_use]
+    pub fn order_outcome(&self, order: OrderId) -> OrderOutcome {
+        self.outcomes.get(&order).copied().unwrap_or_default()
+    }
+
+    /// Of each item: how many pieces there were, how many are sold, and what it costs now.
+    pub fn stock(&self) -> impl Iterator<Item = (u32, u32, Word)> {
+        self.items.iter().map(|item| (item.pieces, item.sold, item.prices.now))
+    }
+
+    /// Something was taken away that a check rests on.
+    pub fn lacks(&mut self, check: ShopCheck, assumption: Assumption) {
+        self.missing[check as usize].get_or_insert(assumption);
+        self.findings.void(check, assumption);
+    }
+
+    /// Returns the place of `shop` among the shops.
+    pub(super) fn place_of(&self, shop: NodeId) -> usize {
+        usize::from(shop.0 - self.before_shops - 1)
+    }
+
+    /// Returns the node of the shop that has taken `order`.
+    pub(super) const fn node_of(&self, order: OrderId) -> NodeId {
+        NodeId(self.before_shops + order.shop)
+    }
+
+    pub(super) fn fail(&mut self, check: ShopCheck, nodes: Vec<NodeId>, now: Now) {
+        self.findings.fail_unless(self.missing[check as usize], check, nodes, (None, None), now);
+    }
+
+    /// Looks at the sales that are new.
+    pub fn observe_vault(&mut self, store: NodeId, vault: &Vault, now: Now) {
+        for accessed in unread(vault.record(), &mut self.accesses) {
+            let (access, payload::Verdict::Wrote) = (&accessed.access, accessed.verdict) else {
+                continue;
+            };
+            let place = vault.shelves().position(|(name, _)| *name == access.resource);
+            let place = place.expect("the vault writes only what it has");
+            let count = &mut self.items[place].highest_count;
+            let Some((sale, shop)) = access.sale.zip(accessed.owner.node()) else {
+                *count = access.writes.unwrap_or(0).max(*count);
+                continue;
+            };
+            *count = count.saturating_add(1);
+            let order = OrderId { shop: shop.0 - self.before_shops, number: sale.order };
+            let before = self.order_outcome(order);
+            self.outcomes.insert(order, OrderOutcome { sales: before.sales + 1, ..before });
+            if before.sales > 0 {
+                self.fail(ShopCheck::SoldOnce, vec![shop, store], now);
+            } else if before.parcels == 0 {
+                if self.owed.len() > MAX_BACKLOG {
+                    self.deadlines.release(order);
+                    self.findings.void(ShopCheck::ShippedInTime, Assumption::OtherWork);
+                }
+                self.owed.insert(order, accessed.at_us);
+            }
+            let item = &mut self.items[place];
+            item.sold += 1;
+            if item.sold > item.pieces {
+                self.fail(ShopCheck::StockKept, vec![shop, store], now);
+            }
+        }
+    }
+
+    /// Looks at the parcels that are new.
+    pub fn observe_post(&mut self, node: NodeId, post: &Post, now: Now) {
+        for order in unread(post.parcels(), &mut self.parcels) {
+            let before = self.order_outcome(*order);
+            self.outcomes.insert(*order, OrderOutcome { parcels: before.parcels + 1, ..before });
+            self.owed.remove(order);
+            self.deadlines.ship(*order);
+            if before.sales == 0 {
+                self.fail(ShopCheck::ShippedWasSold, vec![node], now);
+            }
+            if before.parcels > 0 {
+                self.fail(ShopCheck::ShippedOnce, vec![node], now);
+            }
+        }
+    }
+
+    /// Looks at what stands in the lines now.
+    pub fn observe_prices(&mut self, cache: &CacheMonitor, now_us: u64) {
+        for (line, item) in (0..).map(Line).zip(&mut self.items) {
+            item.prices.observe(cache.latest(line).get(0), now_us);
+        }
+    }
+
+    /// Looks at the prices that the till of a shop has given since the last look.
+    pub fn observe_till(
+        &mut self,
+        shop: NodeId,
+        (till, processor): (&Till, &Processor),
+        cache: &CacheMonitor,
+        now: Now,
+    ) {
+        let place = self.place_of(shop);
+        for quote in unread(till.quotes(), &mut self.quotes[place]) {
+            if let Some(assumption) = cache.verdict(CacheCheck::DataValue).assumption() {
+                self.lacks(ShopCheck::PriceWasTrue, assumption);
+            }
+            if !self.items[quote.line.index()].prices.had(*quote, processor) {
+                self.fail(ShopCheck::PriceWasTrue, vec![shop], now);
+            }
+        }
+    }
+
+    /// Follows the calms of the queue, and judges each stretch of one when it is over.
+    pub fn observe_fault_free<'a>(
+        &mut self,
+        queue: &BrokerMonitor,
+        till: impl Fn(NodeId) -> &'a Till,
+        now: Now,
+    ) {
+        if queue.fault_free_due_us() == self.fault_free_due_us {
+            return;
+        }
+        if self.fault_free_due_us.is_some_and(|due_us| due_us <= now.moment.time_us) {
+            self.judge_fault_free(queue, till, now);
+        }
+        (self.fault_free_since_us, self.fault_free_due_us) =
+            (now.moment.time_us, queue.fault_free_due_us());
+    }
+
+    /// Looks for orders that were sold before the calm, and that nobody is going to ship. One that
+    /// waits in the queue is left to the queue's own checks: it may be behind many others.
+    fn judge_fault_free<'a>(
+        &mut self,
+        queue: &BrokerMonitor,
+        till: impl Fn(NodeId) -> &'a Till,
+        now: Now,
+    ) {
+        self.was_fault_free = true;
+        let mut waiting = SharedSet::default();
+        for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
+            waiting.insert(OrderId::of_message(&message.content.draft.body));
+        }
+        let check = ShopCheck::SoldIsShipped;
+        let of_queue = self.missing[check as usize]
+            .or_else(|| queue.verdict(BrokerCheck::Kept).assumption())
+            .or((queue.totals().dead > 0).then_some(Assumption::DeadLetter));
+        for (id, sold_us) in self.owed.clone().iter() {
+            if *sold_us > self.fault_free_since_us || waiting.contains(&Some(*id)) {
+                continue;
+            }
+            let shop = self.node_of(*id);
+            let order = till(shop).orders().find(|order| order.id == *id);
+            let order = order.expect("a till has each order of its shop");
+            let missing = match order.sent_us {
+                Some(sent_us) if sent_us <= self.fault_free_since_us => of_queue,
+                None if order.end.is_some() => Some(Assumption::OrderAbandoned),
+                _ => continue,
+            };
+            self.findings.fail_unless(missing, check, vec![shop], (None, None), now);
+            self.owed.remove(id);
+        }
+    }
+}
+
+/// What a record has past the entries that were read, which count as read from now on.
+pub(super) fn unread<'a, T: Clone>(
+    record: &'a SharedList<T>,
+    read: &mut usize,
+) -> impl Iterator<Item = &'a T> + use<'a, T> {
+    (std::mem::replace(read, record.len())..record.len()).filter_map(|place| record.get(place))
+}

@@ -1,0 +1,46 @@
+//! What an item has cost, and when.
+
+use crate::labs::cache::protocol::address::{Address, Word};
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::cache::protocol::processor::Processor;
+use crate::labs::system::protocol::till::Quote;
+use crate::sim::shared::SharedList;
+
+/// What stood in the line of an item after each step.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Prices {
+    pub(super) now: Word,
+    /// Earlier prices, each with the time until which it stood, in microseconds.
+    before: SharedList<(Word, u64)>,
+}
+
+impl Prices {
+    pub(super) fn observe(&mut self, price: Word, now_us: u64) {
+        if price != self.now {
+            self.before.push((std::mem::replace(&mut self.now, price), now_us));
+        }
+    }
+
+    /// Whether a price stood in the line at some time since its order began. `processor` is that of
+    /// its shop, which may write a price, read it and write another within one step.
+    pub(super) fn had(&self, quote: Quote, processor: &Processor) -> bool {
+        let Quote { line, price, since_us } = quote;
+        let mut earlier =
+            newest_first(&self.before).take_while(|(_, until_us)| *until_us >= since_us);
+        let done = newest_first(processor.record()).filter(|one| one.completed_us.is_some());
+        let mut own = done.take_while(|one| one.completed_us >= Some(since_us));
+        let writes_it = |operation| match operation {
+            Operation::Write(to, word) | Operation::CompareAndSwap(to, _, word) => {
+                (to, word) == (Address { line, word: 0 }, price)
+            }
+            _ => false,
+        };
+        self.now == price
+            || earlier.any(|(word, _)| *word == price)
+            || own.any(|one| writes_it(one.operation))
+    }
+}
+
+fn newest_first<T: Clone>(list: &SharedList<T>) -> impl Iterator<Item = &T> {
+    (0..list.len()).rev().filter_map(|place| list.get(place))
+}

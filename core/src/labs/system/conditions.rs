@@ -1,0 +1,43 @@
+//! The conditions of the promise that an order is shipped in time, as far as the configuration and
+//! the choices tell them.
+
+use super::config::{own, own_mut};
+use crate::check::Assumption;
+use crate::lab::Choice;
+use crate::lab::LabConfig;
+use crate::lab::machine::Ask;
+use crate::labs::locks::protocol::payload::Order;
+
+/// Tells whether `config` has the default settings. Size, goods, work and bugs may be any.
+pub(super) fn has_default_settings(config: &LabConfig) -> bool {
+    let (given, load_us, rules) = (own(config), config.load_us, config.rules);
+    let mut default =
+        LabConfig { load_us, rules, bugs: config.bugs.clone(), ..LabConfig::of_system() };
+    default.resize_system(given.size());
+    let system = own_mut(&mut default);
+    (system.items, system.bugs) = (given.items, given.bugs.clone());
+    system.locks.resources.clone_from(&given.locks.resources);
+    system.locks.scripts.clone_from(&given.locks.scripts);
+    system.locks.bugs.clone_from(&given.locks.bugs);
+    (system.cache.lines, system.cache.words) = (given.cache.lines, given.cache.words);
+    system.cache.bugs.clone_from(&given.cache.bugs);
+    system.queue.bugs.clone_from(&given.queue.bugs);
+    // By default no order depends on the detectors.
+    system.detectors = given.detectors.clone();
+    default == *config
+}
+
+/// Returns the assumption that `choice` takes away for the rest of the run, if any.
+pub(super) const fn taken_by(choice: &Choice) -> Option<Assumption> {
+    match choice {
+        Choice::Set { .. } | Choice::Network(_) | Choice::Link { .. } | Choice::Instruct { .. } => {
+            Some(Assumption::SettingsChanged)
+        }
+        Choice::ClockRate { .. } | Choice::ClockJump { .. } => Some(Assumption::ClocksStray),
+        Choice::DestroyDisk(_) => Some(Assumption::DisksDestroyed),
+        Choice::Operate { operation: Ask::Broker(_) | Ask::Lock(Order::Stop), .. } => {
+            Some(Assumption::OtherWork)
+        }
+        _ => None,
+    }
+}

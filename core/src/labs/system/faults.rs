@@ -1,0 +1,376 @@
+//! Weather for the whole system, made of the weather of its layers.
+//!
+//! Each layer draws a climate as in its own lab, and is set as that says. One of them *leads*: its
+//! network, its disks and its faults are those of the run, and what only happens in the other
+//! layers comes more seldom. Where a layer's bug is planted, that layer leads.
+
+use super::LAYERS;
+use super::config::{MAX_LINES, Size, own, own_mut};
+use crate::check::MAX_DRIFT_PPM;
+use crate::lab::LabConfig;
+use crate::lab::faults::{
+    Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
+};
+use crate::lab::machine::{Own, Payload};
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::{Choice, Lab, Node};
+use crate::labs::brokers::protocol::setting::Sync;
+use crate::labs::cache::protocol::address::{Address, Line};
+use crate::labs::cache::protocol::note::Note as CacheNote;
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::detectors::protocol::opinion::Detector;
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::system::protocol::note::Note;
+use crate::labs::system::protocol::rules::{Bug, Features, Setting};
+use crate::registry::OwnConfig;
+use crate::sim::bounds::Bounds;
+use crate::sim::process::NodeId;
+use crate::sim::time::MILLISECOND_US;
+
+/// How many numbers each layer has for faults of its own. The shop's follow those of all layers.
+const EACH: u8 = 8;
+/// A shop is given an order.
+const ORDER: u8 = 4 * EACH;
+/// A machine changes a price.
+const PRICE: u8 = ORDER + 1;
+/// A shop sleeps past its lease.
+const SLEEP: u8 = ORDER + 2;
+/// A shop crashes, and comes back.
+const CRASH_SHOP: u8 = ORDER + 3;
+/// The post crashes, and comes back.
+const CRASH_POST: u8 = ORDER + 4;
+/// The store crashes, and comes back.
+const CRASH_STORE: u8 = ORDER + 5;
+/// A machine crashes, pauses or is cut off, for long enough that the others go on without it.
+const STOP_MACHINE: u8 = ORDER + 6;
+
+/// The branches of the shop that are counted. Those of a layer are counted in its own lab.
+const BRANCHES: [&str; 9] = [
+    "home_moved",
+    "message:report",
+    "order_began",
+    "order_ended:given_up",
+    "order_ended:sent",
+    "order_ended:sold_out",
+    "order_known",
+    "order_priced",
+    "order_shipped",
+];
+
+/// This lab's weather.
+pub(crate) struct SystemFaults;
+
+/// What random weather does in this lab.
+pub(crate) static FAULT_MODEL: SystemFaults = SystemFaults;
+
+/// The weather of the layer whose fault this is, unless it is the shop's.
+fn layer_of(fault: u8) -> Option<&'static dyn FaultModel> {
+    LAYERS.get(usize::from(fault / EACH)).map(|lab| lab.fault_model())
+}
+
+impl FaultModel for SystemFaults {
+    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+        let mut profile = draw(rng, demand);
+        add_shop(&mut profile, rng, demand);
+        let by_default = rng.apart(Apart::DefaultSettings).once_in(8);
+        if by_default && demand.bug.is_none() {
+            use_default_settings(&mut profile, rng);
+        }
+        if let Some(AnyBug::Shop(bug)) = demand.bug {
+            lean(bug, &mut profile, rng);
+        }
+        // A layer's bug may need what another layer's checks cannot bear.
+        if !demand.wild && demand.bug.is_none_or(|bug| bug.lab() == Lab::System) {
+            self.be_sound(&mut profile);
+        }
+        Some(profile)
+    }
+
+    /// Machines fail, so the cache needs leases, which trust clocks; and the post knows orders.
+    fn be_sound(&self, profile: &mut FaultProfile) {
+        profile.never(Fault::Jump);
+        profile.never(Fault::DestroyDisk);
+        profile.drift_ppm = profile.drift_ppm.min(MAX_DRIFT_PPM);
+        let own = own_mut(&mut profile.config);
+        if own.cache.features.lease_us == 0 {
+            own.cache.features.lease_us = 1_000 * MILLISECOND_US;
+        }
+        own.queue.features.effects_once = true;
+        let once =
+            AnySetting::Broker(crate::labs::brokers::protocol::setting::Setting::EffectsOnce);
+        profile.own_settable.retain(|(setting, _)| *setting != once);
+    }
+
+    /// Workers and shops, and the last machine where the others are a majority without it.
+    fn spares(&self, config: &LabConfig, node: NodeId) -> bool {
+        let first = config.servers - u8::from(config.servers > 2);
+        (first..config.servers + config.clients).contains(&node.0)
+    }
+
+    /// Tells whether any layer of the node is in the middle of something.
+    fn is_exposed(&self, node: &Node) -> bool {
+        LAYERS.iter().any(|lab| lab.fault_model().is_exposed(node))
+    }
+
+    /// Chooses a machine, as the lock lab chooses a server.
+    fn dispensable(&self, nemesis: &mut Nemesis, run: &LabRun) -> Option<NodeId> {
+        Lab::Locks.fault_model().dispensable(nemesis, run)
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        match fault {
+            ORDER | PRICE => Some(Family::Requests),
+            SLEEP => Some(Family::Pauses),
+            CRASH_SHOP | CRASH_POST | CRASH_STORE | STOP_MACHINE => Some(Family::Crashes),
+            _ => layer_of(fault)?.family(fault % EACH),
+        }
+    }
+
+    fn inject(&self, nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
+        match layer_of(fault) {
+            Some(layer) => layer.inject(nemesis, run, fault % EACH),
+            None => inject(nemesis, run, fault),
+        }
+    }
+
+    fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {
+        inject(nemesis, run, ORDER);
+        true
+    }
+
+    /// Where there are fewer clients, workers have gone.
+    fn fit(&self, config: &mut LabConfig) {
+        let shops = own(config).size().shops;
+        resize(config, Size { machines: config.servers, workers: config.clients - shops, shops });
+    }
+
+    fn shrink(&self, shrinker: &mut Shrinker) {
+        shrinker.try_with(|config| resize(config, Size { shops: 1, ..own(config).size() }));
+        shrinker.try_with(|config| own_mut(config).features = Features::default());
+        LAYERS.iter().for_each(|lab| lab.fault_model().shrink(shrinker));
+    }
+
+    fn branches(&self) -> &'static [&'static str] {
+        &BRANCHES
+    }
+
+    fn message(&self, payload: &Payload) -> Option<&'static str> {
+        matches!(payload, Payload::Shop(_)).then_some("message:report")
+    }
+
+    fn note(&self, note: &Own) -> Option<&'static str> {
+        match note {
+            Own::Shop(note @ Note::Ended(_, end)) => self.branch(note.name(), end.name()),
+            Own::Shop(note) => Some(note.name()),
+            Own::Cache(note @ CacheNote::HomeMoved { .. }) => Some(note.name()),
+            _ => None,
+        }
+    }
+}
+
+/// Gives the system another size, and leaves out what was said of nodes that are gone.
+fn resize(config: &mut LabConfig, size: Size) {
+    config.resize_system(size);
+    config.voters = config.voters.min(size.machines);
+    let queue = &mut own_mut(config).queue;
+    queue.members = queue.members.min(size.machines);
+    Lab::Locks.fault_model().fit(config);
+}
+
+/// Draws the climate of each layer, and makes one of them.
+fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
+    // Raft's bugs and the shop's are looked for in the weather of the lock lab.
+    let leading = match demand.bug {
+        Some(bug) => LAYERS.iter().position(|lab| *lab == bug.lab()).unwrap_or(0),
+        None => rng.place(LAYERS.len()),
+    };
+    let of_layer = |&lab: &Lab| {
+        FaultProfile::draw_near(
+            rng,
+            Demand { lab, bug: demand.bug.filter(|bug| bug.is_of(lab)), ..demand },
+        )
+    };
+    let layers: Vec<FaultProfile> = LAYERS.iter().map(of_layer).collect();
+    let mut profile = layers[leading].clone();
+    profile.config = config_of(&layers, leading, rng);
+    for (first, layer) in (0..).step_by(EACH.into()).zip(&layers) {
+        let seldom = if usize::from(first / EACH) == leading { 1 } else { 8 };
+        for fault in 0..EACH {
+            profile.weights[Fault::Own(first + fault).place()] =
+                layer.weights[Fault::Own(fault).place()] / seldom;
+        }
+    }
+    if demand.bug.is_none() {
+        profile.own_settable = layers.iter().flat_map(|layer| layer.own_settable.clone()).collect();
+    }
+    // Most steps are those of other layers.
+    profile.steps *= 3;
+    profile.gap *= 3;
+    profile
+}
+
+/// The cluster of the lock lab, with each layer's settings, in the surroundings of the one that
+/// leads.
+fn config_of(layers: &[FaultProfile], leading: usize, rng: &mut Rng) -> LabConfig {
+    let LabConfig { network, transport, sync_min_us, sync_max_us, .. } = layers[leading].config;
+    let mut config = LabConfig {
+        network,
+        transport,
+        sync_min_us,
+        sync_max_us,
+        own: LabConfig::of_system().own,
+        ..layers[0].config.clone()
+    };
+    let own = own_mut(&mut config);
+    for layer in layers {
+        match layer.config.own.clone() {
+            OwnConfig::Locks(locks) => own.locks = locks,
+            OwnConfig::Cache(cache) => own.cache = cache,
+            OwnConfig::Brokers(queue) => own.queue = queue,
+            OwnConfig::Detectors(detectors) => own.detectors = detectors,
+            _ => unreachable!("there is no other layer"),
+        }
+    }
+    let items = u8::try_from(own.locks.resources.len()).expect("there are few items");
+    own.cache.lines = own.cache.lines.clamp(items, MAX_LINES);
+    if LAYERS[leading] != Lab::Cache {
+        // Else nearly all steps would be the cache's.
+        own.cache.workload.think_us = rng.scale(50, 800) * MILLISECOND_US;
+        own.cache.features.lease_us = rng.scale(500, 2_000) * MILLISECOND_US;
+    }
+    let machines = layers[leading].config.names().servers.clamp(2, 5);
+    let workers = rng.small(1, 2);
+    let shops = rng.small(1, 3).min(8 - machines - workers);
+    resize(&mut config, Size { machines, workers, shops });
+    config
+}
+
+/// Draws what there is to sell, how the shop is set, and what happens to it.
+fn add_shop(profile: &mut FaultProfile, rng: &mut Rng, demand: Demand) {
+    let own = own_mut(&mut profile.config);
+    for item in &mut own.items[..own.locks.resources.len()] {
+        item.pieces = rng.pick(&[2, 10, 100, 1_000]);
+    }
+    own.features.known_orders = !demand.wild || !rng.once_in(4);
+    if demand.bug.is_none() && rng.once_in(3) {
+        let bounds = Setting::RingBy.bounds();
+        own.features.set(Setting::RingBy, rng.between(bounds.low, bounds.high));
+        profile.own_settable.push((Setting::RingBy.into(), bounds));
+    }
+    for fault in (ORDER..=STOP_MACHINE).map(Fault::Own) {
+        profile.weights[fault.place()] = if rng.once_in(2) { 0 } else { rng.scale(1, 8) };
+    }
+}
+
+/// Gives the run the default settings, under which `shipped_in_time` applies. Faults are far apart,
+/// so that deadlines can pass between them.
+fn use_default_settings(profile: &mut FaultProfile, rng: &mut Rng) {
+    let Size { machines, workers, shops } = own(&profile.config).size();
+    let size = Size { machines: machines.max(3), workers, shops };
+    let load_us = rng.once_in(2).then(|| rng.scale(100, 2_000) * MILLISECOND_US);
+    profile.config = LabConfig { load_us, ..LabConfig::of_system() };
+    profile.config.resize_system(size);
+    own_mut(&mut profile.config).items[..3].iter_mut().for_each(|item| item.pieces = 1_000);
+    (profile.settable, profile.own_settable) = (Vec::new(), Vec::new());
+    profile.weights.fill(0);
+    for (fault, weight) in [(ORDER, 24), (PRICE, 8), (STOP_MACHINE, 16)] {
+        profile.weights[Fault::Own(fault).place()] = weight;
+    }
+    for fault in SLEEP..=CRASH_STORE {
+        profile.weights[Fault::Own(fault).place()] = rng.between(0, 1);
+    }
+    (profile.steps, profile.gap) = (16_000, rng.scale(400, 4_000));
+    (profile.fault_free, profile.only_reads) = (false, false);
+    profile.lasts_us = Bounds::new(10 * MILLISECOND_US, 4_000 * MILLISECOND_US);
+}
+
+/// Makes a climate one in which a bug of the shop is likely to show.
+fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
+    let own = own_mut(&mut profile.config);
+    let sells_out = matches!(bug, Bug::LimitIgnored | Bug::SentFirst | Bug::LastPieceRefused);
+    for item in &mut own.items[..own.locks.resources.len()] {
+        item.pieces = if sells_out { 2 } else { 1_000 };
+    }
+    let fault = match bug {
+        Bug::LimitIgnored | Bug::SentFirst | Bug::LastPieceRefused => ORDER,
+        Bug::HomeNeverMoves | Bug::HomeMovesEarly => return use_default_settings(profile, rng),
+        Bug::TillNotRestarted => CRASH_SHOP,
+        Bug::RemovalsForgotten => {
+            own.features.ring_by = Some(Detector::Timeout);
+            profile.favour(&[Fault::Own(STOP_MACHINE)]);
+            CRASH_STORE
+        }
+        Bug::OldPrice => PRICE,
+        Bug::NumberPerAttempt => {
+            own.locks.features.lease_us = rng.scale(100, 200) * MILLISECOND_US;
+            SLEEP
+        }
+        Bug::PostForgets => {
+            own.queue.features.visibility_us = 40 * MILLISECOND_US;
+            CRASH_POST
+        }
+        Bug::SendNotAwaited => {
+            (own.queue.features.sync, own.queue.features.most_deliveries) = (Sync::Always, 0);
+            profile.fault_free = true;
+            CRASH_SHOP
+        }
+    };
+    profile.gap = rng.scale(200, 800);
+    profile.favour(&[Fault::Own(fault)]);
+}
+
+/// Does what happens to the shop.
+fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
+    let (own, rng) = (own(&nemesis.profile.config), &mut nemesis.rng);
+    let Size { machines, workers, shops } = own.size();
+    let shop = NodeId(machines + workers + rng.small(0, shops - 1));
+    let item = rng.place(own.locks.resources.len());
+    match fault {
+        ORDER => {
+            let operation =
+                Order::Run(own.orders().nth(item).expect("each item has its order")).into();
+            nemesis.act(run, Choice::Operate { node: shop, operation });
+        }
+        PRICE => {
+            let line = Line(u8::try_from(item).expect("there are few items"));
+            let operation =
+                Operation::Write(Address { line, word: 0 }, rng.small(1, 99).into()).into();
+            let node = NodeId(rng.small(0, machines - 1));
+            nemesis.act(run, Choice::Operate { node, operation });
+        }
+        SLEEP => {
+            let lease_us = own.locks.features.lease_us;
+            let asleep_us = rng.between(lease_us, 2 * lease_us);
+            nemesis.act(run, Choice::Pause(shop));
+            nemesis.later(run, asleep_us, Choice::Resume(shop));
+        }
+        CRASH_SHOP => nemesis.crash_for_a_while(run, shop),
+        CRASH_POST => nemesis.crash_for_a_while(run, NodeId(nemesis.nodes() - 1)),
+        CRASH_STORE => {
+            let store = NodeId(machines + workers + shops);
+            nemesis.act(run, Choice::Crash(store));
+            nemesis.passes(run, Choice::Restart(store));
+        }
+        _ => stop_machine(nemesis, run, machines),
+    }
+}
+
+/// Stops one machine in one of three ways, unless that leaves no majority.
+fn stop_machine(nemesis: &mut Nemesis, run: &mut LabRun, machines: u8) {
+    let store = NodeId(nemesis.nodes() - 2);
+    let works = |node: &NodeId| run.world.node(*node).runs() && run.world.link(*node, store).up;
+    let working: Vec<NodeId> = (0..machines).map(NodeId).filter(works).collect();
+    if 2 * working.len() <= usize::from(machines) + 2 {
+        return;
+    }
+    let machine = nemesis.rng.pick(&working);
+    let others = (0..nemesis.nodes()).map(NodeId).filter(|node| *node != machine).collect();
+    let (fault, end) = match nemesis.rng.place(3) {
+        0 => (Choice::Crash(machine), Choice::Restart(machine)),
+        1 => (Choice::Pause(machine), Choice::Resume(machine)),
+        _ => (Choice::Partition(vec![vec![machine], others]), Choice::HealAll),
+    };
+    let stopped_us = nemesis.rng.between(100, 12_000) * MILLISECOND_US;
+    nemesis.act(run, fault);
+    nemesis.later(run, stopped_us, end);
+}

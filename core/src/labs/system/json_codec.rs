@@ -1,0 +1,143 @@
+//! How files and results spell the whole system: each layer as its own lab does, and the shop.
+
+use serde_json::{Map, Value};
+
+use super::LAYERS;
+use super::config::{Item, own, own_mut};
+use super::view::ItemView;
+use crate::format::lazy::LazyJson;
+use crate::format::reader::{Fields, Reader};
+use crate::format::{Kind, Must, Problem, Wrong};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{Field, JsonCodec};
+use crate::lab::machine::{Ask, Own};
+use crate::lab::{Lab, Names, Session};
+use crate::labs::system::protocol::note::Note;
+
+/// This lab's spelling.
+pub(crate) struct SystemCodec;
+
+/// How this lab spells what is its own.
+pub(crate) static JSON_CODEC: SystemCodec = SystemCodec;
+
+/// What other labs say of who there is. Here that follows from machines, workers and shops.
+const DERIVED: [&str; 11] = [
+    "servers",
+    "clients",
+    "groups",
+    "caches",
+    "homes",
+    "bus",
+    "brokers",
+    "consumers",
+    "producers",
+    "ledger",
+    "nodes",
+];
+
+/// What each layer can be asked. A `put` may say how much `work` it is, so the queue comes before
+/// the detectors.
+const VERBS: [(Lab, &[&str]); 4] = [
+    (Lab::Locks, &["run", "stop"]),
+    (Lab::Cache, &["read", "write", "cas", "own", "evict", "flush", "invalidate"]),
+    (Lab::Brokers, &["put", "leave", "join", "add", "remove"]),
+    (Lab::Detectors, &["work", "ask"]),
+];
+
+/// One of the numbers of an item.
+type Number = fn(&mut Item) -> &mut u32;
+
+/// The fields that give a number for each item.
+const OF_ITEMS: [(&str, Number); 2] =
+    [("pieces", |item| &mut item.pieces), ("prices", |item| &mut item.price)];
+
+impl JsonCodec for SystemCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        if let Some(name) = DERIVED.into_iter().find(|name| fields.has(name)) {
+            let problem = fields.require(name)?.problem(Wrong::OutOfBounds(Must::BelongToLab));
+            return Err(problem.instead(["machines", "workers", "shops"].map(Into::into).into()));
+        }
+        let mut size = own(config).size();
+        fields.read("machines", &mut size.machines, Reader::few)?;
+        fields.read("workers", &mut size.workers, Reader::few)?;
+        fields.read("shops", &mut size.shops, Reader::few)?;
+        size.check().map_err(|problem| Problem::of_config("config.", problem))?;
+        config.resize_system(size);
+        LAYERS.iter().try_for_each(|lab| lab.json_codec().read(fields, config))
+    }
+
+    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        let own = own_mut(config);
+        let names: Vec<&str> = own.locks.resources.iter().map(AsRef::as_ref).collect();
+        for (field, number) in OF_ITEMS {
+            let Some(field) = fields.get(field) else { continue };
+            for (name, value) in field.fields()?.all() {
+                let place = names.iter().position(|known| *known == name);
+                let place = place.ok_or_else(|| value.unknown(name, &names, Wrong::NoSuchName))?;
+                *number(&mut own.items[place]) = value.narrow()?;
+            }
+        }
+        LAYERS.iter().try_for_each(|lab| lab.json_codec().read_named(fields, config))
+    }
+
+    fn write(&self, config: &LabConfig, usual: &LabConfig, object: &mut Map<String, Value>) {
+        LAYERS.iter().for_each(|lab| lab.json_codec().write(config, usual, object));
+        for (name, in_queue) in
+            [("machines", "brokers"), ("workers", "consumers"), ("shops", "producers")]
+        {
+            if let Some(count) = object.get(in_queue).cloned() {
+                object.insert(name.to_owned(), count);
+            }
+        }
+        object.retain(|name, _| !DERIVED.contains(&name.as_str()));
+        for (field, number) in OF_ITEMS {
+            let mut differing = Map::new();
+            for ((name, mut item), mut usual) in own(config).goods().zip(own(usual).items) {
+                if number(&mut item) != number(&mut usual) {
+                    differing.insert(name.to_string(), (*number(&mut item)).into());
+                }
+            }
+            if !differing.is_empty() {
+                object.insert(field.to_owned(), differing.into());
+            }
+        }
+    }
+
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        match VERBS.iter().find(|(_, verbs)| verbs.iter().any(|verb| fields.has(verb))) {
+            Some((lab, _)) => lab.json_codec().read_ask(fields, config),
+            None => {
+                let all = VERBS.map(|(_, verbs)| verbs).concat();
+                Err(fields.only(&all, Kind::Order).expect_err("none of them is there"))
+            }
+        }
+    }
+
+    fn note(&self, note: &Own, _: Names) -> Vec<Field> {
+        let Own::Shop(note) = note else { return Vec::new() };
+        let more = match note {
+            Note::Priced(_, price) => Some(("price", price.to_string())),
+            Note::Ended(_, end) => Some(("end", end.name().to_owned())),
+            Note::Began(_) | Note::Shipped(_) | Note::ShippedBefore(_) => None,
+        };
+        [("order", note.order().to_string())].into_iter().chain(more).collect()
+    }
+
+    /// What each layer says, and the stock.
+    fn ending(&self, session: &Session) -> Vec<String> {
+        let view = session.view(0);
+        let stock = view.system().into_iter().flat_map(|system| &system.shop.stock);
+        let item = |ItemView { name, pieces, sold, price, .. }: &ItemView| {
+            format!("{name} pieces={pieces} sold={sold} price={price}")
+        };
+        LAYERS
+            .iter()
+            .flat_map(|lab| lab.json_codec().ending(session))
+            .chain(stock.map(item))
+            .collect()
+    }
+
+    fn history<'a>(&self, session: &'a Session) -> Option<(&'static str, LazyJson<'a>)> {
+        Lab::Locks.json_codec().history(session)
+    }
+}

@@ -1,0 +1,441 @@
+//! Lodging: the parties of several labs on one node, which share its disk, its clock and its
+//! connections.
+//!
+//! Each *lodger* was written for a world of its own. It has its turn when something comes for it,
+//! and what it has asked of the kernel is amended afterwards: its timers get its name, its writes
+//! carry what the others have written, and a message for a home goes to that home's machine.
+
+use std::any::{Any, TypeId};
+
+use super::config::{memory_store, own};
+use super::lanes;
+use super::trade::Trade;
+use crate::check::{First, LaneState};
+use crate::lab::LabConfig;
+use crate::lab::Names;
+use crate::lab::machine::carried::PartyOf;
+use crate::lab::machine::{Ask, Context, Kept, KeptTogether, Machine, OwnParty, Payload};
+use crate::labs::brokers::protocol::node::Node as QueueNode;
+use crate::labs::cache::protocol::node::Node as CacheNode;
+use crate::labs::cache::seated::Seated;
+use crate::labs::detectors::protocol::node::Node as DetectorNode;
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::system::protocol::rules::{Bug, Bugs, Features, Setting};
+use crate::raft::message::Message;
+use crate::raft::participant::{Stored, Timer};
+use crate::raft::party::Activity;
+use crate::sim::event::EventId;
+use crate::sim::numbers::picked;
+use crate::sim::process::{NodeId, Output};
+
+/// Who can live on a node. Its number is that of its timers and of its luck. A party of the lock
+/// manager has those that a server has on a machine: no node has both.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Layer {
+    Locks,
+    Queue,
+    Cache,
+    Home,
+    Detector,
+}
+
+impl Layer {
+    const ALL: [Self; 5] = [Self::Locks, Self::Queue, Self::Cache, Self::Home, Self::Detector];
+
+    /// Its place on the disk, if it writes.
+    const fn shelf(self) -> Option<usize> {
+        match self {
+            Self::Queue => Some(0),
+            Self::Detector => Some(1),
+            Self::Locks | Self::Cache | Self::Home => None,
+        }
+    }
+}
+
+/// How often each lodger has had its turn: whoever watches need not look at the others.
+pub(super) type Turns = [u32; Layer::ALL.len()];
+
+/// The parties of one node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Layers {
+    pub(super) names: Names,
+    lines: u8,
+    pub(super) locks: Option<PartyOf<LockTable>>,
+    pub(super) queue: QueueNode,
+    pub(super) cache: Option<CacheNode>,
+    home: Option<CacheNode>,
+    pub(super) detector: Option<DetectorNode>,
+    pub(super) trade: Trade,
+    pub(super) features: Features,
+    pub(super) bugs: Bugs,
+    /// What each has written last.
+    written: KeptTogether,
+    /// Whether the detectors have written something that is not on the disk yet.
+    detector_waits: bool,
+    has_crashed: bool,
+    pub(super) turns: Turns,
+    /// The aspects of its lane that were touched, a bit each, and in which event.
+    touched: (u64, EventId),
+}
+
+impl Layers {
+    /// The parties of a node at the beginning.
+    pub(super) fn new(config: &LabConfig, node: NodeId) -> Self {
+        let (own, names) = (own(config), config.names());
+        let trade = Trade::new(config, node);
+        // Load is what shops order: no layer makes up work of its own.
+        let idle = LabConfig { load_us: None, ..config.clone() };
+        let lockers =
+            own.locks.parties(if matches!(trade, Trade::Shop(..)) { config } else { &idle });
+        let locker = node
+            .0
+            .checked_sub(names.servers)
+            .and_then(|place| lockers.into_iter().nth(place.into()));
+        let caches = match memory_store(config) {
+            Some(store) => own.cache.nodes_with_store(config.transport, store, &own.first_memory()),
+            None => own.cache.nodes(config.transport),
+        };
+        let cache = |number| caches.iter().find(|one| one.setup().node == NodeId(number)).cloned();
+        let mut bugs = Bugs::default();
+        own.bugs.iter().for_each(|bug| bugs.set(*bug, true));
+        let mut layers = Self {
+            names,
+            lines: own.cache.lines,
+            locks: locker.map(PartyOf),
+            queue: idle.broker_nodes().swap_remove(node.index()),
+            cache: cache(node.0),
+            home: cache(names.count() + node.0),
+            detector: idle.detector_nodes().into_iter().nth(node.index()),
+            trade,
+            features: own.features,
+            bugs,
+            written: KeptTogether::default(),
+            detector_waits: false,
+            has_crashed: false,
+            turns: Turns::default(),
+            touched: (u64::MAX, EventId::default()),
+        };
+        layers.pass_rules_on();
+        layers
+    }
+
+    fn party(&self, layer: Layer) -> Option<&dyn OwnParty> {
+        Some(match layer {
+            Layer::Locks => self.locks.as_ref()?,
+            Layer::Queue => &self.queue,
+            Layer::Cache => self.cache.as_ref()?,
+            Layer::Home => self.home.as_ref()?,
+            Layer::Detector => self.detector.as_ref()?,
+        })
+    }
+
+    fn party_mut(&mut self, layer: Layer) -> Option<&mut dyn OwnParty> {
+        Some(match layer {
+            Layer::Locks => self.locks.as_mut()?,
+            Layer::Queue => &mut self.queue,
+            Layer::Cache => self.cache.as_mut()?,
+            Layer::Home => self.home.as_mut()?,
+            Layer::Detector => self.detector.as_mut()?,
+        })
+    }
+
+    fn parties(&self) -> impl Iterator<Item = &dyn OwnParty> {
+        Layer::ALL.into_iter().filter_map(|layer| self.party(layer))
+    }
+
+    /// Lets a lodger do something, if it lives here.
+    pub(super) fn turn<R>(
+        &mut self,
+        layer: Layer,
+        context: &mut Context<'_>,
+        run: impl FnOnce(&mut dyn OwnParty, &mut Context<'_>) -> R,
+    ) -> Option<R> {
+        let party = self.party_mut(layer)?;
+        let before = context.outputs().len();
+        context.draw_as(layer as usize);
+        let result = run(party, context);
+        context.draw_as(0);
+        self.amend(layer, before, context);
+        self.count_turn(layer, context.event());
+        Some(result)
+    }
+
+    /// Makes what a lodger has asked of the kernel, from this output on, something that the node
+    /// asks.
+    fn amend(&mut self, layer: Layer, first: usize, context: &mut Context<'_>) {
+        let nodes = self.names.count();
+        for output in &mut context.outputs()[first..] {
+            match output {
+                Output::Send { to, message, waits } => {
+                    // Who has written nothing does not wait for the writes of the others.
+                    *waits &=
+                        layer == Layer::Queue || layer == Layer::Detector && self.detector_waits;
+                    let (from_home, to_home) = (layer == Layer::Home, to.0 >= nodes);
+                    if let Message::Parcel(Payload::Cache(packet)) = message
+                        && (from_home || to_home)
+                    {
+                        let seated = Seated { from_home, to_home, packet: packet.clone() };
+                        *message = Message::Parcel(Payload::Seated(Box::new(seated)));
+                        to.0 %= nodes;
+                    }
+                }
+                Output::SetTimer { timer, .. } | Output::CancelTimer(timer) => {
+                    *timer = timer.of(layer as usize)
+                }
+                Output::Persist(stored) => {
+                    let shelf = layer.shelf().expect("who writes has a place on the disk");
+                    self.written[shelf] = stored.party().cloned();
+                    self.detector_waits |= layer == Layer::Detector;
+                    *stored = Stored::Party(Kept::new(self.written.clone()));
+                }
+                Output::Note { .. } => {}
+            }
+        }
+    }
+
+    fn count_turn(&mut self, layer: Layer, event: EventId) {
+        self.turns[layer as usize] = self.turns[layer as usize].wrapping_add(1);
+        let aspects = match layer {
+            Layer::Locks | Layer::Home => 0,
+            Layer::Queue => 1 << lanes::QUEUE,
+            Layer::Detector => (1 << lanes::LINES) - (1 << lanes::DETECTORS),
+            Layer::Cache => self.cache.as_ref().map_or(0, CacheNode::touched) << lanes::LINES,
+        };
+        let before = if self.touched.1 == event { self.touched.0 } else { 1 << lanes::RAFT };
+        self.touched = (before | aspects, event);
+    }
+
+    /// Asks the lodger for something whose business that is. `false`: it is not done.
+    pub(super) fn ask(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+        let layer = match ask {
+            Ask::Store(_) | Ask::Lock(_) => Layer::Locks,
+            Ask::Cache(_) => Layer::Cache,
+            Ask::Broker(_) => Layer::Queue,
+            Ask::Detector(_) => Layer::Detector,
+        };
+        self.turn(layer, context, |party, context| party.operate(ask, context)).unwrap_or(false)
+    }
+
+    /// The connection with a node has opened or broken: each lodger hears of those who speak its
+    /// protocol there.
+    fn tell(&mut self, peer: NodeId, is_open: bool, context: &mut Context<'_>) {
+        let Names { servers, clients, homes, .. } = self.names;
+        let (home, is_other) = (NodeId(self.names.count() + peer.0), peer != context.node());
+        let (has_cache, has_home) = (peer.0 < servers + clients, peer.0 < homes);
+        for (layer, about, is_there) in [
+            (Layer::Queue, peer, is_other),
+            (Layer::Cache, peer, has_cache && is_other),
+            (Layer::Cache, home, has_home),
+            (Layer::Home, peer, has_cache),
+            (Layer::Home, home, has_home && is_other),
+            (Layer::Detector, peer, peer.0 < servers && is_other),
+        ] {
+            if is_there {
+                self.turn(layer, context, |party, context| match is_open {
+                    true => party.connected(about, context),
+                    false => party.disconnected(about, context),
+                });
+            }
+        }
+        self.do_business(context);
+    }
+
+    /// A lodger as it comes back after a crash.
+    fn back<P: 'static>(&self, layer: Layer, written: &KeptTogether) -> Option<P> {
+        let party = self.party(layer)?;
+        let back: Box<dyn Any> = match layer.shelf().and_then(|shelf| written[shelf].as_ref()) {
+            Some(kept) => party.recovered_from(kept),
+            None => party.recovered(),
+        };
+        Some(*back.downcast().expect("it comes back as what it was"))
+    }
+}
+
+impl OwnParty for Layers {
+    fn copied(&self) -> Box<dyn OwnParty> {
+        Box::new(self.clone())
+    }
+
+    fn recovered(&self) -> Box<dyn OwnParty> {
+        self.recovered_from(&Kept::new(KeptTogether::default()))
+    }
+
+    fn recovered_from(&self, kept: &Kept) -> Box<dyn OwnParty> {
+        let written: &KeptTogether = kept.get().expect("it reads what it has written");
+        Box::new(Self {
+            locks: self.back(Layer::Locks, written),
+            queue: self.back(Layer::Queue, written).expect("each node has a part in the queue"),
+            cache: self.back(Layer::Cache, written),
+            home: self.back(Layer::Home, written),
+            detector: self.back(Layer::Detector, written),
+            trade: self.trade.recovered(self.bugs),
+            written: written.clone(),
+            detector_waits: false,
+            has_crashed: true,
+            touched: (u64::MAX, EventId::default()),
+            ..*self
+        })
+    }
+
+    fn lodger(&self, of: TypeId, place: usize) -> Option<&dyn Any> {
+        Some(match place {
+            0 if of == TypeId::of::<QueueNode>() => &self.queue,
+            0 if of == TypeId::of::<CacheNode>() => self.cache.as_ref()?,
+            1 if of == TypeId::of::<CacheNode>() => self.home.as_ref()?,
+            0 if of == TypeId::of::<DetectorNode>() => self.detector.as_ref()?,
+            0 if of == TypeId::of::<PartyOf<LockTable>>() => self.locks.as_ref()?,
+            _ => return None,
+        })
+    }
+
+    fn server_leads(&mut self, term: Option<u64>, context: &mut Context<'_>) {
+        if let Trade::Machine(reporter, _) = &mut self.trade {
+            reporter.leads = term;
+        }
+        self.do_business(context);
+    }
+
+    fn synced(&mut self, kept: &Kept, context: &mut Context<'_>) {
+        if self.detector_waits
+            && let Some([_, on_disk]) = kept.get::<KeptTogether>()
+        {
+            let [_, written] = &self.written;
+            self.detector_waits = on_disk != written;
+        }
+        // The checks of the queue read the disk.
+        self.count_turn(Layer::Queue, context.event());
+    }
+
+    fn start(&mut self, context: &mut Context<'_>) {
+        for layer in Layer::ALL {
+            self.turn(layer, context, |party, context| party.start(context));
+        }
+        // The kernel tells nobody of a node's connection with itself.
+        if self.has_crashed {
+            self.tell(context.node(), true, context);
+        }
+        self.write_first_prices(context);
+        self.do_business(context);
+    }
+
+    fn receive(&mut self, from: NodeId, message: Message<Machine>, context: &mut Context<'_>) {
+        let (layer, from, message) = match message {
+            Message::Parcel(Payload::Shop(report)) => return self.hear(report, context),
+            Message::Parcel(Payload::Seated(seated)) => {
+                let Seated { from_home, to_home, packet } = *seated;
+                let from = if from_home { NodeId(self.names.count() + from.0) } else { from };
+                (
+                    if to_home { Layer::Home } else { Layer::Cache },
+                    from,
+                    Message::Parcel(Payload::Cache(packet)),
+                )
+            }
+            Message::Parcel(Payload::Broker(ref packet)) => {
+                self.ship(packet, context);
+                (Layer::Queue, from, message)
+            }
+            Message::Parcel(Payload::Cache(_)) => (Layer::Cache, from, message),
+            Message::Parcel(Payload::Detector(_)) => (Layer::Detector, from, message),
+            _ => (Layer::Locks, from, message),
+        };
+        self.turn(layer, context, |party, context| party.receive(from, message, context));
+        self.do_business(context);
+    }
+
+    fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
+        if timer == Timer::Load {
+            self.make_up_order(context);
+        } else {
+            let (layer, timer) = timer.split();
+            self.turn(Layer::ALL[layer], context, |party, context| party.timeout(timer, context));
+        }
+        self.do_business(context);
+    }
+
+    fn connected(&mut self, peer: NodeId, context: &mut Context<'_>) {
+        self.tell(peer, true, context);
+    }
+
+    fn disconnected(&mut self, peer: NodeId, context: &mut Context<'_>) {
+        self.tell(peer, false, context);
+    }
+
+    fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+        let is_order = matches!(&ask, Ask::Lock(Order::Run(script)) if script.is_order());
+        let is_taken = (!is_order || self.till().is_some()) && self.ask(ask, context);
+        self.do_business(context);
+        is_taken
+    }
+
+    fn setting(&self, setting: u16) -> Option<u64> {
+        let own = of_shop(&Setting::ALL, setting).map(|own| self.features.get(own));
+        own.or_else(|| self.parties().find_map(|party| party.setting(setting)))
+    }
+
+    fn set(&mut self, setting: u16, value: u64) {
+        if let Some(own) = of_shop(&Setting::ALL, setting) {
+            self.features.set(own, value);
+            return self.pass_rules_on();
+        }
+        for layer in Layer::ALL {
+            if let Some(party) = self.party_mut(layer) {
+                party.set(setting, value);
+            }
+        }
+    }
+
+    fn adjust(&mut self, slept: bool, context: &mut Context<'_>) {
+        for layer in Layer::ALL {
+            self.turn(layer, context, |party, context| party.adjust(slept, context));
+        }
+        self.do_business(context);
+    }
+
+    fn plant(&mut self, bug: u16, planted: bool) {
+        if let Some(own) = of_shop(&Bug::ALL, bug) {
+            self.bugs.set(own, planted);
+            return self.pass_rules_on();
+        }
+        for layer in Layer::ALL {
+            if let Some(party) = self.party_mut(layer) {
+                party.plant(bug, planted);
+            }
+        }
+    }
+
+    fn begun(&self) -> u64 {
+        self.parties().map(OwnParty::begun).sum()
+    }
+
+    fn completed(&self) -> u64 {
+        self.parties().map(OwnParty::completed).sum()
+    }
+
+    fn activity(&self) -> Activity {
+        self.locks.as_ref().map_or(Activity::Serving, OwnParty::activity)
+    }
+
+    fn aspects(&self) -> u8 {
+        lanes::LINES + self.lines
+    }
+
+    fn touched(&self) -> u64 {
+        self.touched.0
+    }
+
+    fn lane(&self, aspect: u8) -> Option<LaneState> {
+        let (layer, first) = match aspect {
+            lanes::RAFT => return None,
+            lanes::QUEUE => (Layer::Queue, lanes::QUEUE),
+            lanes::DETECTORS..lanes::LINES => (Layer::Detector, lanes::DETECTORS),
+            _ => (Layer::Cache, lanes::LINES),
+        };
+        self.party(layer).map_or(Some(LaneState::Idle), |party| party.lane(aspect - first))
+    }
+}
+
+/// The shop's setting or bug of a number, if it is the shop's.
+fn of_shop<T: Copy>(list: &[T], number: u16) -> Option<T> {
+    picked(list, number.checked_sub(First::SHOP)?)
+}

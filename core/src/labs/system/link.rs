@@ -1,0 +1,39 @@
+//! What links say of the whole system: what they say of each layer, and of the items.
+
+use super::config::{Item, SystemConfig};
+use crate::registry::facts::Fact;
+
+impl SystemConfig {
+    /// What differs from what is usual.
+    pub(crate) fn facts(&self, usual: &Self) -> Vec<Fact> {
+        let mut facts = self.locks.facts(&usual.locks);
+        facts.append(&mut self.cache.facts(&usual.cache));
+        facts.append(&mut self.queue.facts(&usual.queue));
+        facts.append(&mut self.detectors.facts(&usual.detectors));
+        for (place, item) in (0..).zip(&self.items) {
+            if *item != usual.items[usize::from(place)] {
+                facts.push(Fact::Item(place, item.pieces, item.price));
+            }
+        }
+        facts
+    }
+
+    /// Sets what a fact says. `false`: it says nothing of this lab.
+    pub(crate) fn set_fact(&mut self, fact: Fact) -> bool {
+        match fact {
+            Fact::Item(place, pieces, price) => {
+                let Some(item) = self.items.get_mut(usize::from(place)) else { return false };
+                *item = Item { pieces, price };
+                true
+            }
+            Fact::Resources(_) | Fact::Script(..) | Fact::CollectEvery(_) | Fact::BackOff(_) => {
+                self.locks.set_fact(fact)
+            }
+            _ => {
+                self.queue.set_fact(&fact)
+                    || self.detectors.set_fact(&fact)
+                    || self.cache.set_fact(fact)
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! The whole system: every machine runs Raft with the lock table, a broker, a cache with the home
+//! of some lines, and failure detectors. A [shop](crate::labs::system::protocol) needs them all.
+//!
+//! | | machines `n1`… | workers `w1`… | shops `c1`… | `store` | `post` |
+//! |---|---|---|---|---|---|
+//! | Raft and locks | servers | clients | clients | vault | |
+//! | queue | brokers | consumers | producers | keeper | ledger |
+//! | cache | caches and homes | caches | caches | memory | |
+//! | detectors | nodes | | | | |
+//!
+//! Each *layer* is the code of its own lab, with that lab's configuration, checks and view. All
+//! labs number their nodes alike, so node *i* here is node *i* of each. Only homes, which share a
+//! machine with a cache, have numbers past all nodes.
+
+mod answers;
+pub mod checks;
+mod conditions;
+pub mod config;
+mod faults;
+mod history;
+mod json_codec;
+pub mod lanes;
+mod layers;
+mod link;
+mod meter;
+mod monitor;
+mod part;
+pub mod protocol;
+pub mod stories;
+pub mod tour;
+mod trade;
+pub mod view;
+
+pub use answers::lab_of_topic;
+pub use config::SystemConfig;
+pub(crate) use faults::FAULT_MODEL;
+pub use history::HISTORIES;
+pub(crate) use json_codec::JSON_CODEC;
+pub use part::{PART, SETUP};
+pub use view::SystemView;
+
+use crate::lab::Lab;
+
+/// The labs that it is made of, besides Raft.
+const LAYERS: &[Lab] = Lab::System.layers();

@@ -1,0 +1,247 @@
+//! What watches the whole system: each layer's own monitor, which is shown the steps of its layer,
+//! and the shop's, which reads across them.
+
+use std::any::Any;
+
+use super::conditions::{has_default_settings, taken_by};
+use super::config::{memory_store, own};
+use super::layers::{Layer, Layers, Turns};
+use super::view::{SystemView, shop_view};
+use crate::check::{Assumption, Check, Failure, Verdict, Void};
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::machine::{Ask, Payload};
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::view::OwnView;
+use crate::lab::{Choice, Names, Node};
+use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::brokers::protocol::message::Order as QueueOrder;
+use crate::labs::brokers::protocol::setting::Sync;
+use crate::labs::cache::CacheWatch;
+use crate::labs::detectors::checks::DetectorMonitor;
+use crate::labs::locks::checks::LockMonitor;
+use crate::labs::system::checks::{ShopCheck, ShopMonitor};
+use crate::raft::message::Message;
+use crate::sim::monitor::Coming;
+use crate::sim::process::NodeId;
+use crate::sim::world::{Stepped, World};
+
+/// The monitors of all layers.
+#[derive(Clone, Debug)]
+pub(super) struct SystemMonitor {
+    locks: LockMonitor,
+    cache: CacheWatch,
+    queue: BrokerMonitor,
+    detectors: DetectorMonitor,
+    pub(super) shop: ShopMonitor,
+    names: Names,
+    /// By node: the turns of its lodgers at the last look.
+    turns: Vec<Turns>,
+}
+
+/// The parties of a node.
+pub(super) fn layers(world: &World<Node>, node: NodeId) -> &Layers {
+    world.node(node).process.own().expect("each node has lodgers")
+}
+
+impl SystemMonitor {
+    pub(super) fn new(config: &LabConfig) -> Self {
+        let (own, names) = (own(config), config.names());
+        let size = own.size();
+        let pieces = own.goods().map(|(_, item)| item.pieces);
+        let mut cache = CacheWatch::new(&own.cache, config.transport);
+        if let Some(store) = memory_store(config) {
+            cache.checks.use_store(store, &own.first_memory());
+        }
+        let mut shop = ShopMonitor::new(NodeId(size.machines + size.workers), size.shops, pieces);
+        if !has_default_settings(config) {
+            shop.lacks(ShopCheck::ShippedInTime, Assumption::SettingsChanged);
+        }
+        let first_ring = Layers::new(config, NodeId(0)).queue.setup().first_ring();
+        first_ring.outside.iter().for_each(|broker| shop.foresee_removal(broker));
+        Self {
+            locks: LockMonitor::of(config.clusters()),
+            cache,
+            queue: BrokerMonitor::default(),
+            detectors: DetectorMonitor::default(),
+            shop,
+            names,
+            turns: vec![Turns::default(); names.count().into()],
+        }
+    }
+
+    fn all(&self) -> [&dyn OwnMonitor; 4] {
+        [&self.locks, &self.cache, &self.queue, &self.detectors]
+    }
+
+    /// Somebody has meddled: looks at what the shop's checks rest on.
+    fn survey(&mut self, world: &World<Node>) {
+        let store = layers(world, NodeId(self.names.servers + self.names.clients));
+        let vault = store.locks.as_ref().and_then(|party| party.0.vault());
+        let queue = store.queue.setup().features;
+        let is_destroyed = world.nodes().iter().any(|node| node.disk.destroyed() > 0);
+        for (is_so, check, assumption) in [
+            (
+                vault.is_some_and(|vault| !vault.fencing()),
+                ShopCheck::StockKept,
+                Assumption::FencingOff,
+            ),
+            (is_destroyed, ShopCheck::StockKept, Assumption::DisksDestroyed),
+            (!store.features.known_orders, ShopCheck::SoldOnce, Assumption::KnownOrdersOff),
+            (!store.features.known_orders, ShopCheck::SoldOutWasTrue, Assumption::KnownOrdersOff),
+            (!queue.effects_once, ShopCheck::ShippedOnce, Assumption::EffectsOnceOff),
+            (is_destroyed, ShopCheck::SoldIsShipped, Assumption::DisksDestroyed),
+            (queue.sync != Sync::Always, ShopCheck::SoldIsShipped, Assumption::SyncLate),
+        ] {
+            if is_so {
+                self.shop.lacks(check, assumption);
+            }
+        }
+        self.shop.survey_faults(world, self.names.servers);
+    }
+
+    /// Shows the shop's monitor the choice or the report that is about to be handled.
+    fn foresee_for_shop(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
+        match coming {
+            Coming::Choice(choice) => {
+                if let Some(assumption) = taken_by(choice) {
+                    self.shop.lacks(ShopCheck::ShippedInTime, assumption);
+                }
+                if let Choice::Operate {
+                    operation: Ask::Broker(QueueOrder::Remove(broker)), ..
+                } = choice
+                {
+                    self.shop.foresee_removal(*broker);
+                }
+            }
+            Coming::Message(flight) => {
+                if let Message::Parcel(Payload::Shop(report)) = flight.message
+                    && layers(world, flight.id.to).features.ring_by.is_some()
+                {
+                    self.shop.foresee_report(report);
+                }
+            }
+        }
+    }
+
+    /// Shows the shop's monitor the records that a node keeps. `client_ran` tells whether its lock
+    /// client has had a turn, without which no script or order begins or ends.
+    fn read_records(&mut self, node: NodeId, client_ran: bool, world: &World<Node>) {
+        let here = layers(world, node);
+        if let Some(client) = here.locks.as_ref().and_then(|party| party.0.client())
+            && let Some(cache) = here.cache.as_ref().and_then(|cache| cache.cache())
+        {
+            if client_ran || cache.processor().waiting().next().is_some() {
+                self.shop.observe_work(node, client, cache.processor(), world.now_us());
+            }
+            let Some((till, neighbours)) = here.till().zip(here.neighbours()) else { return };
+            let now = world.into();
+            self.shop.observe_till(node, (till, cache.processor()), &self.cache.checks, now);
+            if client_ran {
+                self.shop.observe_orders(node, till, client, now);
+            }
+            self.shop.observe_errand(node, neighbours, now);
+        } else if let Some(vault) = here.locks.as_ref().and_then(|party| party.0.vault()) {
+            self.shop.observe_vault(node, vault, world.into());
+            let keeper = here.queue.keeper().expect("the store keeps the ring");
+            self.shop.observe_ring(node, keeper.excluded(), world.into());
+        } else if let Some(post) = here.post() {
+            self.shop.observe_post(node, post, world.into());
+        }
+    }
+}
+
+impl OwnMonitor for SystemMonitor {
+    fn copied(&self) -> Box<dyn OwnMonitor> {
+        Box::new(self.clone())
+    }
+
+    fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
+        OwnMonitor::foresee(&mut self.locks, coming, world);
+        OwnMonitor::foresee(&mut self.queue, coming, world);
+        OwnMonitor::foresee(&mut self.detectors, coming, world);
+        self.foresee_for_shop(coming, world);
+    }
+
+    fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
+        let turns = stepped.node.filter(|_| !stepped.meddled).map(|node| {
+            let now = layers(world, node).turns;
+            (std::mem::replace(&mut self.turns[node.index()], now), now)
+        });
+        let had_turn = |layer: Layer| {
+            turns.is_none_or(|(before, now)| before[layer as usize] != now[layer as usize])
+        };
+        // The lock table is the server's, which is no lodger.
+        let is_machine = stepped.node.is_some_and(|node| node.0 < self.names.servers);
+        if is_machine || had_turn(Layer::Locks) {
+            OwnMonitor::observe(&mut self.locks, stepped, world);
+        }
+        if had_turn(Layer::Cache) || had_turn(Layer::Home) {
+            self.cache.observe(stepped, world);
+            self.shop.observe_prices(&self.cache.checks, world.now_us());
+        }
+        if had_turn(Layer::Detector) {
+            OwnMonitor::observe(&mut self.detectors, stepped, world);
+        }
+        self.shop.observe_deadlines(&self.queue, world.into());
+        if stepped.meddled {
+            self.survey(world);
+        }
+        match stepped.node {
+            Some(_) if is_machine => {}
+            Some(node) => self.read_records(node, had_turn(Layer::Locks), world),
+            None => self.names.nodes().for_each(|(node, _)| self.read_records(node, true, world)),
+        }
+        if had_turn(Layer::Queue) {
+            OwnMonitor::observe(&mut self.queue, stepped, world);
+            let till = |shop| layers(world, shop).till().expect("a shop has a till");
+            self.shop.observe_fault_free(&self.queue, till, world.into());
+        }
+    }
+
+    fn verdict(&self, check: Check) -> Verdict {
+        let mut verdict = match check {
+            Check::Lock(check) => self.locks.verdict(check),
+            Check::Cache(check) => self.cache.checks.verdict(check),
+            Check::Broker(check) => self.queue.verdict(check),
+            Check::Detector(check) => self.detectors.verdict(check),
+            Check::Shop(check) => self.shop.verdict(check),
+            Check::Raft(_) | Check::Generals(_) => Verdict::NotReached,
+        };
+        // A home is no node: its machine answers for it.
+        if let Verdict::Fails(failure)
+        | Verdict::AssumptionVoid(Void { failure: Some(failure), .. }) = &mut verdict
+        {
+            failure.nodes.iter_mut().for_each(|node| node.0 %= self.names.count());
+            failure.nodes.dedup();
+        }
+        verdict
+    }
+
+    fn failures(&self) -> Vec<(Check, &Failure)> {
+        let of_shop = self.shop.failures().map(|(check, failure)| (check.into(), failure));
+        self.all().into_iter().flat_map(OwnMonitor::failures).chain(of_shop).collect()
+    }
+
+    fn is_settling(&self) -> bool {
+        self.all().into_iter().any(OwnMonitor::is_settling)
+    }
+
+    fn layers(&self) -> Vec<&dyn Any> {
+        vec![&self.locks, &self.cache, &self.queue, &self.detectors]
+    }
+
+    fn view(&self, world: &World<Node>, names: Names, view: &LabView) -> Option<OwnView> {
+        let [
+            Some(OwnView::Locks(locks)),
+            Some(OwnView::Cache(cache)),
+            Some(OwnView::Queue(queue)),
+            Some(OwnView::Detectors(detectors)),
+        ] = self.all().map(|layer| layer.view(world, names, view))
+        else {
+            unreachable!("each layer has its view")
+        };
+        let shop = shop_view(world, names, (view, &locks), &self.shop);
+        Some(OwnView::System(Box::new(SystemView { locks, cache, queue, detectors, shop })))
+    }
+}

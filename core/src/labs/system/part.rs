@@ -1,0 +1,201 @@
+//! What the whole system adds to a cluster. For what is of one layer, that layer's lab is asked.
+
+use super::LAYERS;
+use super::answers::{
+    answer, answer_in_run, check_answer, check_subject, exact_answer, named, topics,
+};
+use super::config::{own, own_mut};
+use super::layers::Layers;
+use super::meter::SystemMeter;
+use super::monitor::SystemMonitor;
+use crate::check::Check;
+use crate::lab::LabConfig;
+use crate::lab::LabView;
+use crate::lab::about::Field;
+use crate::lab::cluster::answers::listed;
+use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::machine::{Ask, LeaderTask, Machine, Own, Party, Payload};
+use crate::lab::metrics::Meter;
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::parts::{Part, Setup};
+use crate::lab::query::{Subject, Topic, Witness};
+use crate::lab::{Lab, Names, Node};
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::system::checks::ShopCheck;
+use crate::raft::host::Host;
+use crate::raft::server::Server;
+use crate::sim::process::NodeId;
+
+/// This lab's part.
+#[derive(Debug)]
+pub struct SystemPart;
+
+/// How this lab runs.
+pub static PART: SystemPart = SystemPart;
+
+/// This lab's setup.
+#[derive(Debug)]
+pub struct SystemSetup;
+
+/// What can be said of this lab's configurations.
+pub static SETUP: SystemSetup = SystemSetup;
+
+/// The setup of a lab, if it is a layer.
+fn layer(lab: Lab) -> Option<&'static dyn Setup> {
+    LAYERS.contains(&lab).then(|| lab.setup())
+}
+
+impl Setup for SystemSetup {
+    fn lab(&self) -> Lab {
+        Lab::System
+    }
+
+    fn usual(&self) -> LabConfig {
+        LabConfig::of_system()
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        own(config).names()
+    }
+
+    fn most_clients(&self) -> u8 {
+        Lab::Locks.setup().most_clients()
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        own(config).check(config)
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        topics()
+    }
+
+    fn check_subject(
+        &self,
+        config: &LabConfig,
+        word: &str,
+        subject: Subject,
+        name: &str,
+    ) -> Result<(), Vec<String>> {
+        check_subject(config, word, subject, name)
+    }
+
+    fn check_answer(
+        &self,
+        config: &LabConfig,
+        word: &str,
+        answer: &str,
+    ) -> Result<(), Vec<String>> {
+        check_answer(config, word, answer)
+    }
+
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        match ask {
+            Ask::Lock(Order::Run(script)) => own(config).knows(script),
+            _ => layer(ask.lab()).is_some_and(|layer| layer.has(config, ask)),
+        }
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        match setting {
+            AnySetting::Shop(setting) => Some(own(config).features.get(setting)),
+            _ => layer(setting.lab())?.setting(config, setting),
+        }
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let AnySetting::Shop(setting) = setting {
+            own_mut(config).features.set(setting, value);
+        } else if let Some(layer) = layer(setting.lab()) {
+            layer.set(config, setting, value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        let of_shop = own(config).bugs.iter().copied().map(AnyBug::Shop);
+        LAYERS.iter().flat_map(|lab| lab.setup().bugs(config)).chain(of_shop).collect()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let AnyBug::Shop(bug) = bug else {
+            return layer(bug.lab()).ok_or(Must::BelongToLab)?.plant(config, bug);
+        };
+        own_mut(config).bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        LAYERS.iter().for_each(|lab| lab.setup().sort_bugs(config));
+        own_mut(config).bugs.sort_unstable();
+    }
+}
+
+fn party(config: &LabConfig, node: NodeId) -> Party {
+    Party::Own(Box::new(Layers::new(config, node)))
+}
+
+impl Part for SystemPart {
+    fn lab(&self) -> Lab {
+        Lab::System
+    }
+
+    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
+        Lab::Locks.part().carried(config, group)
+    }
+
+    fn housed(&self, config: &LabConfig, server: Server<Machine>) -> Node {
+        let party = party(config, server.id());
+        Node::Host(Box::new(Host::new(server, party)))
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        (config.servers..config.names().count()).map(|node| party(config, NodeId(node))).collect()
+    }
+
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(SystemMonitor::new(config)))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(SystemMeter::new()))
+    }
+
+    fn history_check(&self) -> Option<Check> {
+        Lab::Locks.part().history_check()
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        LAYERS
+            .iter()
+            .flat_map(|lab| lab.part().checks())
+            .chain(ShopCheck::ALL.map(Check::Shop))
+            .collect()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        answer(view, word, about)
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        answer_in_run(run, word, about)
+    }
+
+    fn exact_answer(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        exact_answer(run, word, about)
+    }
+
+    fn named(&self, view: &LabView) -> Vec<String> {
+        named(view)
+    }
+
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        let Payload::Shop(report) = payload else { return Vec::new() };
+        let failed = listed(report.failed.iter().map(|node| names.name(node)));
+        vec![("term", report.term.to_string()), ("failed", failed)]
+    }
+
+    fn silent(&self, note: &Own) -> Option<NodeId> {
+        Lab::Detectors.part().silent(note)
+    }
+}

@@ -1,0 +1,101 @@
+//! Stories of the whole system. Their files are in `stories`.
+
+use super::tour::TourPart;
+use crate::labs::system::protocol::rules::Bug;
+
+/// A story of this lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum SystemStory {
+    /// A part of the tour.
+    Tour(TourPart),
+    /// What does each layer do when a machine crashes?
+    MachineCrash,
+    /// What happens where this rule of the shop is broken? A check says so.
+    Broken(Bug),
+}
+
+impl SystemStory {
+    /// Every story, in the order in which they are listed: the tour first, broken rules last.
+    pub const ALL: [Self; 24] = [
+        Self::Tour(TourPart::Introduction),
+        Self::Tour(TourPart::StartUp),
+        Self::Tour(TourPart::Election),
+        Self::Tour(TourPart::Communication),
+        Self::Tour(TourPart::Client),
+        Self::Tour(TourPart::Deadlock),
+        Self::Tour(TourPart::Delivery),
+        Self::Tour(TourPart::Coherence),
+        Self::Tour(TourPart::Failure),
+        Self::Tour(TourPart::Figures),
+        Self::Tour(TourPart::Tests),
+        Self::Tour(TourPart::Conclusion),
+        Self::MachineCrash,
+        Self::Broken(Bug::LimitIgnored),
+        Self::Broken(Bug::NumberPerAttempt),
+        Self::Broken(Bug::SentFirst),
+        Self::Broken(Bug::PostForgets),
+        Self::Broken(Bug::OldPrice),
+        Self::Broken(Bug::SendNotAwaited),
+        Self::Broken(Bug::HomeNeverMoves),
+        Self::Broken(Bug::LastPieceRefused),
+        Self::Broken(Bug::TillNotRestarted),
+        Self::Broken(Bug::RemovalsForgotten),
+        Self::Broken(Bug::HomeMovesEarly),
+    ];
+
+    /// Its name: that of its file.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Tour(part) => part.name(),
+            Self::MachineCrash => "system-machine-crash",
+            Self::Broken(Bug::LimitIgnored) => "system-bug-limit-ignored",
+            Self::Broken(Bug::NumberPerAttempt) => "system-bug-number-per-attempt",
+            Self::Broken(Bug::SentFirst) => "system-bug-sent-first",
+            Self::Broken(Bug::PostForgets) => "system-bug-post-forgets",
+            Self::Broken(Bug::OldPrice) => "system-bug-old-price",
+            Self::Broken(Bug::SendNotAwaited) => "system-bug-send-not-awaited",
+            Self::Broken(Bug::HomeNeverMoves) => "system-bug-home-never-moves",
+            Self::Broken(Bug::LastPieceRefused) => "system-bug-last-piece-refused",
+            Self::Broken(Bug::TillNotRestarted) => "system-bug-till-not-restarted",
+            Self::Broken(Bug::RemovalsForgotten) => "system-bug-removals-forgotten",
+            Self::Broken(Bug::HomeMovesEarly) => "system-bug-home-moves-early",
+        }
+    }
+
+    /// Its file.
+    #[must_use]
+    pub const fn json(self) -> &'static str {
+        match self {
+            Self::Tour(part) => part.json(),
+            Self::MachineCrash => include_str!("stories/system-machine-crash.json"),
+            Self::Broken(Bug::LimitIgnored) => {
+                include_str!("stories/system-bug-limit-ignored.json")
+            }
+            Self::Broken(Bug::NumberPerAttempt) => {
+                include_str!("stories/system-bug-number-per-attempt.json")
+            }
+            Self::Broken(Bug::SentFirst) => include_str!("stories/system-bug-sent-first.json"),
+            Self::Broken(Bug::PostForgets) => include_str!("stories/system-bug-post-forgets.json"),
+            Self::Broken(Bug::OldPrice) => include_str!("stories/system-bug-old-price.json"),
+            Self::Broken(Bug::SendNotAwaited) => {
+                include_str!("stories/system-bug-send-not-awaited.json")
+            }
+            Self::Broken(Bug::HomeNeverMoves) => {
+                include_str!("stories/system-bug-home-never-moves.json")
+            }
+            Self::Broken(Bug::LastPieceRefused) => {
+                include_str!("stories/system-bug-last-piece-refused.json")
+            }
+            Self::Broken(Bug::TillNotRestarted) => {
+                include_str!("stories/system-bug-till-not-restarted.json")
+            }
+            Self::Broken(Bug::RemovalsForgotten) => {
+                include_str!("stories/system-bug-removals-forgotten.json")
+            }
+            Self::Broken(Bug::HomeMovesEarly) => {
+                include_str!("stories/system-bug-home-moves-early.json")
+            }
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! What each node does for the shop: here the parts of [`shop`](crate::labs::system::protocol) meet their neighbours.
+
+use std::rc::Rc;
+
+use super::config::{memory_store, own};
+use super::layers::{Layer, Layers};
+use crate::lab::LabConfig;
+use crate::lab::machine::carried::PartyOf;
+use crate::lab::machine::{Context, Own, Payload};
+use crate::lab::{NodeName, Note};
+use crate::labs::brokers::protocol::message::{Order as QueueOrder, Packet};
+use crate::labs::brokers::protocol::node::Node as QueueNode;
+use crate::labs::brokers::protocol::record::Draft;
+use crate::labs::cache::protocol::address::{Address, Line, Word};
+use crate::labs::cache::protocol::node::Node as CacheNode;
+use crate::labs::cache::protocol::operation::Operation;
+use crate::labs::cache::protocol::store;
+use crate::labs::locks::protocol::client::selling::Flaws;
+use crate::labs::locks::protocol::party::Party;
+use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::script::Script;
+use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::system::protocol::order::OrderId;
+use crate::labs::system::protocol::post::Post;
+use crate::labs::system::protocol::report::{Heard, Report, Reporter};
+use crate::labs::system::protocol::rules::{Bug, Bugs};
+use crate::labs::system::protocol::till::{Neighbours, Till, Wish};
+use crate::raft::message::Message;
+use crate::raft::participant::Timer;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The purpose of the luck that says what is ordered under load.
+const ITEM_LUCK: usize = 3;
+
+/// A node's part in the shop.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Trade {
+    /// With the first prices that it has yet to write, in runs whose store keeps no memory.
+    Machine(Reporter, Vec<(Line, Word)>),
+    Worker,
+    /// With the usual order of each item.
+    Shop(Box<Till>, Rc<[Script]>),
+    Store(Heard),
+    Post(Post),
+}
+
+impl Trade {
+    pub(super) fn new(config: &LabConfig, node: NodeId) -> Self {
+        let (has_store, config) = (memory_store(config).is_some(), own(config));
+        match config.names().name(node) {
+            NodeName::Server(_) if has_store => Self::Machine(Reporter::default(), Vec::new()),
+            NodeName::Server(_) => {
+                let prices = (0..).map(Line).zip(config.goods().map(|(_, item)| item.price));
+                let own = prices.filter(|(line, _)| line.home(config.cache.homes) == node.0);
+                Self::Machine(Reporter::default(), own.collect())
+            }
+            NodeName::Client(shop) => {
+                Self::Shop(Box::new(Till::new(shop)), config.orders().collect())
+            }
+            NodeName::Store => Self::Store(Heard::default()),
+            NodeName::Post => Self::Post(Post::default()),
+            _ => Self::Worker,
+        }
+    }
+
+    /// As it comes back after a crash.
+    pub(super) fn recovered(&self, bugs: Bugs) -> Self {
+        match self {
+            Self::Machine(..) => Self::Machine(Reporter::default(), Vec::new()),
+            Self::Store(heard) => Self::Store(heard.recovered(bugs)),
+            Self::Shop(till, orders) => Self::Shop(Box::new(till.recovered()), Rc::clone(orders)),
+            Self::Post(post) => Self::Post(post.recovered(bugs)),
+            Self::Worker => Self::Worker,
+        }
+    }
+}
+
+fn neighbours<'a>(
+    locks: Option<&'a PartyOf<LockTable>>,
+    cache: Option<&'a CacheNode>,
+    queue: &'a QueueNode,
+) -> Option<Neighbours<'a>> {
+    Some(Neighbours {
+        client: locks?.0.client()?,
+        processor: cache?.cache()?.processor(),
+        producer: queue.producer()?,
+    })
+}
+
+impl Layers {
+    /// Its till, if it is a shop.
+    pub(super) fn till(&self) -> Option<&Till> {
+        if let Trade::Shop(till, _) = &self.trade { Some(till) } else { None }
+    }
+
+    /// The post, if it is here.
+    pub(super) const fn post(&self) -> Option<&Post> {
+        if let Trade::Post(post) = &self.trade { Some(post) } else { None }
+    }
+
+    /// Passes the shop's settings and bugs on to the lock client, the vault and the cache's store.
+    pub(super) fn pass_rules_on(&mut self) {
+        if let Some(store) = self.cache.as_mut().and_then(|cache| cache.store_mut()) {
+            store.set_flaws(store::Flaws {
+                never_moves: self.bugs.has(Bug::HomeNeverMoves),
+                moves_early: self.bugs.has(Bug::HomeMovesEarly),
+            });
+        }
+        match self.locks.as_mut().map(|party| &mut party.0) {
+            Some(Party::Client(client)) => client.set_flaws(Flaws {
+                ignores_limit: self.bugs.has(Bug::LimitIgnored),
+                numbers_attempts: self.bugs.has(Bug::NumberPerAttempt),
+                refuses_last: self.bugs.has(Bug::LastPieceRefused),
+            }),
+            Some(Party::Vault(vault)) => vault.know_orders(self.features.known_orders),
+            Some(Party::Collector(_)) | None => {}
+        }
+    }
+
+    /// Writes the first prices through the machine's cache, where memory begins empty.
+    pub(super) fn write_first_prices(&mut self, context: &mut Context<'_>) {
+        let Trade::Machine(_, prices) = &mut self.trade else { return };
+        for (line, price) in std::mem::take(prices) {
+            self.ask(Operation::Write(Address { line, word: 0 }, price).into(), context);
+            self.ask(Operation::Flush(line).into(), context);
+        }
+    }
+
+    /// Under load, a shop that has nothing to do orders any item.
+    pub(super) fn make_up_order(&mut self, context: &mut Context<'_>) {
+        let Trade::Shop(_, orders) = &self.trade else { return };
+        let drawn = context.random_between(ITEM_LUCK, 0, orders.len() as u64 - 1);
+        let script = orders[usize::try_from(drawn).expect("there are few items")].clone();
+        self.ask(Order::Run(script).into(), context);
+    }
+
+    /// Something has happened on the node: does what follows from it for the shop.
+    pub(super) fn do_business(&mut self, context: &mut Context<'_>) {
+        match (&mut self.trade, self.features.ring_by) {
+            (Trade::Shop(..), _) => {
+                while let Some(wish) = self.wish(context.true_now_us()) {
+                    self.grant(wish, context);
+                }
+            }
+            (Trade::Machine(reporter, _), Some(by)) => {
+                let detector = self.detector.as_ref().expect("a machine has detectors");
+                if let Some(report) = reporter.due(detector, by, context.now_us()) {
+                    context.send(
+                        self.queue.setup().layout.keeper(),
+                        Message::Parcel(Payload::Shop(report)),
+                    );
+                }
+            }
+            // Reports count no longer: whoever was removed because of one comes back.
+            (Trade::Store(_), None) => self.keep_out(NodeSet::EMPTY, context),
+            _ => {}
+        }
+    }
+
+    /// Returns the lock client, the processor and the producer, if this node is a shop.
+    pub(super) fn neighbours(&self) -> Option<Neighbours<'_>> {
+        neighbours(self.locks.as_ref(), self.cache.as_ref(), &self.queue)
+    }
+
+    fn wish(&mut self, now_us: u64) -> Option<Wish> {
+        let Trade::Shop(till, _) = &mut self.trade else { return None };
+        let neighbours = neighbours(self.locks.as_ref(), self.cache.as_ref(), &self.queue)?;
+        till.wish(neighbours, self.bugs, now_us)
+    }
+
+    fn grant(&mut self, wish: Wish, context: &mut Context<'_>) {
+        match wish {
+            Wish::Read(line) => {
+                self.ask(Operation::Read(Address { line, word: 0 }).into(), context);
+            }
+            Wish::Put(body) => {
+                self.ask(QueueOrder::Put(Draft { body, ..Draft::default() }, 1).into(), context);
+            }
+            // To the client an errand is work, which is over now.
+            Wish::GoOn => {
+                self.turn(Layer::Locks, context, |client, context| {
+                    client.timeout(Timer::Work, context)
+                });
+            }
+            Wish::Note(note) => context.note(|| Note::Own(Own::Shop(note))),
+        }
+    }
+
+    /// The post sees what comes for the ledger.
+    pub(super) fn ship(&mut self, packet: &Packet, context: &mut Context<'_>) {
+        if let (Trade::Post(post), Packet::Book { content, .. }) = (&mut self.trade, packet)
+            && let Some(order) = OrderId::of_message(&content.draft.body)
+        {
+            let note = post.ship(order, self.queue.setup().features.effects_once);
+            context.note(|| Note::Own(Own::Shop(note)));
+        }
+    }
+
+    /// The store hears a report.
+    pub(super) fn hear(&mut self, report: Report, context: &mut Context<'_>) {
+        if let Trade::Store(heard) = &mut self.trade
+            && self.features.ring_by.is_some()
+            && report.term >= heard.term
+        {
+            heard.term = report.term;
+            self.keep_out(report.failed, context);
+        }
+    }
+
+    /// Has the keeper remove these brokers, and add the others that reports had removed.
+    fn keep_out(&mut self, failed: NodeSet, context: &mut Context<'_>) {
+        let Trade::Store(Heard { term, removed: before }) = self.trade else { return };
+        for broker in before.minus(failed).iter() {
+            self.ask(QueueOrder::Add(broker).into(), context);
+        }
+        let mut removed = before.intersection(failed);
+        for broker in failed.minus(before).iter() {
+            if self.ask(QueueOrder::Remove(broker).into(), context) {
+                removed = removed.with(broker);
+            }
+        }
+        self.trade = Trade::Store(Heard { term, removed });
+    }
+}

@@ -1,0 +1,276 @@
+//! What machines can be asked, what they answer, and what people ask of clients.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::Lab;
+use crate::labs::brokers::protocol as broker;
+use crate::labs::cache::protocol as cache;
+use crate::labs::detectors::protocol as detector;
+use crate::labs::locks::protocol as lock;
+use crate::labs::locks::protocol::table::LockTable;
+use crate::raft::state_machine::StateMachine;
+use crate::raft::store::{self, Operation, Store, Text};
+use crate::sim::digest::{Digest, Encode};
+
+/// What a machine can be asked to do.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Command {
+    /// A store.
+    Store(Operation),
+    /// A lock table.
+    Lock(lock::command::Command),
+}
+
+impl Command {
+    /// What is asked of a store.
+    ///
+    /// # Panics
+    /// If it is not for a store: our mistake, a cluster carries one kind of machine.
+    #[must_use]
+    pub fn operation(&self) -> &Operation {
+        match self {
+            Self::Store(operation) => operation,
+            Self::Lock(command) => unreachable!("a store is not asked for {command:?}"),
+        }
+    }
+
+    /// The lab whose machine it is for.
+    #[must_use]
+    pub const fn lab(&self) -> Lab {
+        match self {
+            Self::Store(_) => Lab::Raft,
+            Self::Lock(_) => Lab::Locks,
+        }
+    }
+
+    /// What results call such a command, where it is not for a store.
+    #[must_use]
+    pub const fn kind(&self) -> &'static str {
+        match self {
+            Self::Store(_) => "operation",
+            Self::Lock(_) => "lock",
+        }
+    }
+
+    /// Whether it only reads.
+    #[must_use]
+    pub fn is_read(&self) -> bool {
+        match self {
+            Self::Store(operation) => Store::is_read(operation),
+            Self::Lock(command) => LockTable::is_read(command),
+        }
+    }
+
+    /// Whether its machine knows by itself a command that comes twice.
+    #[must_use]
+    pub fn is_remembered(&self) -> bool {
+        match self {
+            Self::Store(operation) => Store::remembers(operation),
+            Self::Lock(command) => LockTable::remembers(command),
+        }
+    }
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Store(operation) => write!(formatter, "{operation}"),
+            Self::Lock(command) => write!(formatter, "{command}"),
+        }
+    }
+}
+
+impl Encode for Command {
+    fn encode(&self, digest: &mut Digest) {
+        match self {
+            Self::Store(operation) => operation.encode(digest),
+            Self::Lock(command) => command.encode(digest),
+        }
+    }
+}
+
+/// What a machine says in return.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(untagged)]
+pub enum Answer {
+    /// A store.
+    Store(store::Answer),
+    /// A lock table, in words.
+    #[serde(serialize_with = "in_words")]
+    Lock(lock::command::Answer),
+}
+
+fn in_words<S: Serializer>(
+    answer: &lock::command::Answer,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(answer)
+}
+
+impl Answer {
+    /// What a store says.
+    ///
+    /// # Panics
+    /// If it comes from another machine: our mistake, a cluster carries one kind.
+    #[must_use]
+    pub fn of_store(&self) -> &store::Answer {
+        match self {
+            Self::Store(answer) => answer,
+            Self::Lock(answer) => unreachable!("a store does not say {answer:?}"),
+        }
+    }
+}
+
+impl fmt::Display for Answer {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Store(answer) => write!(formatter, "{answer}"),
+            Self::Lock(answer) => write!(formatter, "{answer}"),
+        }
+    }
+}
+
+impl Encode for Answer {
+    fn encode(&self, digest: &mut Digest) {
+        match self {
+            Self::Store(answer) => answer.encode(digest),
+            Self::Lock(answer) => answer.encode(digest),
+        }
+    }
+}
+
+/// What a person or a script can ask of a client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(from = "Wire", into = "Wire")]
+pub enum Ask {
+    /// An operation of the store.
+    Store(Operation),
+    /// Something of a client of the lock manager.
+    Lock(lock::payload::Order),
+    /// An operation of a processor.
+    Cache(cache::operation::Operation),
+    /// Something of a node of the queue.
+    Broker(broker::message::Order),
+    /// Something of a node with failure detectors.
+    Detector(detector::message::Order),
+}
+
+impl Ask {
+    /// The lab in which somebody can be asked for it.
+    #[must_use]
+    pub const fn lab(&self) -> Lab {
+        match self {
+            Self::Store(_) => Lab::Raft,
+            Self::Lock(_) => Lab::Locks,
+            Self::Cache(_) => Lab::Cache,
+            Self::Broker(_) => Lab::Brokers,
+            Self::Detector(_) => Lab::Detectors,
+        }
+    }
+}
+
+impl From<Operation> for Ask {
+    fn from(operation: Operation) -> Self {
+        Self::Store(operation)
+    }
+}
+
+impl From<lock::payload::Order> for Ask {
+    fn from(order: lock::payload::Order) -> Self {
+        Self::Lock(order)
+    }
+}
+
+impl From<cache::operation::Operation> for Ask {
+    fn from(operation: cache::operation::Operation) -> Self {
+        Self::Cache(operation)
+    }
+}
+
+impl From<broker::message::Order> for Ask {
+    fn from(order: broker::message::Order) -> Self {
+        Self::Broker(order)
+    }
+}
+
+impl From<detector::message::Order> for Ask {
+    fn from(order: detector::message::Order) -> Self {
+        Self::Detector(order)
+    }
+}
+
+impl fmt::Display for Ask {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Store(operation) => write!(formatter, "{operation}"),
+            Self::Lock(lock::payload::Order::Run(script)) => write!(formatter, "{script}"),
+            Self::Lock(lock::payload::Order::Stop) => formatter.write_str("stop"),
+            Self::Cache(operation) => write!(formatter, "{operation}"),
+            Self::Broker(order) => write!(formatter, "{order}"),
+            Self::Detector(order) => write!(formatter, "{order}"),
+        }
+    }
+}
+
+impl Encode for Ask {
+    fn encode(&self, digest: &mut Digest) {
+        match self {
+            Self::Store(operation) => operation.encode(digest),
+            Self::Lock(order) => order.encode(digest),
+            Self::Cache(operation) => operation.encode(digest),
+            Self::Broker(order) => order.encode(digest),
+            Self::Detector(order) => order.encode(digest),
+        }
+    }
+}
+
+/// An [`Ask`] as links hold it: the operations of the store were there first. **Never reordered:
+/// new variants come last.**
+#[derive(Serialize, Deserialize)]
+enum Wire {
+    Put(Text, Text),
+    Get(Text),
+    Append(Text, Text),
+    CompareAndSet(Text, Text, Text),
+    Lock(lock::payload::Order),
+    Cache(cache::operation::Operation),
+    Broker(broker::message::Order),
+    Detector(detector::message::Order),
+    Add(Text, u32),
+}
+
+impl From<Wire> for Ask {
+    fn from(wire: Wire) -> Self {
+        match wire {
+            Wire::Put(key, value) => Operation::Put(key, value).into(),
+            Wire::Get(key) => Operation::Get(key).into(),
+            Wire::Append(key, value) => Operation::Append(key, value).into(),
+            Wire::CompareAndSet(key, old, new) => Operation::CompareAndSet(key, old, new).into(),
+            Wire::Lock(order) => order.into(),
+            Wire::Cache(operation) => operation.into(),
+            Wire::Broker(order) => order.into(),
+            Wire::Detector(order) => order.into(),
+            Wire::Add(key, amount) => Operation::Add(key, amount).into(),
+        }
+    }
+}
+
+impl From<Ask> for Wire {
+    fn from(ask: Ask) -> Self {
+        match ask {
+            Ask::Store(Operation::Put(key, value)) => Self::Put(key, value),
+            Ask::Store(Operation::Get(key)) => Self::Get(key),
+            Ask::Store(Operation::Append(key, value)) => Self::Append(key, value),
+            Ask::Store(Operation::CompareAndSet(key, old, new)) => {
+                Self::CompareAndSet(key, old, new)
+            }
+            Ask::Store(Operation::Add(key, amount)) => Self::Add(key, amount),
+            Ask::Lock(order) => Self::Lock(order),
+            Ask::Cache(operation) => Self::Cache(operation),
+            Ask::Broker(order) => Self::Broker(order),
+            Ask::Detector(order) => Self::Detector(order),
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! Bugs and settings of all protocols, by one number and one name each.
+
+use crate::check::{Check, First};
+use crate::labs::brokers::protocol as broker;
+use crate::labs::cache::protocol as cache;
+use crate::labs::detectors::protocol as detector;
+use crate::labs::generals::protocol as generals;
+use crate::labs::locks::protocol as lock;
+use crate::labs::system::protocol as shop;
+use crate::raft;
+use crate::registry::numbering::of_all_protocols;
+use crate::sim::bounds::Bounds;
+
+use super::Lab;
+
+of_all_protocols! {
+    /// A bug of any protocol.
+    AnyBug {
+        /// One of Raft.
+        Raft(raft::bug::Bug) in First::RAFT,
+        /// One of the lock manager.
+        Lock(lock::bug::Bug) in First::LOCK,
+        /// One of the cache.
+        Cache(cache::bug::Bug) in First::CACHE,
+        /// One of the two generals.
+        Generals(generals::rules::Bug) in First::GENERALS,
+        /// One of the queue.
+        Broker(broker::bug::Bug) in First::BROKER,
+        /// One of failure detectors.
+        Detector(detector::bug::Bug) in First::DETECTOR,
+        /// One of the shop.
+        Shop(shop::rules::Bug) in First::SHOP,
+    }
+}
+
+of_all_protocols! {
+    /// A setting of any protocol.
+    AnySetting {
+        /// One of Raft.
+        Raft(raft::setting::Setting) in First::RAFT,
+        /// One of the lock manager.
+        Lock(lock::setting::Setting) in First::LOCK,
+        /// One of the cache.
+        Cache(cache::setting::Setting) in First::CACHE,
+        /// One of the two generals.
+        Generals(generals::rules::Setting) in First::GENERALS,
+        /// One of the queue.
+        Broker(broker::setting::Setting) in First::BROKER,
+        /// One of failure detectors.
+        Detector(detector::setting::Setting) in First::DETECTOR,
+        /// One of the shop.
+        Shop(shop::rules::Setting) in First::SHOP,
+    }
+}
+
+/// Says which lab each belongs to: the one that is about the protocol.
+macro_rules! of_labs {
+    ($($sum:ident)+) => { $(
+        impl $sum {
+            /// The lab that it belongs to: the one that is about its protocol.
+            #[must_use]
+            pub const fn lab(self) -> Lab {
+                match self {
+                    Self::Raft(_) => Lab::Raft,
+                    Self::Lock(_) => Lab::Locks,
+                    Self::Cache(_) => Lab::Cache,
+                    Self::Generals(_) => Lab::Generals,
+                    Self::Broker(_) => Lab::Brokers,
+                    Self::Detector(_) => Lab::Detectors,
+                    Self::Shop(_) => Lab::System,
+                }
+            }
+        }
+    )+ };
+}
+
+of_labs! { AnyBug AnySetting Check }
+
+impl AnyBug {
+    /// Whether it can be planted in a lab: whatever stands on Raft has Raft's too.
+    #[must_use]
+    pub fn is_of(self, lab: Lab) -> bool {
+        is_in(self.lab(), lab)
+    }
+
+    /// Lists the bugs that can make a check fail in `lab`: its own, and those of its layers.
+    /// Bugs in Raft's reads and client sessions need the clients of the key-value store.
+    pub fn of_lab(lab: Lab) -> impl Iterator<Item = Self> {
+        use raft::bug::Bug;
+        let needs_store = |bug: Self| {
+            matches!(
+                bug,
+                Self::Raft(
+                    Bug::ReadWithoutQuorum
+                        | Bug::ReadBeforeCommit
+                        | Bug::LeaseAfterTransfer
+                        | Bug::OneReadWaits
+                        | Bug::SnapshotForgetsSessions
+                )
+            )
+        };
+        Self::all().filter(move |bug| bug.is_of(lab) && (lab.has_store() || !needs_store(*bug)))
+    }
+}
+
+impl AnySetting {
+    /// The least and the greatest that it may be.
+    #[must_use]
+    pub const fn bounds(self) -> Bounds {
+        match self {
+            Self::Raft(setting) => setting.bounds(),
+            Self::Lock(setting) => setting.bounds(),
+            Self::Cache(setting) => setting.bounds(),
+            Self::Generals(setting) => setting.bounds(),
+            Self::Broker(setting) => setting.bounds(),
+            Self::Detector(setting) => setting.bounds(),
+            Self::Shop(setting) => setting.bounds(),
+        }
+    }
+
+    /// Whether it is a time, whose number counts milliseconds.
+    #[must_use]
+    pub const fn is_time(self) -> bool {
+        match self {
+            Self::Raft(_) | Self::Generals(_) | Self::Shop(_) => false,
+            Self::Lock(setting) => setting.is_time(),
+            Self::Cache(setting) => setting.is_time(),
+            Self::Broker(setting) => setting.is_time(),
+            Self::Detector(setting) => setting.is_time(),
+        }
+    }
+
+    /// The names of what it can be, in the order of their numbers, if they have names.
+    #[must_use]
+    pub fn options(self) -> Vec<&'static str> {
+        match self {
+            Self::Raft(setting) => setting.options(),
+            Self::Lock(setting) => setting.options(),
+            Self::Broker(setting) => setting.options(),
+            Self::Detector(setting) => setting.options(),
+            Self::Shop(setting) => setting.options(),
+            Self::Cache(_) | Self::Generals(_) => Vec::new(),
+        }
+    }
+
+    /// Whether it is a setting in a lab: whatever stands on Raft has Raft's too.
+    #[must_use]
+    pub fn is_of(self, lab: Lab) -> bool {
+        is_in(self.lab(), lab)
+    }
+
+    /// The settings that make a difference in a lab, the lab's own first: only clients of a store
+    /// lack sessions, do not always ask again, and read past the log.
+    pub fn of_lab(lab: Lab) -> impl Iterator<Item = Self> {
+        use raft::setting::Setting::{Reads, Retries, Sessions};
+        let is_of_store =
+            |setting: &Self| matches!(setting, Self::Raft(Reads | Retries | Sessions));
+        let own = Self::all().filter(move |setting| setting.lab() == lab);
+        let of_raft = Self::all().filter(move |setting| {
+            setting.lab() != lab && setting.is_of(lab) && (lab.has_store() || !is_of_store(setting))
+        });
+        own.chain(of_raft)
+    }
+}
+
+fn is_in(whose: Lab, lab: Lab) -> bool {
+    whose == lab || whose == Lab::Raft && lab.has_raft() || lab.layers().contains(&whose)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::format::word::plain;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_lab_has_its_own_bugs_and_those_of_its_layers() {
+        let has = |lab, name| AnyBug::of_lab(lab).any(|bug| bug.name() == name);
+        assert!(has(Lab::Locks, "blind_to_queues") && has(Lab::Locks, "vote_twice"));
+        assert!(!has(Lab::Locks, "shared_written") && has(Lab::System, "shared_written"));
+        assert!(has(Lab::Raft, "one_read_waits") && !has(Lab::System, "one_read_waits"));
+    }
+
+    #[test]
+    fn numbers_and_names_lead_back() {
+        assert!(AnyBug::all().all(|bug| AnyBug::numbered(bug.number()) == Some(bug)));
+        assert!(AnyBug::all().all(|bug| AnyBug::named(bug.name()) == Some(bug)));
+        assert!(AnySetting::all().all(|one| AnySetting::numbered(one.number()) == Some(one)));
+        assert!(AnySetting::all().all(|one| AnySetting::named(one.name()) == Some(one)));
+    }
+
+    #[test]
+    fn no_two_names_are_written_alike() {
+        for names in [
+            AnyBug::all().map(AnyBug::name).collect::<Vec<_>>(),
+            AnySetting::all().map(AnySetting::name).collect(),
+            Check::all().map(Check::name).collect(),
+        ] {
+            let written: BTreeSet<String> = names.iter().map(|name| plain(name)).collect();
+            assert_eq!(written.len(), names.len());
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! The released versions of Lockstep: what each one had, and which checks have changed since.
+//!
+//! A saved run is judged as its release judged it: see
+//! [`Expectations`](crate::scenario::Expectations). New checks, bugs and assumptions need no entry
+//! here, because their lists only grow. A change to an existing check needs a line in the `changed`
+//! list of the latest release.
+
+use self::Change::{Relaxed, Stricter, VoidMoreOften};
+use super::Lab;
+use super::numbered::AnyBug;
+use crate::check::raft::RaftCheck;
+use crate::check::{Assumption, Check, First};
+use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::cache::checks::CacheCheck;
+use crate::labs::detectors::checks::DetectorCheck;
+use crate::labs::locks::checks::LockCheck;
+use crate::sim::numbers::place;
+
+/// A way in which a check can differ from the same check in a release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Change {
+    /// It fails in more runs, or holds where it was void or not reached.
+    Stricter,
+    /// It is void in more runs, for an assumption that the release already had.
+    VoidMoreOften,
+    /// It holds where it failed, or is not reached where it had another verdict.
+    Relaxed,
+}
+
+/// A check that has changed, how, and in which lab; `None` means every lab that has the check.
+type Changed = (Check, Change, Option<Lab>);
+
+/// A released version.
+#[derive(Debug)]
+pub(crate) struct Release {
+    /// The version of its engine. Two releases can share one.
+    pub(crate) engine: u32,
+    /// How many labs it had.
+    labs: usize,
+    /// How many assumptions it had.
+    assumptions: usize,
+    /// For each protocol: its first number, and how many checks and bugs it had.
+    protocols: &'static [(u16, usize, usize)],
+    /// The checks that changed between this release and the next one, or today.
+    changed: &'static [Changed],
+}
+
+/// All releases, the oldest first.
+pub(crate) static RELEASES: [Release; 3] = [
+    Release {
+        engine: 1,
+        labs: 3,
+        assumptions: 12,
+        protocols: &[(First::RAFT, 14, 23), (First::LOCK, 13, 16), (First::CACHE, 9, 19)],
+        changed: &[
+            (Check::Raft(RaftCheck::Liveness), Relaxed, None),
+            (Check::Raft(RaftCheck::Liveness), Stricter, None),
+            (Check::Lock(LockCheck::DeadlockBroken), Stricter, None),
+            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+        ],
+    },
+    Release {
+        engine: 1,
+        labs: 6,
+        assumptions: 20,
+        protocols: &[
+            (First::RAFT, 19, 28),
+            (First::LOCK, 18, 21),
+            (First::CACHE, 9, 19),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 14, 25),
+            (First::DETECTOR, 13, 16),
+        ],
+        changed: &[
+            // A datagram that a choice loses, holds or copies breaks the cache's assumption too.
+            (Check::Cache(CacheCheck::SingleWriter), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::DataValue), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::DirectoryAgrees), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::NoUnexpected), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::LossReported), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::CacheHistory), VoidMoreOften, None),
+            // False alarms were removed.
+            (Check::Raft(RaftCheck::Liveness), Relaxed, None),
+            (Check::Raft(RaftCheck::LeaderStays), Relaxed, None),
+            (Check::Lock(LockCheck::DeadFreed), Relaxed, None),
+            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+            (Check::Broker(BrokerCheck::OneHolder), Relaxed, None),
+            (Check::Broker(BrokerCheck::InPlace), Relaxed, None),
+            (Check::Broker(BrokerCheck::LoadBounded), Relaxed, None),
+            (Check::Broker(BrokerCheck::ClientsAnswered), Relaxed, None),
+            (Check::Broker(BrokerCheck::PutOnce), VoidMoreOften, None),
+            (Check::Broker(BrokerCheck::DeliveriesLimited), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::DownFound), Relaxed, None),
+            (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
+            (Check::Detector(DetectorCheck::OneView), Relaxed, None),
+            (Check::Detector(DetectorCheck::TimeToObject), Relaxed, None),
+            (Check::Detector(DetectorCheck::NewerRevives), Relaxed, None),
+            (Check::Detector(DetectorCheck::AllProbed), Relaxed, None),
+            // These work out what they expect from the delivered messages, or look at more runs.
+            (Check::Raft(RaftCheck::StateMachineSafety), Stricter, None),
+            (Check::Raft(RaftCheck::SessionExactness), Stricter, None),
+            (Check::Raft(RaftCheck::ConfigurationSafety), Stricter, None),
+            (Check::Raft(RaftCheck::MajorityDecides), Stricter, None),
+            (Check::Lock(LockCheck::LeaseRespected), Stricter, None),
+            (Check::Lock(LockCheck::ClientsAgree), Stricter, None),
+            (Check::Lock(LockCheck::DeadFreed), Stricter, None),
+            (Check::Broker(BrokerCheck::DoneByWork), Stricter, None),
+            (Check::Broker(BrokerCheck::OneHolder), Stricter, None),
+            (Check::Broker(BrokerCheck::DeliveriesLimited), Stricter, None),
+            (Check::Detector(DetectorCheck::GreatestCounts), Stricter, None),
+            (Check::Detector(DetectorCheck::AccusedObject), Stricter, None),
+            (Check::Detector(DetectorCheck::TimeToObject), Stricter, None),
+            (Check::Detector(DetectorCheck::WindowRight), Stricter, None),
+            (Check::Detector(DetectorCheck::NewerRevives), Stricter, None),
+            (Check::Detector(DetectorCheck::StaysForgotten), Stricter, None),
+        ],
+    },
+    Release {
+        engine: 2,
+        labs: 7,
+        assumptions: 28,
+        protocols: &[
+            (First::RAFT, 27, 33),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 32),
+            (First::DETECTOR, 21, 24),
+            (First::SHOP, 6, 6),
+        ],
+        changed: &[
+            // A fault-free period starts only when pending writes are on disk.
+            (Check::Detector(DetectorCheck::DownFound), Relaxed, None),
+            (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
+            (Check::Detector(DetectorCheck::OneView), Relaxed, None),
+            (Check::Detector(DetectorCheck::DetourFound), Relaxed, None),
+            // It lost count of deliveries that were made before the message was on a disk.
+            (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
+            // It went by the later turn of a put that two owners had taken.
+            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+            // It also counts an incarnation that was sent and never written.
+            (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
+        ],
+    },
+];
+
+impl Release {
+    /// Tells whether the release had a lab.
+    pub(crate) const fn has_lab(&self, lab: Lab) -> bool {
+        (lab as usize) < self.labs
+    }
+
+    /// Tells whether the release had an assumption.
+    pub(crate) const fn has_assumption(&self, assumption: Assumption) -> bool {
+        (assumption as usize) < self.assumptions
+    }
+
+    /// Tells whether the release had a check.
+    pub(crate) fn has_check(&self, check: Check) -> bool {
+        self.protocols.iter().any(|&(first, checks, _)| is_among(check.number(), first, checks))
+    }
+
+    /// Tells whether the release had a planted bug.
+    pub(crate) fn has_bug(&self, bug: AnyBug) -> bool {
+        self.protocols.iter().any(|&(first, _, bugs)| is_among(bug.number(), first, bugs))
+    }
+
+    /// Lists how a check changed in a lab between this release and the next one.
+    pub(crate) fn changes(&self, check: Check, lab: Lab) -> impl Iterator<Item = Change> {
+        self.changed.iter().filter_map(move |&(changed, change, only_in)| {
+            (changed == check && only_in.is_none_or(|only_in| only_in == lab)).then_some(change)
+        })
+    }
+}
+
+/// Tells whether `number` is one of the first `count` of the protocol that starts at `first`.
+fn is_among(number: u16, first: u16, count: usize) -> bool {
+    number.checked_sub(first).and_then(place).is_some_and(|place| place < count)
+}

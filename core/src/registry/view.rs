@@ -1,0 +1,59 @@
+//! What there is to see of one lab alone.
+//!
+//! The views of labs import no sum over labs, so that this one can hold them all.
+
+use serde::Serialize;
+
+use crate::lab::NodeName;
+use crate::labs::brokers::QueueView;
+use crate::labs::cache::CacheView;
+use crate::labs::detectors::DetectorsView;
+use crate::labs::generals::GeneralView;
+use crate::labs::locks::LocksView;
+use crate::labs::system::SystemView;
+use crate::sim::process::NodeId;
+
+/// What there is to see of one lab alone. Results call it by the variant's name.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[allow(clippy::large_enum_variant, reason = "there is one for each view")]
+pub enum OwnView {
+    /// The lock manager that the cluster carries.
+    Locks(LocksView),
+    /// The cache.
+    Cache(CacheView),
+    /// The two generals.
+    Generals(Vec<GeneralView>),
+    /// The queue.
+    Queue(QueueView),
+    /// Failure detectors.
+    Detectors(DetectorsView),
+    /// All layers of the whole system, and the shop.
+    System(Box<SystemView>),
+}
+
+impl OwnView {
+    /// Who leads the cluster that a server belongs to, where there are several.
+    #[must_use]
+    pub fn leader_of(&self, server: NodeName) -> Option<Option<NodeName>> {
+        match self {
+            Self::Locks(locks) => locks.leader_of(server),
+            Self::System(system) => system.locks.leader_of(server),
+            Self::Cache(_) | Self::Generals(_) | Self::Queue(_) | Self::Detectors(_) => None,
+        }
+    }
+
+    /// The nodes that only this lab has: each with whether it is up, and whether it is paused.
+    #[must_use]
+    pub fn nodes(&self) -> Vec<(NodeId, bool, bool)> {
+        match self {
+            Self::Locks(locks) => locks.nodes().collect(),
+            Self::Cache(cache) => cache.nodes().collect(),
+            Self::Generals(generals) => generals.iter().map(GeneralView::condition).collect(),
+            Self::Queue(queue) => queue.nodes().collect(),
+            Self::Detectors(detectors) => detectors.nodes().collect(),
+            // Every node has a part in the queue.
+            Self::System(system) => system.queue.nodes().collect(),
+        }
+    }
+}
