@@ -1,31 +1,31 @@
-//! The least and the greatest that a number may be.
+//! Inclusive bounds for a number.
 
-/// The least and the greatest that a number may be.
+/// An inclusive range of allowed values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The least.
+    /// The minimum.
     pub low: u64,
-    /// The greatest.
+    /// The maximum.
     pub high: u64,
 }
 
 impl Bounds {
-    /// Those of a switch: off, or on.
+    /// The bounds of a switch: 0 (off) or 1 (on).
     pub const SWITCH: Self = Self::new(0, 1);
 
-    /// From one number to another.
+    /// Creates the bounds from `low` to `high`, inclusive.
     #[must_use]
     pub const fn new(low: u64, high: u64) -> Self {
         Self { low, high }
     }
 
-    /// Whether a number is within them.
+    /// Tells whether `value` is within the bounds.
     #[must_use]
     pub const fn contains(self, value: u64) -> bool {
         self.low <= value && value <= self.high
     }
 
-    /// The number within them that is nearest to one.
+    /// Returns the number within the bounds that is nearest to `value`.
     #[must_use]
     pub fn clamp(self, value: u64) -> u64 {
         value.clamp(self.low, self.high)

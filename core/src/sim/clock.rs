@@ -1,28 +1,28 @@
-//! A node's own clock.
+//! A node's local clock.
 //!
-//! Protocols are tempted to trust clocks; here they can be wrong. A clock runs at a rate (a million
-//! parts per million is true) and may jump. Timers are set and run out by the node's own clock, so
-//! a server whose clock runs fast campaigns early, as it would in life.
+//! Protocols often trust clocks, so simulated clocks can be wrong. A clock runs at a rate
+//! (1,000,000 parts per million is exact) and may jump. Timers are set and expire by the node's
+//! local clock, so a server with a fast clock starts an election early, as a real one would.
 //!
-//! Beside it each node has a *steady* clock, which runs at the same rate and never jumps: what
-//! operating systems call monotonic. Who measures how long something takes asks that one.
+//! Each node also has a *steady* (monotonic) clock, which runs at the same rate but never jumps.
+//! Use it to measure durations.
 
 pub use crate::compat::sim::clock::*;
 
-/// The rate of a clock that runs true, in parts per million.
+/// The rate of an exact clock, in parts per million.
 pub const TRUE_RATE_PPM: u64 = 1_000_000;
 
-/// How far the rate of a clock may be off, in parts per million, for promises to be kept that rest
-/// on clocks: one clock may be a twentieth too slow and another a twentieth too fast.
+/// The maximum drift, in parts per million, under which clock-based guarantees must hold: one clock
+/// may be 5% slow while another is 5% fast.
 pub const MAX_DRIFT_PPM: u64 = 50_000;
 
-/// A clock that is linear in true time since it was last touched.
+/// A clock that is a linear function of true time since its last rate change or jump.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Clock {
     rate_ppm: u64,
     touched_us: u64,
     shown_us: u64,
-    /// How far all jumps together have put it forward.
+    /// The sum of all jumps, in microseconds.
     ahead_us: i64,
     jumped: bool,
 }
@@ -35,7 +35,7 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// What the clock shows at true time `now_us`.
+    /// Returns the clock's reading at true time `now_us`.
     #[must_use]
     pub const fn shows_us(&self, now_us: u64) -> u64 {
         let elapsed_us = now_us - self.touched_us;
@@ -46,13 +46,14 @@ impl Clock {
         }
     }
 
-    /// What the node's steady clock shows at true time `now_us`: the same without the jumps.
+    /// Returns the steady clock's reading at true time `now_us`, which excludes jumps.
     #[must_use]
     pub const fn steady_us(&self, now_us: u64) -> u64 {
         self.shows_us(now_us).saturating_add_signed(-self.ahead_us)
     }
 
-    /// The first true time at which the clock shows `shown_us` or more, and not before `now_us`.
+    /// Returns the earliest true time, not before `now_us`, at which the clock reads at least
+    /// `shown_us`.
     #[must_use]
     pub fn reaches_us(&self, shown_us: u64, now_us: u64) -> u64 {
         let ahead_us = shown_us.saturating_sub(self.shown_us);
@@ -64,20 +65,20 @@ impl Clock {
         (self.touched_us + true_us).max(now_us)
     }
 
-    /// The rate, in parts per million of true time.
+    /// Returns the rate, in parts per million of true time.
     #[must_use]
     pub const fn rate_ppm(&self) -> u64 {
         self.rate_ppm
     }
 
-    /// From `now_us` on, runs at `rate_ppm`, which is not zero.
+    /// Sets the rate from `now_us` on. `rate_ppm` must not be zero.
     pub const fn set_rate(&mut self, rate_ppm: u64, now_us: u64) {
         assert!(rate_ppm > 0);
         *self = Self { rate_ppm, touched_us: now_us, shown_us: self.shows_us(now_us), ..*self };
     }
 
-    /// At `now_us`, jumps forward by `jump_us`, or back where that is negative (never below zero).
-    /// How far it has jumped.
+    /// Moves the clock by `jump_us` at `now_us`. A negative value moves it back, but never below
+    /// zero. Returns the size of the actual jump.
     pub const fn jump(&mut self, jump_us: i64, now_us: u64) -> i64 {
         let before_us = self.shows_us(now_us);
         let shown_us = before_us.saturating_add_signed(jump_us);
@@ -87,15 +88,15 @@ impl Clock {
         jumped_us
     }
 
-    /// Whether it has jumped, or runs faster or slower than true time by more than `most_ppm` parts
-    /// per million.
+    /// Tells whether the clock has ever jumped, or drifts by more than `most_ppm` parts per
+    /// million.
     #[must_use]
     pub const fn strays(&self, most_ppm: u64) -> bool {
         self.jumped || self.drifts(most_ppm)
     }
 
-    /// Whether it runs faster or slower than true time by more than that: then not even a length of
-    /// time that it measures is right.
+    /// Tells whether the rate is off by more than `most_ppm` parts per million, in which case even
+    /// measured durations are wrong.
     #[must_use]
     pub const fn drifts(&self, most_ppm: u64) -> bool {
         self.rate_ppm.abs_diff(TRUE_RATE_PPM) > most_ppm

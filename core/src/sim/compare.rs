@@ -1,13 +1,13 @@
-//! Comparing: where two branches first go different ways.
+//! Finding where two branches first diverge.
 //!
-//! Up to the first choice that they do not share, two branches are one run. From there on both are
-//! replayed side by side, each step against its counterpart. Digests would not do: they are
-//! cumulative, so after a choice that only one of the branches has, they differ for ever, whether
-//! or not it made a difference. What the steps *tell* is compared instead: when, where and what;
-//! not the names of events, which count steps. The choices themselves are set aside (that they
-//! differ is why there are two branches): what is looked for is the first thing that came of them.
+//! Two branches are the same run up to the first choice that they do not share. From there, both
+//! are replayed side by side and compared step by step. Digests cannot be used: they are
+//! cumulative, so they differ forever after an unshared choice, even if it had no effect. Instead,
+//! the comparison uses each event's time, node and content. It ignores event IDs, which contain
+//! step numbers. It also skips the choices themselves, which are known to differ: the goal is to
+//! find their first effect.
 //!
-//! It goes on in slices, and leaves the cursor alone, as a [reader](super::reader) does.
+//! Like a [reader](super::reader), a comparison runs incrementally and does not move the cursor.
 
 use super::event::{Event, What};
 use super::history::History;
@@ -16,14 +16,14 @@ use super::process::Process;
 use super::run::{Goal, Run};
 use super::time::Moment;
 
-/// How many steps after the first difference are told of on each side, so that what became of a
-/// message can be looked up.
+/// The number of steps reported on each side after the first difference, so that the caller can
+/// look up what happened to a message.
 const STEPS_AHEAD: usize = 120;
 
-/// Two branches being compared.
+/// A comparison of two branches in progress.
 #[derive(Clone, Debug)]
 pub struct Comparison<P: Process, M> {
-    /// Before the fork only the first is moved; both are at the same place.
+    /// One run per branch. Before the fork, only the first advances; it stands for both.
     runs: [Run<P, M>; 2],
     /// The first moment at which the branches may differ.
     fork: Moment,
@@ -31,43 +31,44 @@ pub struct Comparison<P: Process, M> {
     forked: bool,
     until: Moment,
     sides: [Side<P>; 2],
-    /// The next step of each side that is no choice; the inner one is nothing where none is left.
+    /// Each side's next step that is not a choice. `None`: not computed yet. `Some(None)`: no steps
+    /// are left.
     heads: [Option<Option<Vec<Event<P>>>>; 2],
     finding: Option<Finding>,
 }
 
-/// What is known of one of the two.
+/// The results for one of the two branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Side<P: Process> {
     /// The branch.
     pub branch: usize,
-    /// The events of the choices that it has made since the fork, with what they did at once.
+    /// The events of the branch's choices since the fork, including their immediate effects.
     pub choices: Vec<Event<P>>,
-    /// The events from the first difference on: those of the step that differs first, and of the
-    /// next ones. Nothing where nothing more happens.
+    /// The events of the first differing step and of the steps after it. Empty if the branch has no
+    /// more steps.
     pub events: Vec<Event<P>>,
 }
 
-/// What a comparison came to.
+/// The result of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// But for choices, there is no difference within the limit.
+    /// No difference up to the time limit, apart from the choices.
     Alike,
-    /// The first step that differs, on whichever side it comes first.
+    /// The first differing step, on whichever side it comes earlier.
     Differ {
-        /// When, in microseconds.
+        /// The time of the step, in microseconds.
         time_us: u64,
     },
 }
 
 impl<P: Process, M: Monitor<P>> Comparison<P, M> {
-    /// What is known of the two.
+    /// Returns the results for both branches so far.
     #[must_use]
     pub const fn sides(&self) -> &[Side<P>; 2] {
         &self.sides
     }
 
-    /// What it came to, once it is known.
+    /// Returns the result, or `None` while the comparison is unfinished.
     #[must_use]
     pub const fn finding(&self) -> Option<Finding> {
         self.finding
@@ -75,7 +76,7 @@ impl<P: Process, M: Monitor<P>> Comparison<P, M> {
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// Begins to compare two branches, up to a moment.
+    /// Starts a comparison of two branches up to the moment `until`.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -101,7 +102,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// Goes on comparing, by at most `most` steps. `true`: it is known what it comes to.
+    /// Advances the comparison by at most `most` steps. Returns `true` once it has a result.
     pub fn go_on_comparing(&self, comparison: &mut Comparison<P, M>, most: u64) -> bool {
         for _ in 0..most {
             if comparison.finding.is_some() {
@@ -126,7 +127,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// Takes one step on a side whose next one is not known, or compares the two.
+    /// Advances a side whose next step is unknown or, if both are known, compares them.
     fn compare_step(&self, comparison: &mut Comparison<P, M>) {
         let Comparison { runs, sides, heads, until, .. } = comparison;
         if let Some(unknown) = heads.iter().position(Option::is_none) {
@@ -152,7 +153,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// Tells of a side from its next step on.
+    /// Collects the events of side `nth`: `head`, then up to `STEPS_AHEAD` further steps.
     fn look_ahead(
         &self,
         comparison: &mut Comparison<P, M>,
@@ -175,12 +176,12 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     }
 }
 
-/// Whether a step is a choice.
+/// Tells whether `events` belong to a step that applies a choice.
 fn is_choice<P: Process>(events: &[Event<P>]) -> bool {
     matches!(events.first().map(|root| &root.what), Some(What::Chosen(_) | What::Ignored(..)))
 }
 
-/// Whether two steps tell the same, whatever their events are called.
+/// Tells whether two steps have the same events, ignoring event IDs and causes.
 fn tell_the_same<P: Process>(one: &[Event<P>], other: &[Event<P>]) -> bool {
     let same = |(one, other): (&Event<P>, &Event<P>)| {
         (one.time_us, one.node, &one.what) == (other.time_us, other.node, &other.what)

@@ -1,46 +1,46 @@
-//! How much happened when: a compact index of a whole run.
+//! A compact index of a whole run: step counts by node and time.
 //!
-//! Events are regenerated for a window that is looked at. Where a window holds too many of them to
-//! be drawn one by one, what can be drawn is how many there were, on each lane, at each time; and
-//! to regenerate a window's events one must know which steps it holds. Both are counted here as the
-//! edge of a branch moves: steps by node, in buckets of equal width. When there are too many
-//! buckets each takes its neighbour in and they are twice as wide, so memory is bounded, a short
-//! run is counted finely, and a run of any length has thousands of buckets.
+//! Events are regenerated for the time window on screen. If the window has too many to draw
+//! individually, the page draws their count per lane and time instead. Regenerating a window's
+//! events also requires knowing which steps it contains. This index answers both questions. It
+//! counts steps per node in buckets of equal width as the edge of a branch advances. When there are
+//! too many buckets, adjacent pairs merge and the width doubles. Memory is therefore bounded, a
+//! short run has fine resolution, and a long run still has thousands of buckets.
 
 use super::process::NodeId;
 use super::time::Window;
 
-/// How many buckets there are at most.
+/// The maximum number of buckets.
 const MAX_BUCKETS: usize = 8_192;
-/// How wide a bucket is at first, in microseconds.
+/// The initial bucket width, in microseconds.
 const FIRST_WIDTH_US: u64 = 512;
 
-/// Steps by node and time.
+/// Step counts by node and time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Density {
     nodes: usize,
     width_us: u64,
-    /// A row of counts for each bucket: one for each node. Counts stop at the largest.
+    /// One row per bucket, with one saturating count per node.
     counts: Vec<u16>,
-    /// How many steps the run had taken at the end of each bucket.
+    /// The total number of steps taken by the end of each bucket.
     until: Vec<u64>,
 }
 
 impl Density {
-    /// Nothing has happened yet to so many nodes.
+    /// Creates an empty index for `nodes` nodes.
     #[must_use]
     pub const fn new(nodes: usize) -> Self {
         Self { nodes, width_us: FIRST_WIDTH_US, counts: Vec::new(), until: Vec::new() }
     }
 
-    /// How wide a bucket is, in microseconds. The first begins at zero.
+    /// Returns the bucket width, in microseconds. The first bucket starts at time zero.
     #[must_use]
     pub const fn width_us(&self) -> u64 {
         self.width_us
     }
 
-    /// A step was taken: when, which, and whom it concerned (`None`: everybody). Times never
-    /// decrease.
+    /// Records step number `step`, taken at `time_us` on `node` (`None` if it affected all nodes).
+    /// Times must not decrease.
     pub fn note(&mut self, time_us: u64, step: u64, node: Option<NodeId>) {
         while self.bucket(time_us) >= MAX_BUCKETS {
             self.halve();
@@ -62,7 +62,7 @@ impl Density {
         usize::try_from(time_us / self.width_us).unwrap_or(usize::MAX)
     }
 
-    /// Each bucket takes its neighbour in.
+    /// Merges adjacent pairs of buckets, doubling the width.
     fn halve(&mut self) {
         self.width_us *= 2;
         let nodes = self.nodes;
@@ -80,7 +80,7 @@ impl Density {
         self.counts.truncate(buckets * nodes);
     }
 
-    /// A lower bound of the steps taken before a time: all of them, but for those of its bucket.
+    /// Returns a lower bound on the number of steps before `time_us`: those in earlier buckets.
     #[must_use]
     pub fn steps_before(&self, time_us: u64) -> u64 {
         match self.bucket(time_us).min(self.until.len()) {
@@ -89,27 +89,27 @@ impl Density {
         }
     }
 
-    /// An upper bound of the steps taken up to a time, of those that were counted.
+    /// Returns an upper bound on the number of recorded steps up to `time_us`.
     #[must_use]
     pub fn steps_until(&self, time_us: u64) -> u64 {
         let last = self.until.len().saturating_sub(1);
         self.until.get(self.bucket(time_us).min(last)).copied().unwrap_or(0)
     }
 
-    /// How long a stretch is in which steps are counted together where `stretch_us` is asked for,
-    /// in microseconds: some whole buckets, one at least.
+    /// Rounds the interval length `stretch_us` down to a whole number of buckets, at least one.
+    /// Returns it in microseconds.
     #[must_use]
     pub fn stretch_us(&self, stretch_us: u64) -> u64 {
         (stretch_us / self.width_us).max(1) * self.width_us
     }
 
-    /// How many steps concerned a node in each [stretch](Self::stretch_us) of a window: where each
-    /// begins, and the count. Those in which nothing happened are left out.
+    /// Returns the start time and `node`'s step count for each [interval](Self::stretch_us) of
+    /// `window`. Intervals without steps are omitted.
     #[must_use]
     pub fn counts(&self, node: NodeId, window: Window, stretch_us: u64) -> Vec<(u64, u32)> {
         let together = self.stretch_us(stretch_us) / self.width_us;
         let together = usize::try_from(together).unwrap_or(usize::MAX);
-        // Stretches begin at fixed places, so that columns do not flicker when the window moves.
+        // Align the intervals, so that columns do not flicker when the window moves.
         let first = self.bucket(window.from_us) / together * together;
         let end = (self.bucket(window.to_us).saturating_add(1)).min(self.until.len());
         let sum = |start: usize| {
@@ -120,8 +120,8 @@ impl Density {
         (first..end).step_by(together).map(sum).filter(|(_, count)| *count > 0).collect()
     }
 
-    /// Forgets what was counted after a step at a time. Of the bucket in which the step lies, a
-    /// share is kept.
+    /// Discards everything recorded after `step`, which was taken at `time_us`. The counts of the
+    /// bucket that contains the step are scaled down proportionally.
     pub(super) fn truncate(&mut self, time_us: u64, step: u64) {
         let bucket = self.bucket(time_us);
         if bucket >= self.until.len() {
@@ -143,7 +143,7 @@ impl Density {
 mod tests {
     use super::*;
 
-    /// One step a millisecond, on two nodes in turn.
+    /// Returns an index with one step per millisecond, alternating between two nodes.
     fn counted(steps: u64) -> Density {
         let mut density = Density::new(2);
         for step in 1..=steps {

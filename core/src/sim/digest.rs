@@ -1,16 +1,16 @@
-//! The digest of a run: one number that two runs share only if they took the same steps.
+//! The digest of a run: a hash that tells whether two runs took the same steps.
 //!
-//! Every step is written as 64-bit words in a fixed order (its time, its kind, who acted, what was
-//! delivered) and folded into the digest. The definition is spelled out here and never derived:
-//! Rust's `Hash` may change between compilers, and words on the page or notes for the narrator must
-//! not break a link that somebody saved last year. For each word `w`:
+//! Every step is encoded as 64-bit words in a fixed order (time, kind, node, delivered message) and
+//! folded into the digest. The encoding is explicit and never derived: Rust's `Hash` may change
+//! between compiler versions, and changes to UI text or trace events must not invalidate saved
+//! share links. For each word `w`:
 //!
 //! ```text
 //! h ← (h xor w) × 9E3779B97F4A7C15 (mod 2⁶⁴);  h ← h xor (h >> 32)
 //! ```
 //!
-//! This guards against accident, not against malice: anyone can make two runs with one digest on
-//! purpose, and gains nothing by it.
+//! The digest detects accidental differences and is not cryptographic. Collisions can be
+//! constructed on purpose, but there is nothing to gain from one.
 
 use std::convert::Infallible;
 
@@ -25,7 +25,7 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// The digest of nothing.
+    /// Returns the digest of empty input.
     #[must_use]
     pub const fn new() -> Self {
         Self(0xCBF2_9CE4_8422_2325)
@@ -38,7 +38,7 @@ impl Digest {
         self.0 = hash ^ (hash >> 32);
     }
 
-    /// Folds a text in: its length in bytes, then its bytes, eight to a little-endian word.
+    /// Folds a string in: its length in bytes, then its bytes, eight per little-endian word.
     pub fn text(&mut self, text: &str) {
         self.word(text.len() as u64);
         for chunk in text.as_bytes().chunks(8) {
@@ -48,20 +48,20 @@ impl Digest {
         }
     }
 
-    /// The digest so far.
+    /// Returns the digest so far.
     #[must_use]
     pub const fn value(self) -> u64 {
         self.0
     }
 }
 
-/// What can be written into a digest, field by field, in an order that never changes.
+/// A value that can be folded into a digest, field by field, in an order that never changes.
 pub trait Encode {
     /// Folds this value in.
     fn encode(&self, digest: &mut Digest);
 }
 
-/// What cannot be has nothing to write.
+/// An uninhabited type has nothing to encode.
 impl Encode for Infallible {
     fn encode(&self, _: &mut Digest) {
         match *self {}
@@ -74,7 +74,7 @@ mod tests {
 
     #[test]
     fn the_definition_is_pinned() {
-        // A changed number here means that every published link would fail its verification.
+        // If this number changes, every published share link fails verification.
         let mut digest = Digest::new();
         digest.word(1);
         digest.word(2);

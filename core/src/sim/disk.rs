@@ -1,25 +1,25 @@
-//! A node's disk: what survives a crash.
+//! A node's disk: the state that survives a crash.
 //!
-//! A process *persists* a copy of its durable state; the write is durable only once it is *synced*,
-//! which takes a while. One sync runs at a time; whatever is persisted meanwhile goes into the next
-//! one, newest last (group commit). A crash loses everything that was not synced: the machine comes
-//! back with the last state that was.
+//! A process *persists* a copy of its durable state. The write is durable only once it is *synced*,
+//! which takes time. One sync runs at a time; writes made in the meantime share the next sync, and
+//! the newest wins (group commit). A crash loses all unsynced writes, so the node restarts with the
+//! last synced state.
 //!
-//! The durable state is a whole value, not a list of changes. That is cheap because logs and tables
-//! are persistent structures: a copy shares all but its newest piece with the original.
+//! Each write holds the whole durable state, not a list of changes. This is cheap because logs and
+//! tables are persistent data structures: a copy shares all but its newest part with the original.
 //!
-//! A pause stops the whole machine, its disk included: what was being written when a node was
-//! paused becomes durable once it goes on, and is lost if it crashes before.
+//! A pause stops the whole machine, including its disk. A write in progress becomes durable after
+//! the node resumes, and is lost if the node crashes first.
 //!
-//! A disk numbers the writes, so that a message can wait for the one it depends on.
+//! Writes are numbered, so that a message can wait for the write it depends on.
 
 use super::event::EventId;
 
-/// A write on its way to the disk.
+/// A write that is not yet synced.
 #[derive(Clone, Debug)]
 struct Write<D> {
     durable: D,
-    /// The number of the newest request that it carries.
+    /// The number of the newest write request that it includes.
     number: u64,
     cause: EventId,
 }
@@ -32,12 +32,12 @@ pub struct Disk<D> {
     running: Option<Write<D>>,
     waiting: Option<Write<D>>,
     requested: u64,
-    /// How many disks were destroyed in this place.
+    /// The number of times this node's disk was destroyed.
     destroyed: u32,
 }
 
 impl<D> Disk<D> {
-    /// A disk that holds `durable`.
+    /// Creates a disk that holds `durable`.
     #[must_use]
     pub const fn new(durable: D) -> Self {
         Self {
@@ -50,38 +50,38 @@ impl<D> Disk<D> {
         }
     }
 
-    /// What a crash would leave.
+    /// Returns the last synced state, which would survive a crash.
     #[must_use]
     pub const fn synced(&self) -> &D {
         &self.synced
     }
 
-    /// How often the disk was destroyed, and a new one put in its place.
+    /// Returns the number of times the disk was destroyed and replaced.
     #[must_use]
     pub const fn destroyed(&self) -> u32 {
         self.destroyed
     }
 
-    /// The number of the newest request: what a message sent now must wait for.
+    /// Returns the number of the newest write request. A message sent now must wait for it.
     #[must_use]
     pub const fn requested(&self) -> u64 {
         self.requested
     }
 
-    /// The number of the newest request that is durable.
+    /// Returns the number of the newest durable write request.
     #[must_use]
     pub const fn synced_number(&self) -> u64 {
         self.synced_number
     }
 
-    /// Whether something persisted is not durable yet.
+    /// Tells whether any write is not yet durable.
     #[must_use]
     pub const fn is_behind(&self) -> bool {
         self.synced_number < self.requested
     }
 
-    /// Takes a write. `true`: it starts now, and the caller times its sync; else it waits for the
-    /// sync that is running.
+    /// Accepts a write. Returns `true` if its sync starts now, in which case the caller schedules
+    /// the completion. Otherwise the write waits for the running sync.
     #[must_use]
     pub fn persist(&mut self, durable: D, cause: EventId) -> bool {
         self.requested += 1;
@@ -95,23 +95,23 @@ impl<D> Disk<D> {
         true
     }
 
-    /// The number of the write whose sync is running.
+    /// Returns the number of the write being synced.
     #[must_use]
     pub fn running(&self) -> Option<u64> {
         self.running.as_ref().map(|write| write.number)
     }
 
-    /// The event that asked for the write whose sync is running.
+    /// Returns the event that requested the write being synced.
     #[must_use]
     pub fn cause(&self) -> Option<EventId> {
         self.running.as_ref().map(|write| write.cause)
     }
 
-    /// The running sync is complete: its write is durable, and the waiting one, if any, starts.
-    /// Returns the event that asked for the write.
+    /// Completes the running sync, making its write durable, and starts the waiting write, if any.
+    /// Returns the event that requested the completed write.
     ///
     /// # Panics
-    /// If no sync is running: the kernel's mistake.
+    /// If no sync is running, which is a bug in the kernel.
     pub fn complete(&mut self) -> EventId {
         let write = self.running.take().expect("a sync that completes was running");
         assert!(self.synced_number < write.number && write.number <= self.requested);
@@ -121,8 +121,8 @@ impl<D> Disk<D> {
         write.cause
     }
 
-    /// A crash: what is not synced is lost. Numbers go on, so that a sync of before the crash is
-    /// not taken for one of after it.
+    /// Discards unsynced writes, as in a crash. Numbering continues, so that a sync from before the
+    /// crash is not mistaken for a later one.
     pub fn lose_unsynced(&mut self) {
         self.running = None;
         self.waiting = None;
@@ -130,7 +130,7 @@ impl<D> Disk<D> {
         self.synced_number = self.requested;
     }
 
-    /// The disk is destroyed, with all that was on it; there is a new one.
+    /// Destroys the disk and replaces it with one that holds `new`.
     pub fn replace(&mut self, new: D) {
         self.lose_unsynced();
         self.synced = new;

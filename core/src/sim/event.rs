@@ -1,71 +1,72 @@
-//! What happened: one vocabulary for tests, narration, timeline, checks and exports.
+//! Events: the record of a run that tests, narration, the timeline, checks and exports share.
 //!
-//! Every step of the kernel makes one *root* event (a message was delivered, a timer ran out, a
-//! choice was applied) and then the events that follow from it within the step (a message was sent,
-//! the process noted something). Each names its causes, so that "why?" can be answered by walking
-//! back to the choice or the timer that began it.
+//! Every kernel step produces one *root* event (a message was delivered, a timer expired, a choice
+//! was applied), followed by its effects within the step (a message was sent, the process emitted a
+//! trace event). Each event lists its causes, so it can be traced back to the choice or timer that
+//! started the chain.
 //!
-//! Events are regenerated, not hoarded: a run keeps only its choices and some keyframes, and
-//! replays a window to bring its events back. Numbers are therefore counted whether or not anybody
-//! listens.
+//! Events are regenerated on demand. A run stores only its choices and some keyframes, and replays
+//! a window to recover its events. Event IDs are therefore assigned even when events are not being
+//! recorded.
 
 use super::choice::{Choice, Refusal};
 use super::network::MessageId;
 use super::process::{NodeId, Process};
 
-/// Notes are numbered apart from other events, from here: they are built only if somebody listens,
-/// and must not shift the numbers of the rest.
+/// The first ordinal of trace events (a process's `Note`s). They are numbered separately because
+/// they are built only while events are recorded, and must not shift the IDs of other events.
 pub(super) const FIRST_NOTE: u32 = 1 << 31;
 
-/// Names an event of a run: the step it belongs to, and its place within that step.
+/// The ID of an event in a run: its step, and its ordinal within that step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventId(u64);
 
 impl EventId {
-    /// The event at place `ordinal` of step `step`; the root event of a step has ordinal 0.
+    /// Returns the ID of event `ordinal` of step `step`. A step's root event has ordinal 0.
     #[must_use]
     pub const fn new(step: u64, ordinal: u32) -> Self {
         debug_assert!(step < 1 << 32, "a run has fewer than 2³² steps");
         Self(step << 32 | ordinal as u64)
     }
 
-    /// The step, counted from 1. Zero: before the run.
+    /// Returns the step, counted from 1. Step 0 holds the events before the first step.
     #[must_use]
     pub const fn step(self) -> u64 {
         self.0 >> 32
     }
 
-    /// The place within the step.
+    /// Returns the ordinal within the step.
     #[must_use]
     pub const fn ordinal(self) -> u32 {
         (self.0 & 0xFFFF_FFFF) as u32
     }
 
-    /// For a note, its place among the notes of the step, from 0.
+    /// Returns a trace event's index among the step's trace events, from 0. Returns `None` for
+    /// other events.
     #[must_use]
     pub const fn note(self) -> Option<u32> {
         self.ordinal().checked_sub(FIRST_NOTE)
     }
 }
 
-/// Why a message did not arrive. Its place in the list is part of the digest: **variants are never
-/// reordered, new ones come at the end.**
+/// The reason why a message did not arrive. The variant's index is part of the digest: **variants
+/// are never reordered, new ones come at the end.**
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LossReason {
-    /// The network lost it by chance.
+    /// The network dropped it at random.
     Chance,
-    /// Its link was cut, when it was sent or while it was under way.
+    /// Its link was cut when it was sent or while it was in flight.
     Cut,
-    /// A choice lost it.
+    /// A choice dropped it.
     Choice,
     /// Its receiver was down when it arrived.
     Down,
-    /// The connection that it was on broke, or there was none when it was sent.
+    /// Its connection broke, or there was no connection when it was sent.
     Disconnected,
 }
 
 impl LossReason {
-    /// Its name in results.
+    /// Returns the name used in results.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -78,86 +79,86 @@ impl LossReason {
     }
 }
 
-/// One thing that happened.
+/// An event of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event<P: Process> {
-    /// Its name.
+    /// The event's ID.
     pub id: EventId,
-    /// When, in microseconds of true time.
+    /// The true time of the event, in microseconds.
     pub time_us: u64,
-    /// Where.
+    /// The node on which it happened.
     pub node: NodeId,
-    /// What.
+    /// The kind of event, with its data.
     pub what: What<P>,
-    /// The events that led to it.
+    /// The events that caused it.
     pub causes: Vec<EventId>,
 }
 
 /// The kinds of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What<P: Process> {
-    /// The node came up.
+    /// The node started or restarted.
     Started,
     /// A message arrived.
     Delivered {
-        /// Its name.
+        /// The message's ID.
         id: MessageId,
-        /// When it was sent, in microseconds.
+        /// The send time, in microseconds.
         sent_us: u64,
-        /// What it says.
+        /// The payload.
         message: P::Message,
     },
-    /// A message was lost on its way.
+    /// A message was lost in flight.
     Lost {
-        /// Its name.
+        /// The message's ID.
         id: MessageId,
-        /// When it was sent, in microseconds.
+        /// The send time, in microseconds.
         sent_us: u64,
-        /// When it would have arrived, in microseconds.
+        /// The time at which it would have arrived, in microseconds.
         due_us: u64,
-        /// What it said.
+        /// The payload.
         message: P::Message,
-        /// Why.
+        /// The reason for the loss.
         reason: LossReason,
     },
-    /// Something that came for a paused node waits until it resumes.
+    /// An input for a paused node was queued until the node resumes.
     Queued,
-    /// A timer ran out.
+    /// A timer expired.
     TimedOut(P::Timer),
-    /// Everything persisted up to the request is on disk.
+    /// A sync completed: all writes up to its request are durable.
     Synced,
-    /// Somebody intervened.
+    /// A choice was applied.
     Chosen(Choice<P::Operation>),
-    /// Somebody intervened in a way that makes no sense here.
+    /// A choice was ignored because it does not apply at this moment.
     Ignored(Choice<P::Operation>, Refusal),
     /// A message left the node.
     Sent {
-        /// Its name.
+        /// The message's ID.
         id: MessageId,
-        /// When it will arrive, in microseconds, if nothing intervenes.
+        /// The scheduled arrival time, in microseconds. An intervention may change it.
         due_us: u64,
-        /// What it says.
+        /// The payload.
         message: P::Message,
     },
-    /// A write to disk was asked for.
+    /// The process requested a disk write.
     Persisted,
-    /// The process says something about itself.
+    /// The process emitted a trace event.
     Noted(P::Note),
-    /// A connection with a peer has opened anew.
+    /// A connection with a peer reopened.
     Connected {
         /// The other end.
         peer: NodeId,
-        /// Which connection between the two it is, counted from 1.
+        /// The connection's number among those between the two nodes, counted from 1.
         epoch: u32,
     },
-    /// The node has found out that its connection with a peer is broken.
+    /// The node detected that its connection with a peer is broken.
     Disconnected {
         /// The other end.
         peer: NodeId,
-        /// Which connection between the two it was.
+        /// The epoch of the broken connection.
         epoch: u32,
     },
-    /// A handshake with a peer was lost again and again; it is begun anew.
+    /// A handshake with a peer timed out after repeated losses, and starts over.
     Unanswered {
         /// The other end.
         peer: NodeId,

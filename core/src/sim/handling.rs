@@ -1,9 +1,10 @@
-//! Handling: what one step does.
+//! The execution of a single step.
 //!
-//! A message arrives, breaks or waits for a paused node; a timer runs out; a sync completes; a node
-//! crashes. Each calls the process, then carries out what it asked for, in order. The rule that no
-//! message leaves before earlier writes are on disk lives here ([`World::carry_out`] puts it in the
-//! outbox, [`World::release`] lets it go).
+//! In a step, a message is delivered, lost or queued for a paused node, a timer expires, a sync
+//! completes, or a node crashes. If the step involves the process, the kernel calls it and then
+//! carries out its outputs in order. This module also enforces that no message leaves before
+//! earlier writes are on disk: [`World::carry_out`] puts the message in the outbox, and
+//! [`World::release`] sends it.
 
 use super::connection::{Connection, Ending};
 use super::digest::Encode;
@@ -13,7 +14,7 @@ use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKi
 use super::timers::Setting;
 use super::world::{Flight, Item, Node, Outgoing, Stepped, Surroundings, World};
 
-// The kinds of steps in the digest. Numbers are never used again.
+// The tags of step kinds in the digest. Tags are never reused.
 const DELIVER: u64 = 1;
 const LOSE: u64 = 2;
 pub(super) const QUEUE: u64 = 3;
@@ -24,7 +25,7 @@ pub(super) const CONNECT: u64 = 7;
 pub(super) const DISCONNECT: u64 = 8;
 pub(super) const UNANSWERED: u64 = 9;
 
-/// A copy of a message that sets out: see [`Flight`].
+/// A copy of a message that is about to be sent. See [`Flight`] for the fields.
 pub(super) struct Departure<M> {
     pub(super) id: MessageId,
     pub(super) message: M,
@@ -47,7 +48,7 @@ impl<P: Process> World<P> {
         Stepped { node: Some(node), meddled: false }
     }
 
-    /// A timer runs out.
+    /// Delivers the expiry of `timer` to the process on `node`.
     pub(super) fn ring(&mut self, node: NodeId, timer: u8, cause: EventId) {
         assert!(self.nodes[node.index()].up, "timers of a node that is down are stopped");
         let timer = P::Timer::ALL[usize::from(timer)];
@@ -55,12 +56,12 @@ impl<P: Process> World<P> {
         self.call(node, event, |process, _, context| process.timeout(timer, context));
     }
 
-    /// Whether a message that arrives now is handled now.
+    /// Tells whether a message that is due now is delivered, rather than lost or queued.
     pub(super) fn gets_through(&self, flight: &Flight<P::Message>) -> bool {
         flight.breaks.is_none() && self.nodes[flight.id.to.index()].runs()
     }
 
-    /// A message arrives at a node that runs.
+    /// Delivers a message to a running node.
     #[inline]
     pub(super) fn deliver(&mut self, flight: Flight<P::Message>) {
         let Flight { id, sent_us, message, cause, meddling, .. } = flight;
@@ -75,14 +76,14 @@ impl<P: Process> World<P> {
         self.call(id.to, event, |process, _, context| process.receive(id.from, message, context));
     }
 
-    /// A message breaks on its way, or comes to a node that does not run.
+    /// Handles a message that is lost in flight, or that reaches a crashed or paused node.
     pub(super) fn miss(&mut self, flight: Flight<P::Message>) {
         let MessageId { from, to, .. } = flight.id;
         if let Some((_, reason)) = flight.breaks {
             self.record(LOSE, to, reason as u64);
             let event = self.lose(&flight, reason);
             if reason == LossReason::Chance && self.has_streams() {
-                // It was sent again and again, in vain.
+                // All retransmissions were lost, so the connection breaks.
                 self.break_connection(from, to, Ending::Reset, event);
                 self.dial(Connection::place(from, to), event);
             }
@@ -110,7 +111,8 @@ impl<P: Process> World<P> {
         })
     }
 
-    /// An event of a message on its way: its sending led to it, and what a choice did to it since.
+    /// Emits an event for a message in flight. Its causes are the send event and the last
+    /// intervention that affected the message, if any.
     fn emit_on_the_way(
         &mut self,
         (id, cause, meddling): (MessageId, EventId, Option<EventId>),
@@ -122,7 +124,7 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Calls a process, with what is on its disk, and carries out what it asks for.
+    /// Calls `handle` with the node's process and synced state, then carries out the outputs.
     pub(super) fn call(
         &mut self,
         node: NodeId,
@@ -252,7 +254,7 @@ impl<P: Process> World<P> {
         self.call(at, event, |process, durable, context| process.synced(durable, context));
     }
 
-    /// Lets the messages go whose writes are on disk.
+    /// Sends the messages in the outbox whose writes are now durable.
     fn release(&mut self, at: NodeId, event: EventId) {
         loop {
             let Node { disk, outbox, .. } = &mut self.nodes[at.index()];
@@ -265,7 +267,7 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// A node loses everything but its disk.
+    /// Crashes a node, which loses everything except the synced state on its disk.
     pub(super) fn crash(&mut self, at: NodeId, event: EventId) {
         let node = &mut self.nodes[at.index()];
         node.up = false;

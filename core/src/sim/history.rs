@@ -1,17 +1,17 @@
-//! History: every run that was tried, as a tree, any moment of which can be reached.
+//! The history: a tree of all the runs explored so far, in which any moment can be reached.
 //!
-//! A branch is a list of choices with their moments, nothing more: worlds follow from it. To reach
-//! a moment quickly, copies of the run are kept along the way (*keyframes*), and the rest is
-//! replayed. When there are too many keyframes every other one is dropped and they are kept twice
-//! as far apart, so memory is bounded and a short run has them close together.
+//! A branch is defined by its list of timed choices; every world state follows from that list. To
+//! reach a moment quickly, the history keeps snapshots of the run (*keyframes*) and replays from
+//! the nearest one. When there are too many keyframes, every other one is dropped and the spacing
+//! doubles. Memory is therefore bounded, and a short run has closely spaced keyframes.
 //!
-//! Acting where the future has already been seen starts a new branch there: what had been seen
-//! stays where it was. Acting at the edge of what has been seen extends the branch. Either way the
-//! script (`history/script.rs`) that is still ahead stays ahead.
+//! The *cursor* is the current position in the tree. A branch's *edge* is the furthest moment
+//! simulated on it. A choice made before the edge starts a new branch and leaves the old one
+//! intact. A choice made at the edge extends the branch. In both cases, the rest of the script
+//! (`history/script.rs`) still applies.
 //!
-//! Some things are needed of a whole run at once and are therefore recorded as the edge moves: the
-//! state of each node over time ([`Band`]s), how much happened when ([`Density`]), and where the
-//! edge is.
+//! Some data is needed for a whole run at once, so it is recorded as the edge advances: each node's
+//! state over time ([`Band`]s), step counts over time ([`Density`]), and the edge itself.
 
 mod lately;
 mod scouting;
@@ -31,71 +31,72 @@ use super::process::{NodeId, Process};
 use super::run::{Goal, Run, Timed};
 use super::time::Moment;
 
-/// How many keyframes a branch keeps at most.
+/// The maximum number of keyframes per branch.
 const MAX_KEYFRAMES: usize = 256;
-/// How many messages on their way the keyframes of a branch hold together at most: a run that is
-/// full of them keeps fewer keyframes.
+/// The maximum total number of pending messages in a branch's keyframes. A run with many messages
+/// in flight keeps fewer keyframes.
 const MAX_KEPT_MESSAGES: usize = 100_000;
-/// How many steps apart keyframes are at first.
+/// The initial distance between keyframes, in steps.
 const FIRST_SPACING: u64 = 256;
 
-/// A stretch of time in which a state of a node, as the monitor sees it, did not change. It lasts
-/// until the next band of the same aspect of the node.
+/// An interval in which one aspect of a node, as the monitor reports it, keeps the same state. It
+/// lasts until the next band of that aspect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// When it begins, in microseconds.
+    /// The start time, in microseconds.
     pub from_us: u64,
-    /// The step after which it begins.
+    /// The step after which the band starts.
     pub step: u64,
     /// The state.
     pub state: u8,
 }
 
-/// One line of time.
+/// One branch of the history: a list of choices and the data recorded by simulating it.
 #[derive(Clone, Debug)]
 pub struct Branch<P: Process, M> {
-    /// The branch that it grew from, and where; `None` for the first.
+    /// The parent branch and the moment of the fork; `None` for the root.
     pub parent: Option<(usize, Moment)>,
     /// Every choice from the beginning of the run on, in order.
     pub choices: Vec<Timed<P::Operation>>,
-    /// How many of the choices it shares with its parent.
+    /// The number of leading choices shared with the parent.
     pub shared: usize,
-    /// For each choice whether a person made it who played: the others are of the script.
+    /// For each choice, whether the user made it. The others belong to the script.
     by_hand: Vec<bool>,
     keyframes: Vec<Rc<Run<P, M>>>,
     spacing: u64,
     edge: Moment,
     edge_steps: u64,
-    /// For each node, and for each of its aspects.
+    /// The bands, indexed by node and then by aspect.
     bands: Vec<Vec<Vec<Band>>>,
     density: Density,
 }
 
-/// The first band of each aspect of a node.
+/// Returns the first band of each aspect of a node.
 fn first_of(aspects: &[Vec<Band>]) -> Vec<Vec<Band>> {
     aspects.iter().map(|bands| bands[..1].to_vec()).collect()
 }
 
-/// The tree, and the run at the cursor.
+/// The tree of branches, and the run at the cursor.
 #[derive(Clone, Debug)]
 pub struct History<P: Process, M> {
     branches: Vec<Branch<P, M>>,
     current: usize,
     run: Run<P, M>,
     goal: Option<Goal>,
-    /// The events of before the first step, which no replay of steps brings back.
+    /// The events before the first step, which replaying steps cannot regenerate.
     beginning: Vec<Event<P>>,
     /// The events of the last steps up to the cursor.
     lately: Lately<P>,
-    /// How often what has been tried was changed.
+    /// The number of changes made to the history.
     revision: u64,
-    /// What goes ahead on another branch, where somebody wants to see it.
+    /// The run that simulates ahead on another branch, if one was requested.
     scout: Option<Scout<P, M>>,
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// A history with one branch, at its beginning. If the run's world narrates, the events of its
-    /// beginning can be had from [`Self::events`]; later ones are regenerated in any case.
+    /// Creates a history with one branch and the cursor at its start. If the run's world records
+    /// events, its initial events are available from [`Self::events`]. Later events are regenerated
+    /// in either case.
     #[must_use]
     pub fn new(mut run: Run<P, M>, mut choices: Vec<Timed<P::Operation>>) -> Self {
         keep_ascending(&mut choices);
@@ -123,14 +124,14 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         Self { branches, current: 0, run, goal, beginning, lately, revision: 0, scout }
     }
 
-    /// The run at the cursor.
+    /// Returns the run at the cursor.
     #[must_use]
     pub const fn run(&self) -> &Run<P, M> {
         &self.run
     }
 
-    /// The furthest that a branch is at hand without a replay: its last keyframe, or the run at the
-    /// cursor where that is further on it.
+    /// Returns the latest state of `branch` that is available without a replay: its last keyframe,
+    /// or the run at the cursor if that is further along the same branch.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -141,31 +142,31 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         if is_further { &self.run } else { kept }
     }
 
-    /// All branches, oldest first.
+    /// Returns all branches, oldest first.
     #[must_use]
     pub fn branches(&self) -> &[Branch<P, M>] {
         &self.branches
     }
 
-    /// The branch that the cursor is on.
+    /// Returns the index of the cursor's branch.
     #[must_use]
     pub const fn current(&self) -> usize {
         self.current
     }
 
-    /// How often a choice was made, or a branch grew or was taken away: what was read of the
-    /// history under another count may have become different.
+    /// Returns a counter that increases when a choice is made or a branch is added or removed. Data
+    /// read from the history at another revision may be stale.
     #[must_use]
     pub const fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// Counts a change that is not the history's own.
+    /// Increments the revision for a change made outside the history.
     pub const fn revise(&mut self) {
         self.revision += 1;
     }
 
-    /// The events of before the first step.
+    /// Returns the events before the first step.
     pub(super) fn beginning(&self) -> &[Event<P>] {
         &self.beginning
     }
@@ -174,24 +175,25 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         &self.branches[self.current]
     }
 
-    /// The furthest moment that has been seen of this branch.
+    /// Returns the furthest moment simulated on the current branch.
     #[must_use]
     pub fn edge(&self) -> Moment {
         self.branch().edge.max(self.run.world.moment())
     }
 
-    /// What an aspect of a node went through on this branch, as far as it has been seen.
+    /// Returns the bands of a node's aspect on the current branch, up to its edge.
     #[must_use]
     pub fn bands(&self, node: NodeId, aspect: u8) -> &[Band] {
         self.branch().bands(node, aspect)
     }
 
-    /// When the next step is due, in microseconds.
+    /// Returns the time of the next step, in microseconds.
     pub fn next_time_us(&mut self) -> Option<u64> {
         self.run.next_time_us(&self.branches[self.current].choices)
     }
 
-    /// Sets out for a place of this branch, forwards or backwards. [`Self::work`] goes there.
+    /// Starts moving the cursor to `goal` on the current branch, forwards or backwards.
+    /// [`Self::work`] takes the steps.
     pub fn seek(&mut self, goal: Goal) {
         let lies_behind = |run: &Run<P, M>| match goal {
             Goal::Moment(goal) => run.world.moment() <= goal,
@@ -207,7 +209,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         self.goal = Some(goal);
     }
 
-    /// Goes on towards the place set out for, by at most `most` steps. `true`: it is reached.
+    /// Advances towards the pending goal by at most `most` steps. Returns `true` once it is
+    /// reached.
     pub fn work(&mut self, most: u64) -> bool {
         let Some(goal) = self.goal else { return true };
         let near_us = self.near_us();
@@ -224,22 +227,22 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         false
     }
 
-    /// Gives up the place set out for, and stays where the cursor is.
+    /// Cancels the pending seek and leaves the cursor where it is.
     pub fn halt(&mut self) {
         self.goal = None;
         self.extend_edge();
         self.keep_told();
     }
 
-    /// Whether the cursor is still on its way.
+    /// Tells whether a seek is in progress.
     #[must_use]
     pub const fn is_travelling(&self) -> bool {
         self.goal.is_some()
     }
 
-    /// The events of the steps `first` to `last` of this branch: a keyframe and a replay bring them
-    /// back, but for those of the last steps up to the cursor, which are kept. The cursor stays
-    /// where it is.
+    /// Returns the events of steps `first` to `last` of the current branch, without moving the
+    /// cursor. The events of the last steps before the cursor are cached; others are regenerated by
+    /// replaying from a keyframe.
     #[must_use]
     pub fn events(&self, first: u64, last: u64) -> Vec<Event<P>> {
         if let Some(events) = self.told(first, last) {
@@ -249,7 +252,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         self.read(&mut reader, last, u64::MAX)
     }
 
-    /// Goes to a place at once, however far it is.
+    /// Moves the cursor to `goal` in a single call, however many steps that takes.
     pub fn go(&mut self, goal: Goal) {
         self.seek(goal);
         while !self.work(u64::MAX) {}
@@ -265,14 +268,18 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         branch.edge = branch.edge.max(moment);
     }
 
-    /// Makes a choice at the cursor; where the future has been seen, or is shared with another
-    /// branch, on a new branch. The script that is still ahead goes on there, but for what the
-    /// choice overrules, and what a person did later does not. So a person's choices that are ahead
-    /// are a future too, though nobody may have seen it since the run was opened, and so is a
-    /// script of which something is left out.
+    /// Applies a user's choice at the cursor.
+    ///
+    /// Forks a new branch first if the choice would alter an existing future. That is the case if
+    /// the cursor is before the edge, if another branch shares this moment, if the user's later
+    /// choices lie ahead (even if not yet simulated since the run was opened), or if the choice
+    /// overrules a scripted choice that the branch did not inherit from its parent.
+    ///
+    /// The rest of the script still applies, except for the choices that this one overrules. The
+    /// user's later choices are not copied to the new branch.
     ///
     /// # Panics
-    /// If the cursor is still on its way.
+    /// If a seek is in progress.
     pub fn act(&mut self, choice: Choice<P::Operation>) {
         assert!(self.goal.is_none(), "a choice is made where the cursor is");
         self.revision += 1;
@@ -292,16 +299,17 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         self.go(Goal::Steps(self.run.world.steps() + 1));
     }
 
-    /// Whether another branch has this moment too: the one that this one grew from, before it did;
-    /// or one that grew from this one later, though neither may have been seen.
+    /// Tells whether another branch shares the moment `at`: the parent, if the current branch forks
+    /// after `at`, or a child that forks after `at`. Neither needs to have been simulated.
     fn is_shared(&self, at: Moment) -> bool {
         let with_parent = self.branch().parent.is_some_and(|(_, grown)| at < grown);
         let mut parents = self.branches.iter().filter_map(|branch| branch.parent);
         with_parent || parents.any(|(parent, grown)| parent == self.current && at < grown)
     }
 
-    /// Grows a branch without going there: from `parent` at `moment`, with these choices as its
-    /// script after those made up to then. The scenario of a link is rebuilt with this.
+    /// Adds a branch that forks from `parent` at `moment`, without moving the cursor. It has the
+    /// parent's earlier choices, followed by `choices` as its script. Used to rebuild the scenario
+    /// of a share link.
     ///
     /// # Panics
     /// If there is no such parent.
@@ -326,22 +334,25 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         self.branches.push(branch);
     }
 
-    /// Takes a branch away, and only that one. What grew from it stays, with every choice that it
-    /// has: it grows from the branch's own parent now, no later than this one did. The first branch
-    /// has no parent: the oldest branch that grew from it becomes the first. The others keep their
-    /// order. A cursor on the branch sets out for its moment on the one that took its place.
+    /// Removes the branch `gone`, but not its descendants.
+    ///
+    /// Its children keep all their choices and are attached to its parent, forking no later than
+    /// the removed branch did. If the root is removed, its oldest child becomes the root. The
+    /// remaining branches keep their order. A cursor on the removed branch seeks the same moment on
+    /// the branch that replaces it.
     ///
     /// # Panics
-    /// If there is no such branch, or no other.
+    /// If there is no such branch, or it is the only one.
     pub fn remove(&mut self, gone: usize) {
         assert!(self.branches.len() > 1, "a history keeps one branch");
         self.revision += 1;
-        // A parent is older than what grew from it, so the second branch grew from the first.
+        // A parent is older than its children, so branch 1 is a child of the root.
         let (heir, source) = match self.branches[gone].parent {
             Some((parent, _)) => (parent, gone),
             None => (1, 1),
         };
-        // What grew later than this was told apart from the heir by a choice of the branch itself.
+        // A child that forked after `latest` already differs from the heir by then, so its fork
+        // moment and shared prefix are capped.
         let Branch { parent: origin, shared: most, .. } = &self.branches[source];
         let (most, (_, latest)) = (*most, origin.expect("all but the first have a parent"));
         for branch in &mut self.branches {
@@ -367,8 +378,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// Sets out for the cursor's moment on another branch, or, if the cursor is on its way already,
-    /// for where it was going.
+    /// Switches to `branch` and starts seeking the cursor's moment there, or the pending goal if a
+    /// seek is in progress.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -380,7 +391,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     }
 }
 
-/// No two choices share a moment: one that would is made after the step of the one before it.
+/// Makes the moments of `choices` strictly increasing. A choice that is not later than its
+/// predecessor moves to just after the predecessor's step.
 pub fn keep_ascending<O>(choices: &mut [Timed<O>]) {
     for place in 1..choices.len() {
         let before = choices[place - 1].0;
@@ -392,39 +404,40 @@ pub fn keep_ascending<O>(choices: &mut [Timed<O>]) {
 }
 
 impl<P: Process, M: Monitor<P>> Branch<P, M> {
-    /// The furthest moment that has been seen.
+    /// Returns the furthest moment simulated.
     #[must_use]
     pub const fn edge(&self) -> Moment {
         self.edge
     }
 
-    /// Steps up to the furthest moment that has been seen.
+    /// Returns the number of steps up to the edge.
     #[must_use]
     pub const fn edge_steps(&self) -> u64 {
         self.edge_steps
     }
 
-    /// What an aspect of a node went through, as far as it has been seen; the node's first where it
-    /// has no such aspect.
+    /// Returns the bands of a node's aspect, up to the edge. Falls back to the node's first aspect
+    /// if `aspect` does not exist.
     #[must_use]
     pub fn bands(&self, node: NodeId, aspect: u8) -> &[Band] {
         let aspects = &self.bands[node.index()];
         aspects.get(usize::from(aspect)).unwrap_or(&aspects[0])
     }
 
-    /// How much happened when, as far as it has been seen.
+    /// Returns the step counts over time, up to the edge.
     #[must_use]
     pub const fn density(&self) -> &Density {
         &self.density
     }
 
-    /// How many keyframes are kept.
+    /// Returns the number of keyframes.
     #[must_use]
     pub fn keyframe_count(&self) -> usize {
         self.keyframes.len()
     }
 
-    /// The last keyframe for which `lies_behind` holds; it holds for the first.
+    /// Returns the last keyframe for which `lies_behind` holds. It is assumed to hold for the
+    /// first.
     pub(super) fn nearest(&self, lies_behind: impl Fn(&Run<P, M>) -> bool) -> &Run<P, M> {
         let place = self.keyframes.partition_point(|frame| lies_behind(frame));
         &self.keyframes[place.saturating_sub(1)]
@@ -438,8 +451,8 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         (frame.world.digest() == run.world.digest()).then_some(frame)
     }
 
-    /// Takes a step of a run along this branch, and records what is seen for the first time.
-    /// `false`: there is none before the goal.
+    /// Advances `run` by one step along this branch, and records the step if it is past the edge.
+    /// Returns `false` if there is no step before `goal`.
     #[inline(never)]
     fn step(&mut self, run: &mut Run<P, M>, goal: Goal) -> bool {
         let Some(stepped) = run.step(&self.choices, goal) else { return false };
@@ -463,7 +476,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         true
     }
 
-    /// Looks at those aspects of a node that may have changed: a set of bits.
+    /// Updates the bands of those aspects of `node` that are in the bit set `changed`.
     fn observe(&mut self, run: &Run<P, M>, node: usize, mut changed: u64) {
         let (from_us, step) = (run.world.now_us(), run.world.steps());
         let aspects = &mut self.bands[node];
@@ -496,12 +509,13 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         self.keyframes.len() > MAX_KEYFRAMES || messages.sum::<usize>() > MAX_KEPT_MESSAGES
     }
 
-    /// How many choices are made before a moment.
+    /// Returns the number of choices before `moment`.
     fn choices_before(&self, moment: Moment) -> usize {
         self.choices.partition_point(|(at, _)| *at < moment)
     }
 
-    /// A branch that shares everything up to where `run` is, and goes on with the script.
+    /// Returns a child branch that shares everything up to `run`'s position and continues with the
+    /// script. `own` is this branch's index.
     fn fork(&self, own: usize, run: &Run<P, M>) -> Self {
         let steps = run.world.steps();
         let mut branch = self.clone();

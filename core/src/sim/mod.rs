@@ -1,20 +1,25 @@
-//! The kernel: a deterministic simulator that knows no protocol.
+//! The kernel: a deterministic simulator that is independent of any protocol.
 //!
-//! A run is a pure function of its seed, its configuration and its choices. Everything here serves
-//! that: time is a whole number ([`time`]), luck is addressed rather than consumed ([`random`]),
-//! events are totally ordered ([`queue`], [`timers`]), processes are plain values ([`process`]), a
-//! set of them is a word ([`node_set`]), one number tells whether two runs were the same
-//! ([`digest`]), and copies share what they can ([`shared`], [`shared_map`]).
+//! A run is a pure function of its seed, its configuration and its choices (interventions such as
+//! crashes and client requests). The basic types guarantee this:
 //!
-//! Around a process there are a network of datagrams ([`network`]) or of streams ([`connection`]),
-//! a disk that loses what it has not synced ([`disk`]) and a clock that may be wrong ([`clock`]).
-//! What a protocol may want on top of datagrams ([`reliable`]) or of streams that break
-//! ([`resumption`]) is kept ready. The [`world`] holds them all and takes steps; a [`monitor`]
-//! watches from outside, and rules can be broken on purpose ([`planted`]) or kept as they once were
-//! ([`rules`]); the [`history`] is a tree of branches in which any moment can be reached, a
-//! [`reader`] brings the events of any stretch back, an index of their [`density`] is kept
-//! meanwhile, and [`mod@compare`] finds where two branches first go different ways. What needs
-//! sorting is put in [`mod@order`]; links hold bugs, settings and checks by their [`numbers`].
+//! - Time is an integer ([`time`]), and events are totally ordered ([`queue`], [`timers`]).
+//! - A random number is a function of its address, not of earlier draws ([`random`]).
+//! - Processes are plain values ([`process`]), and a set of nodes is one word ([`node_set`]).
+//! - One hash tells whether two runs took the same steps ([`digest`]).
+//! - Copies of a run share memory where they can ([`shared`], [`shared_map`]).
+//!
+//! A process runs with a network of datagrams ([`network`]) or streams ([`connection`]), a disk
+//! that loses unsynced writes in a crash ([`disk`]) and a clock that may be wrong ([`clock`]).
+//! Protocols can add reliable delivery on top of datagrams ([`reliable`]) or of streams that break
+//! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
+//! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
+//! rules they were recorded with ([`rules`]).
+//!
+//! The [`history`] is a tree of branches in which any moment can be reached. A [`reader`]
+//! regenerates the events of any range of steps, [`density`] indexes step counts over time, and
+//! [`mod@compare`] finds where two branches first diverge. [`mod@order`] provides sorting, and
+//! [`numbers`] defines how share links (URLs that encode a run) identify bugs, settings and checks.
 
 pub mod bounds;
 pub mod choice;

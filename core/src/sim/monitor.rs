@@ -1,8 +1,8 @@
-//! Watching a run from outside.
+//! Observing a run from outside the nodes.
 //!
 //! Checks must not live in the nodes: a node that forgets its vote would also forget the evidence.
-//! A [`Monitor`] is called after every step, keeps its own record, and is copied into keyframes
-//! together with the world, so that going back in time takes its memory back too.
+//! A [`Monitor`] is called after every step and keeps its own records. It is copied into keyframes
+//! with the world, so rewinding a run also rewinds the monitor.
 
 use std::fmt::Debug;
 
@@ -10,7 +10,7 @@ use super::choice::Choice;
 use super::process::Process;
 use super::world::{Flight, Node, Stepped, World};
 
-/// What comes to a node from outside in the next step.
+/// The external input that a node receives in the next step.
 #[derive(Debug)]
 pub enum Coming<'a, P: Process> {
     /// A message that its receiver is about to handle.
@@ -19,30 +19,31 @@ pub enum Coming<'a, P: Process> {
     Choice(&'a Choice<P::Operation>),
 }
 
-/// Watches a run of `P`.
+/// An observer of a run of `P`.
 pub trait Monitor<P: Process>: Clone + Debug {
-    /// Called once for the world as it begins.
+    /// Observes the initial world. Called once.
     fn begin(&mut self, world: &World<P>);
 
-    /// Called before a step in which a message is handled or a choice is made. So a check can know
-    /// what a node was told without asking the node. It is the time of that step already.
+    /// Observes an input before the step that handles the message or applies the choice. This lets
+    /// a check know what a node received without asking the node. The world's time is already that
+    /// of the step.
     fn foresee(&mut self, _coming: &Coming<'_, P>, _world: &World<P>) {}
 
-    /// Called after every step.
+    /// Observes the world after every step.
     fn observe(&mut self, stepped: Stepped, world: &World<P>);
 
-    /// How many things of a node can be painted, each a lane of its own: at least one. It never
-    /// changes.
+    /// Returns the number of the node's *aspects*: states that the timeline draws in separate
+    /// lanes. The number is at least one and never changes.
     fn aspects(_node: &Node<P>) -> u8 {
         1
     }
 
-    /// Which of them may have changed in a step of the node in which nobody intervened: a set of
-    /// bits.
+    /// Returns a bit set of the aspects that may have changed in a step of this node that was not
+    /// an intervention.
     fn changed(_node: &Node<P>) -> u64 {
         1
     }
 
-    /// A small number for the state that one of them is painted with.
+    /// Returns a small number for the state of `aspect`, which determines how its lane is drawn.
     fn band(node: &Node<P>, aspect: u8) -> u8;
 }

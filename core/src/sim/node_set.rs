@@ -1,7 +1,7 @@
 //! A set of nodes.
 //!
-//! A world has at most 64 nodes, so a set of them is one word: copied, compared and intersected at
-//! no cost, and always gone through in order of number.
+//! A world has at most 64 nodes, so a set fits in one word. It is cheap to copy, compare and
+//! intersect, and always iterates in ascending order.
 
 use std::fmt::{self, Debug};
 
@@ -12,86 +12,86 @@ use super::process::NodeId;
 pub struct NodeSet(u64);
 
 impl NodeSet {
-    /// Nobody.
+    /// The empty set.
     pub const EMPTY: Self = Self(0);
 
-    /// The nodes whose bits are set.
+    /// Returns the set of the nodes whose bits are set.
     #[must_use]
     pub const fn from_bits(bits: u64) -> Self {
         Self(bits)
     }
 
-    /// One bit a node.
+    /// Returns the set as a mask with one bit per node.
     #[must_use]
     pub const fn bits(self) -> u64 {
         self.0
     }
 
-    /// One node.
+    /// Returns the set that contains only `node`.
     ///
     /// # Panics
-    /// If its number is 64 or more: no world has such a node.
+    /// If its number is 64 or more. No world has such a node.
     #[must_use]
     pub const fn of(node: NodeId) -> Self {
         assert!(node.0 < 64);
         Self(1 << node.0)
     }
 
-    /// The first so many nodes.
+    /// Returns the set of the first `count` nodes.
     #[must_use]
     pub const fn first(count: u8) -> Self {
         if count >= 64 { Self(u64::MAX) } else { Self((1 << count) - 1) }
     }
 
-    /// How many there are.
+    /// Returns the number of nodes.
     #[must_use]
     pub const fn len(self) -> u32 {
         self.0.count_ones()
     }
 
-    /// Whether there is none.
+    /// Tells whether the set is empty.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Whether a node is among them. One that no world has is not.
+    /// Tells whether the set contains `node`. Returns `false` for node numbers of 64 or more.
     #[must_use]
     pub const fn contains(self, node: NodeId) -> bool {
         node.0 < 64 && self.0 >> node.0 & 1 != 0
     }
 
-    /// These and one more.
+    /// Returns the set with `node` added.
     #[must_use]
     pub const fn with(self, node: NodeId) -> Self {
         self.union(Self::of(node))
     }
 
-    /// These but one.
+    /// Returns the set with `node` removed.
     #[must_use]
     pub const fn without(self, node: NodeId) -> Self {
         self.minus(Self::of(node))
     }
 
-    /// Who is in either.
+    /// Returns the nodes that are in either set.
     #[must_use]
     pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// Who is in both.
+    /// Returns the nodes that are in both sets.
     #[must_use]
     pub const fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// Who is in this one only.
+    /// Returns the nodes that are in this set but not in `other`.
     #[must_use]
     pub const fn minus(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// Each of them, in order of number.
+    /// Iterates over the nodes in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> + Clone {
         let mut left = self.0;
         std::iter::from_fn(move || {

@@ -1,67 +1,67 @@
-//! How the bugs, settings and checks of all protocols are numbered.
+//! The numbering of the bugs, settings and checks of all protocols.
 //!
-//! Each protocol lists its own. A number says whose list is meant and the place in it:
+//! Each protocol has its own lists. A number encodes the protocol and an index into its list:
 //!
 //! ```text
-//! bits 0 to 4    the place, in the first 32
-//! bits 5 to 7    the protocol, of the first eight
-//! bits 8 and 9   further places: up to 128 in a list
-//! bits 10 to 15  further protocols
+//! bits 0 to 4    low bits of the index: the first 32 entries
+//! bits 5 to 7    low bits of the protocol: the first eight protocols
+//! bits 8 and 9   high bits of the index: up to 128 entries per list
+//! bits 10 to 15  high bits of the protocol
 //! ```
 //!
-//! So all numbers below 256 are those that links have always had, and what a link says of them
-//! [takes one byte](compact) as ever. [`first`] gives a protocol's first number; taking that off
-//! leaves the number within its list, which [`picked`] looks up.
+//! This layout keeps the numbers below 256 compatible with existing share links, where a number
+//! below 255 [takes one byte](compact). [`first`] returns a protocol's first number. Subtracting it
+//! gives a relative number, which [`picked`] looks up in the protocol's list.
 
-/// How many places of a list have a number that takes one byte.
+/// The number of list entries that the low five bits can address.
 pub const BLOCK: u16 = 32;
-/// How long a list can be.
+/// The maximum length of a list.
 pub const LONGEST: usize = 4 * BLOCK as usize;
 
 const PROTOCOLS: u16 = 8;
 
-/// The first number of a protocol, given its own.
+/// Returns the first number of the protocol with index `protocol`.
 #[must_use]
 pub const fn first(protocol: u16) -> u16 {
     protocol % PROTOCOLS * BLOCK + protocol / PROTOCOLS * 4 * PROTOCOLS * BLOCK
 }
 
-/// The number of a place, counted from its protocol's first.
+/// Returns the number of the list index `place`, relative to its protocol's first number.
 #[must_use]
 pub const fn of_place(place: u8) -> u16 {
     let place = place as u16;
     place % BLOCK + place / BLOCK * PROTOCOLS * BLOCK
 }
 
-/// The place of a number that is counted from its protocol's first; `None` if it is another
-/// protocol's.
+/// Returns the list index for a number that is relative to its protocol's first number, or `None`
+/// if the number belongs to another protocol.
 #[must_use]
 pub fn place(number: u16) -> Option<usize> {
     let (low, further) = (number % (PROTOCOLS * BLOCK), number / (PROTOCOLS * BLOCK));
     (low < BLOCK && further < 4).then_some(usize::from(further * BLOCK + low))
 }
 
-/// What stands in a list under a number that is counted from its protocol's first, if something
-/// does.
+/// Returns the entry of `list` for a number that is relative to its protocol's first number, if
+/// there is one.
 #[must_use]
 pub fn picked<T: Copy>(list: &[T], number: u16) -> Option<T> {
     list.get(place(number)?).copied()
 }
 
-/// How links write a number: one byte, and only from 255 on more.
+/// The encoding of a number in share links: one byte below 255, more bytes from 255 on.
 pub mod compact {
     use std::fmt;
 
     use serde::de::{Error, SeqAccess, Visitor};
     use serde::{Deserializer, Serialize, Serializer};
 
-    /// Stands before what is left of a greater number.
+    /// The escape byte for numbers from 255 on. The number minus 255 follows it.
     const MORE: u8 = u8::MAX;
 
     /// Writes a number.
     ///
     /// # Errors
-    /// Where the writer has one.
+    /// If the serializer fails.
     #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde hands on a reference")]
     pub fn serialize<S: Serializer>(number: &u16, writer: S) -> Result<S::Ok, S::Error> {
         match u8::try_from(*number) {
@@ -73,7 +73,7 @@ pub mod compact {
     /// Reads a number.
     ///
     /// # Errors
-    /// Where the reader has one, and past the greatest number.
+    /// If the deserializer fails, or the number exceeds `u16::MAX`.
     pub fn deserialize<'a, D: Deserializer<'a>>(reader: D) -> Result<u16, D::Error> {
         reader.deserialize_tuple(2, Number)
     }

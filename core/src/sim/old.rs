@@ -1,12 +1,12 @@
-//! Rules of the kernel that have changed since: see [`rules`](super::rules).
+//! Former kernel behaviour, kept so that saved runs replay. See [`rules`](super::rules).
 
 use super::rules::Old;
 
-/// An old rule.
+/// A kernel rule of an earlier engine version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldRule {
-    /// Nobody was told that settings had changed. A timer that was wound up by an old one ran on,
-    /// and so a timeout that was set from a minute to half a second was still a minute.
+    /// Processes were not notified of settings changes. A running timer kept its old deadline, so a
+    /// timeout lowered from a minute to half a second still took a minute.
     SettingsUnheard,
 }
 

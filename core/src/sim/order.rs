@@ -1,11 +1,11 @@
-//! Putting things in order, with one piece of code for all.
+//! Sorting, with one implementation for all element types.
 //!
-//! The standard library's sorting is faster on long lists, and is generated anew for every kind of
-//! thing that is sorted: some kilobytes each, which everybody who opens the page has to load. What
-//! is sorted here is a list of places, by keys that are numbers; whoever asks moves their things.
+//! The standard library's sort is faster on long lists, but is monomorphised for each element type.
+//! Each copy adds several kilobytes to the page's download. This module sorts a list of indices by
+//! numeric keys, and the caller then permutes its elements.
 
-/// The places of the keys, in the order in which the keys ascend. Equal ones stay as they are. It
-/// takes `n log n` steps at most.
+/// Returns the indices of `keys` in ascending key order. The sort is stable and takes `O(n log n)`
+/// time.
 #[must_use]
 pub fn order(keys: &[(u64, u64)]) -> Vec<usize> {
     let mut places: Vec<usize> = (0..keys.len()).collect();
@@ -32,11 +32,11 @@ pub fn order(keys: &[(u64, u64)]) -> Vec<usize> {
     places
 }
 
-/// Puts a list in order by keys that are numbers. Equal ones stay as they are.
+/// Sorts `list` by numeric keys. The sort is stable.
 pub fn arrange<T>(list: &mut [T], key: impl Fn(&T) -> (u64, u64)) {
     let keys: Vec<(u64, u64)> = list.iter().map(key).collect();
     let mut places = order(&keys);
-    // Round each cycle of places: what belongs to one is fetched from where it is.
+    // Apply the permutation in place, one cycle at a time.
     for start in 0..places.len() {
         let mut at = start;
         while places[at] != start {
@@ -49,7 +49,7 @@ pub fn arrange<T>(list: &mut [T], key: impl Fn(&T) -> (u64, u64)) {
     }
 }
 
-/// Numbers, ascending, each once.
+/// Returns `numbers` sorted and without duplicates.
 #[must_use]
 pub fn ascending(numbers: &[u64]) -> Vec<u64> {
     let keys: Vec<(u64, u64)> = numbers.iter().map(|number| (*number, 0)).collect();
@@ -65,7 +65,7 @@ mod tests {
 
     #[test]
     fn lists_of_every_length_come_out_as_the_standard_library_sorts_them() {
-        // Few different keys, so that many are equal.
+        // Use few distinct keys, so that many are equal.
         let draw = |nth, slot| Luck::new(1).between(nth, slot, 0, 4);
         for length in 0..200 {
             let keys: Vec<(u64, u64)> =

@@ -1,25 +1,26 @@
-//! Lately: what happened on the last steps up to the cursor.
+//! A cache of the events of the last steps before the cursor.
 //!
-//! Whoever draws the cursor's moment asks what has just happened there. A replay would bring it
-//! back, but that takes as long as the way to the cursor did. So the run tells of its last steps
-//! while it gets there, and they are kept until the cursor goes elsewhere.
+//! The page needs the most recent events to draw the cursor's moment. A replay could regenerate
+//! them, but would take as long as the seek did. So the run records events during the last steps of
+//! a seek, and they are cached until the cursor moves elsewhere.
 
 use super::{Event, Goal, History, Monitor, Process};
 
-/// About how many steps before its goal the run begins to tell.
+/// The approximate number of steps before the goal at which recording starts.
 const TOLD: u64 = 32;
-/// How many steps are kept, at most, while the cursor goes on and on.
+/// The number of steps that remain when the cache is trimmed. It is trimmed once it exceeds twice
+/// this size.
 const MAX_KEPT: u64 = 512;
 
 /// The events of the last steps up to the cursor.
 #[derive(Clone, Debug)]
 pub(super) struct Lately<P: Process> {
-    /// The branch, and the revision of the history, under which they were told.
+    /// The branch and history revision for which the events were recorded.
     of: (usize, u64),
-    /// The steps of which every event is here.
+    /// The steps whose events are all cached.
     steps: std::ops::Range<u64>,
     events: Vec<Event<P>>,
-    /// The first step that the run has told of since it set out; `None`: it does not tell yet.
+    /// The first step recorded during the current seek; `None` if recording has not started.
     telling: Option<u64>,
 }
 
@@ -30,14 +31,14 @@ impl<P: Process> Default for Lately<P> {
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// How long before a goal the run begins to tell, in microseconds: as long as some steps take
-    /// on average.
+    /// Returns how long before a goal recording starts, in microseconds: the average duration of
+    /// `TOLD` steps.
     pub(super) fn near_us(&self) -> u64 {
         let branch = self.branch();
         branch.edge.time_us / branch.edge_steps.max(1) * TOLD
     }
 
-    /// Lets the run tell from here on, if it is near its goal.
+    /// Starts recording events if the run is near `goal`.
     pub(super) fn tell_if_near(&mut self, goal: Goal, near_us: u64) {
         let world = &mut self.run.world;
         let is_near = match goal {
@@ -50,13 +51,13 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// The run sets out anew: it does not tell yet.
+    /// Stops recording events, so that a seek starts without recording.
     pub(super) fn hush(&mut self) {
         self.run.world.narrate(false);
         self.lately.telling = None;
     }
 
-    /// The run has come to where it stays: keeps what it has told on the way.
+    /// Caches the events recorded during the seek that has just ended.
     pub(super) fn keep_told(&mut self) {
         let (of, next) = ((self.current, self.revision), self.run.world.steps() + 1);
         let mut told = self.run.world.take_events();
@@ -76,7 +77,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         }
     }
 
-    /// The events of some steps, if they were told of on the way to the cursor.
+    /// Returns the events of steps `first` to `last`, if they are all cached.
     pub(super) fn told(&self, first: u64, last: u64) -> Option<Vec<Event<P>>> {
         let Lately { of, steps, events, .. } = &self.lately;
         if *of != (self.current, self.revision) || first < steps.start || last >= steps.end {

@@ -1,23 +1,23 @@
-//! Scouting: sees how a branch goes on that the cursor is not on.
+//! Scouting: simulating ahead on a branch that the cursor is not on.
 //!
-//! Whoever puts two branches side by side wants to see both, though nobody may have been on the
-//! other one yet. A *scout* goes there in slices, as the cursor would, and leaves the same behind:
-//! keyframes, bands, where the edge is. The cursor stays where it is.
+//! Showing two branches side by side needs data for both, but the other branch may not have been
+//! simulated yet. A *scout* simulates it incrementally and records the same data as the cursor
+//! would: keyframes, bands and the edge. The cursor does not move.
 
 use super::{Goal, History, Moment, Monitor, Process, Run};
 
-/// A run that goes ahead on a branch.
+/// A run that simulates ahead on a branch.
 #[derive(Clone, Debug)]
 pub(super) struct Scout<P: Process, M> {
     branch: usize,
-    /// What it has seen is right for the history as it was.
+    /// The history revision for which `run` is valid.
     revision: u64,
     run: Run<P, M>,
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// Sees how a branch goes on up to a moment, by at most `most` steps more, while `may_go_on`
-    /// holds. `true`: it is seen up to there, or there is no going on.
+    /// Simulates `branch` towards `until` for at most `most` steps, while `may_go_on` holds.
+    /// Returns `true` if the branch is simulated up to `until` or `may_go_on` stopped it.
     ///
     /// # Panics
     /// If there is no such branch.

@@ -1,51 +1,52 @@
-//! The script, and what a person does beside it.
+//! Scripted choices and the user's choices.
 //!
-//! The *script* of a run is what was there when it was opened: a story's crashes, its clients'
-//! requests, the choices of random weather. Whoever plays makes choices too. Both are choices of
-//! the branch, and the run does not tell them apart; acting in the past does. A branch that grows
-//! there goes on with the script, as the run would have done had the person acted on the first
-//! pass, and without what the person did later: that belongs to the other future. Nor does the
-//! script touch again what the person has dealt with: who pauses a node does not see it crash later
-//! ([`Choice::overrules`]).
+//! The *script* of a run consists of the choices it had when it was opened: a story's crashes and
+//! client requests, or randomly injected faults. The user adds choices *by hand*. The run treats
+//! both kinds alike; the difference matters when the user acts in the past. The new branch
+//! continues with the script, as if the user had acted on the first pass. It omits the user's later
+//! choices, which belong to the old branch. It also omits scripted choices that conflict with the
+//! user's: if the user pauses a node, the script does not crash it later ([`Choice::overrules`]).
 //!
-//! So a branch repeats much of its parent. What is written down of it ([`Record`]) leaves that out.
+//! A branch therefore repeats much of its parent. Its saved form ([`Record`]) omits the repetition.
 
 use super::{Branch, Choice, History, Moment, Monitor, Process, Timed, keep_ascending};
 use crate::sim::order::order;
 
-/// What is to be written down of a branch besides where it grew: [`History::grow`],
-/// [`History::mark_by_hand`] and [`History::follow`] make the same branch of it again.
+/// The saved form of a branch, apart from its fork point. [`History::grow`],
+/// [`History::mark_by_hand`] and [`History::follow`] rebuild the branch from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<O> {
-    /// The choices that it does not have from its parent.
+    /// The choices that are not inherited from the parent.
     pub choices: Vec<Timed<O>>,
-    /// Which of them a person made who played, by their places.
+    /// The indices in `choices` of the user's choices.
     pub by_hand: Vec<usize>,
-    /// Its parent's later script goes on here, but for the choices at these moments. `None`: it
-    /// does not.
+    /// The moments of the parent's later scripted choices to skip, if the branch inherits that
+    /// script. `None` if it does not.
     pub follows: Option<Vec<Moment>>,
 }
 
 impl<P: Process, M: Monitor<P>> Branch<P, M> {
-    /// Whether a choice was made by a person who played, and is not of the script.
+    /// Tells whether the choice at index `place` was made by the user rather than the script.
     #[must_use]
     pub fn is_by_hand(&self, place: usize) -> bool {
         self.by_hand[place]
     }
 
-    /// Whether a person has made a choice here that comes after the first `applied`.
+    /// Tells whether any choice after the first `applied` was made by the user.
     pub(super) fn has_deeds_ahead(&self, applied: usize) -> bool {
         self.by_hand[applied..].contains(&true)
     }
 
-    /// Makes a choice by hand, after the first `applied`. Those of the same moment come later.
+    /// Inserts a user's choice after the first `applied` choices. Other choices at the same moment
+    /// move after it.
     pub(super) fn insert(&mut self, applied: usize, choice: Timed<P::Operation>) {
         self.choices.insert(applied, choice);
         self.by_hand.insert(applied, true);
         keep_ascending(&mut self.choices[applied..]);
     }
 
-    /// The places of the choices after the first `applied` that a person's choice overrules.
+    /// Returns the indices of the choices after the first `applied` that the user's `choice`
+    /// overrules.
     pub(super) fn overruled(
         &self,
         applied: usize,
@@ -55,7 +56,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         ahead.filter(|(_, (_, ahead))| choice.overrules(ahead)).map(|(place, _)| place)
     }
 
-    /// Leaves out what a person's choice overrules, after the first `applied` choices.
+    /// Removes the choices after the first `applied` that the user's `choice` overrules.
     pub(super) fn leave_out(&mut self, applied: usize, choice: &Choice<P::Operation>) {
         let places: Vec<usize> = self.overruled(applied, choice).collect();
         for place in places.into_iter().rev() {
@@ -64,7 +65,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         }
     }
 
-    /// Drops what a person did after the first `applied` choices.
+    /// Removes the user's choices that come after the first `applied` choices.
     pub(super) fn drop_deeds_ahead(&mut self, applied: usize) {
         let mut by_hand = self.by_hand.iter().enumerate();
         let mut stays = || by_hand.next().is_some_and(|(place, deed)| place < applied || !deed);
@@ -73,13 +74,13 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         self.by_hand.resize(self.choices.len(), false);
     }
 
-    /// Whether the script makes this very choice at this very moment.
+    /// Tells whether the script contains this exact choice at this exact moment.
     fn scripts(&self, timed: &Timed<P::Operation>) -> bool {
         let place = self.choices.binary_search_by_key(&timed.0, |(moment, _)| *moment);
         place.is_ok_and(|place| !self.by_hand[place] && self.choices[place] == *timed)
     }
 
-    /// The script from a choice on.
+    /// Returns the scripted choices from index `first` on.
     fn script_from(&self, first: usize) -> impl Iterator<Item = &Timed<P::Operation>> {
         let all = self.choices.iter().zip(&self.by_hand).skip(first);
         all.filter(|(_, by_hand)| !**by_hand).map(|(timed, _)| timed)
@@ -87,14 +88,15 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// Whether a branch has a choice from its parent's script, which goes on there.
+    /// Tells whether the choice at index `place` of `branch` is inherited from the parent's script.
     pub(super) fn is_taken_over(&self, branch: usize, place: usize) -> bool {
         let line = &self.branches[branch];
         let parent = line.parent.map(|(parent, _)| &self.branches[parent]);
         !line.by_hand[place] && parent.is_some_and(|parent| parent.scripts(&line.choices[place]))
     }
 
-    /// The choices that a branch neither shares with its parent nor has from its script.
+    /// Returns the choices that `branch` neither shares with its parent nor inherits from the
+    /// parent's script.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -105,7 +107,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         own.map(|place| &line.choices[place])
     }
 
-    /// What is to be written down of a branch.
+    /// Returns the saved form of `branch`.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -118,7 +120,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         let ahead = line.parent.map(|(parent, _)| self.branches[parent].script_from(line.shared));
         let missing = ahead.into_iter().flatten().filter(|timed| !line.scripts(timed));
         let missing: Vec<Moment> = missing.map(|(moment, _)| *moment).collect();
-        // Where most of the script is missing, it is shorter to write down what is there.
+        // If most of the parent's script is missing, listing the remaining choices is shorter.
         let follows = from_parent > missing.len();
         let written = |place: &usize| !follows || !self.is_taken_over(branch, *place);
         let written: Vec<usize> = (line.shared..line.choices.len()).filter(written).collect();
@@ -127,7 +129,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         Record { choices, by_hand, follows: follows.then_some(missing) }
     }
 
-    /// Says which choices a person made who played, of those that a branch has had since it grew.
+    /// Marks choices of `branch` as made by the user. `places` are indices counted from the fork.
     ///
     /// # Panics
     /// If there is no such branch, or no such choice.
@@ -136,11 +138,11 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         places.iter().for_each(|place| line.by_hand[line.shared + place] = true);
     }
 
-    /// Lets the script of a branch's parent go on there too, but for the choices at some moments.
-    /// Where both have a choice at one moment, the branch's own comes first.
+    /// Merges the parent's later script into `branch`, except for the choices at the moments in
+    /// `without`. If both have a choice at the same moment, the branch's comes first.
     ///
     /// # Panics
-    /// If there is no such branch, or it is the first.
+    /// If there is no such branch, or it is the root.
     pub fn follow(&mut self, branch: usize, without: &[Moment]) {
         self.revision += 1;
         let line = &self.branches[branch];
