@@ -1,14 +1,14 @@
-//! Which rules of a protocol are broken.
+//! Planted bugs: deliberate violations of a protocol's rules that can be switched on and off.
 
 use std::marker::PhantomData;
 
-/// A bug that can be planted: one of a list of at most 64.
+/// A bug that can be planted. A protocol has at most 64.
 pub trait Plantable: Copy {
-    /// Its place in the list.
+    /// Returns the bug's index in its protocol's list.
     fn number(self) -> u8;
 }
 
-/// The bugs that are planted, of one protocol.
+/// The set of bugs that are planted in one protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Planted<B> {
     bits: u64,
@@ -22,19 +22,19 @@ impl<B> Default for Planted<B> {
 }
 
 impl<B: Plantable> Planted<B> {
-    /// Whether `bug` is planted.
+    /// Tells whether `bug` is planted.
     #[must_use]
     pub fn has(self, bug: B) -> bool {
         self.bits & 1 << bug.number() != 0
     }
 
-    /// Whether none is planted.
+    /// Tells whether no bug is planted.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.bits == 0
     }
 
-    /// Plants a bug, or mends it.
+    /// Plants `bug`, or removes it if `planted` is false.
     pub fn set(&mut self, bug: B, planted: bool) {
         if planted {
             self.bits |= 1 << bug.number();
@@ -43,7 +43,7 @@ impl<B: Plantable> Planted<B> {
         }
     }
 
-    /// All of them as one number, for the digest.
+    /// Returns the set as a bit mask, for the digest.
     #[must_use]
     pub const fn bits(self) -> u64 {
         self.bits

@@ -1,26 +1,26 @@
-//! The kernel's queue: what will happen, in order.
+//! The kernel's priority queue of scheduled items.
 //!
-//! Items are ordered by (time, sequence number), so nothing is ever tied. An item can be found,
-//! taken out or moved while it waits, because a person may lose, delay or hold a message that is on
-//! its way: the heap then keeps a stale key, which is recognised and dropped when it comes up.
+//! Items are ordered by (time, sequence number), so there are no ties. A waiting item can be found,
+//! removed or rescheduled, because the user may drop, delay or hold a message in flight. The heap
+//! then keeps a stale key, which is detected and discarded when it reaches the top.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// When an item is due: (time in microseconds, sequence number).
+/// An item's position in the schedule: (time in microseconds, sequence number).
 pub type Key = (u64, u64);
 
-/// After every key of something that will happen.
+/// A key that sorts after the key of every scheduled item.
 pub const NEVER: Key = (u64::MAX, u64::MAX);
 
-/// The key of an item that is held: it waits until somebody moves it.
+/// The key of a held item, which waits until it is rescheduled.
 pub const HELD: Key = NEVER;
 
-/// How many bits of a [`Due`] are for the slot.
+/// The number of bits of a [`Due`] that store the slot.
 const SLOT_BITS: u32 = 24;
 
-/// That the item in a slot is due, unless it was taken out or moved: time, sequence number and
-/// slot as one number, so that two are compared at once.
+/// A heap entry: time, sequence number and slot, packed into one integer for fast comparison. The
+/// entry is stale if the slot's item has since been removed or rescheduled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Due(u128);
 
@@ -40,7 +40,7 @@ impl Due {
 /// A queue of `T`.
 #[derive(Clone, Debug)]
 pub struct Queue<T> {
-    /// The least is due first.
+    /// A min-heap: the smallest entry is due first.
     heap: BinaryHeap<Reverse<Due>>,
     slots: Vec<Option<(Key, T)>>,
     free: Vec<u32>,
@@ -53,10 +53,10 @@ impl<T> Default for Queue<T> {
 }
 
 impl<T> Queue<T> {
-    /// Puts an item in.
+    /// Inserts an item.
     ///
     /// # Panics
-    /// If there are 2²⁴ items.
+    /// If the queue already holds 2²⁴ items.
     #[inline(always)]
     pub fn push(&mut self, key: Key, item: T) {
         let slot = if let Some(slot) = self.free.pop() {
@@ -72,7 +72,7 @@ impl<T> Queue<T> {
         }
     }
 
-    /// The key of the next item that is due.
+    /// Returns the key of the next item due, discarding stale heap entries.
     #[inline]
     pub fn next_key(&mut self) -> Option<Key> {
         while let Some(Reverse(due)) = self.heap.peek() {
@@ -85,7 +85,7 @@ impl<T> Queue<T> {
         None
     }
 
-    /// The next item that is due: [`Self::next_key`] has just found its key.
+    /// Returns the next item due. Must directly follow [`Self::next_key`].
     #[inline]
     #[must_use]
     pub fn peek(&self) -> Option<&T> {
@@ -93,7 +93,7 @@ impl<T> Queue<T> {
         self.slots[slot].as_ref().map(|(_, item)| item)
     }
 
-    /// Takes that item out.
+    /// Removes and returns the next item due. Must directly follow `next_key`.
     #[inline]
     pub fn pop(&mut self) -> Option<T> {
         let (_, slot) = self.heap.pop()?.0.parts();
@@ -101,13 +101,13 @@ impl<T> Queue<T> {
         self.slots[slot].take().map(|(_, item)| item)
     }
 
-    /// Every item that waits, with its key, in no particular but a definite order.
+    /// Returns all waiting items with their keys, in an arbitrary but deterministic order.
     pub fn iter(&self) -> impl Iterator<Item = (Key, &T)> {
         self.slots.iter().flatten().map(|(key, item)| (*key, item))
     }
 
-    /// Changes every item that `choose` picks: it returns the item's new key, or `None` to leave
-    /// it.
+    /// Calls `choose` on every item. `choose` may modify the item, and returns its new key, or
+    /// `None` to keep the current one.
     pub fn reschedule(&mut self, mut choose: impl FnMut(Key, &mut T) -> Option<Key>) {
         for (slot, entry) in self.slots.iter_mut().enumerate() {
             let Some((key, item)) = entry else { continue };
@@ -120,7 +120,7 @@ impl<T> Queue<T> {
         }
     }
 
-    /// Keeps only the items that `keep` says.
+    /// Keeps only the items for which `keep` returns true.
     pub fn retain(&mut self, keep: impl Fn(&T) -> bool) {
         for (slot, entry) in (0_u32..).zip(&mut self.slots) {
             if entry.as_ref().is_some_and(|(_, item)| !keep(item)) {
@@ -130,13 +130,13 @@ impl<T> Queue<T> {
         }
     }
 
-    /// How many items wait.
+    /// Returns the number of waiting items.
     #[must_use]
     pub fn len(&self) -> usize {
         self.slots.len() - self.free.len()
     }
 
-    /// Whether nothing waits.
+    /// Tells whether the queue is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0

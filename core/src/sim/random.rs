@@ -1,22 +1,22 @@
-//! Luck that is addressed, not consumed.
+//! A counter-based RNG, whose draws are addressed instead of consumed in sequence.
 //!
-//! An ordinary random generator hands out numbers in order, so one more draw anywhere changes every
-//! draw after it. In a laboratory that is fatal: losing one message would also reshuffle every
-//! later election timeout, and a branch would differ from its parent by noise. Here a draw is a
-//! pure function of an address: the seed, what the draw is for (this link, that timer), how many
-//! came before on the same stream, and a slot for draws that belong together.
+//! An ordinary generator produces numbers in order, so one extra draw changes every later draw.
+//! That would ruin experiments: dropping one message would also change every later election
+//! timeout, and a branch would differ from its parent by noise. Here a draw is a pure function of
+//! an address: the seed, the purpose (a particular link or timer), the number of earlier draws on
+//! the same stream, and a slot that separates related draws.
 //!
 //! The function is the output mixer of `SplitMix64` (Steele, Lea and Flood, "Fast splittable
-//! pseudorandom number generators", OOPSLA 2014), applied to a counter: its definition is fixed, it
-//! needs no state, and it is the same on every platform.
+//! pseudorandom number generators", OOPSLA 2014), applied to a counter. It has a fixed definition,
+//! needs no state, and gives the same results on every platform.
 
 use serde::{Deserialize, Serialize};
 
 /// The odd constant nearest to 2⁶⁴ divided by the golden ratio: `SplitMix64`'s counter increment.
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 
-/// The finaliser of `SplitMix64`: a bijection on 64 bits in which every input bit affects every
-/// output bit.
+/// Applies the finaliser of `SplitMix64`: a bijection on 64 bits in which every input bit affects
+/// every output bit.
 #[must_use]
 pub const fn mix(value: u64) -> u64 {
     let value = (value ^ (value >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -24,7 +24,7 @@ pub const fn mix(value: u64) -> u64 {
     value ^ (value >> 31)
 }
 
-/// A probability as a whole number out of 2³².
+/// A probability, stored as an integer numerator over 2³².
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -46,49 +46,49 @@ impl TryFrom<u64> for Probability {
 }
 
 impl Probability {
-    /// What never happens.
+    /// Probability zero.
     pub const NEVER: Self = Self(0);
-    /// What always happens.
+    /// Probability one.
     pub const ALWAYS: Self = Self(1 << 32);
 
-    /// `parts` out of 2³²; `None` where that is more than one.
+    /// Returns the probability `parts` / 2³², or `None` if that exceeds one.
     #[must_use]
     pub const fn from_parts(parts: u64) -> Option<Self> {
         if parts <= Self::ALWAYS.0 { Some(Self(parts)) } else { None }
     }
 
-    /// The numerator over 2³².
+    /// Returns the numerator over 2³².
     #[must_use]
     pub const fn parts(self) -> u64 {
         self.0
     }
 }
 
-/// One addressable stream of luck.
+/// An addressable random stream. "Luck" in identifiers means such a stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Luck(u64);
 
 impl Luck {
-    /// The root of all streams of a run.
+    /// Creates the root stream of a run, from which all others derive.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
         Self(mix(seed.wrapping_add(GOLDEN)))
     }
 
-    /// The stream for one purpose below this one, for instance "links", and below it "n1 to n3".
+    /// Derives the child stream for `purpose`: for example "links", and from that "n1 to n3".
     #[must_use]
     pub const fn stream(self, purpose: u64) -> Self {
         Self(mix(self.0 ^ mix(purpose.wrapping_add(1).wrapping_mul(GOLDEN))))
     }
 
-    /// The draw at (`count`, `slot`) of this stream: 64 even bits. Slots are 0 to 7.
+    /// Returns the draw at (`count`, `slot`): 64 uniformly distributed bits. Slots are 0 to 7.
     #[must_use]
     pub const fn draw(self, count: u64, slot: u64) -> u64 {
         debug_assert!(slot < 8);
         mix(self.0.wrapping_add((count << 3 | slot).wrapping_mul(GOLDEN)))
     }
 
-    /// A whole number from `low` to `high`, both included. Ranges are below 2³² wide.
+    /// Returns an integer in `low..=high`. `high - low` must be less than 2³².
     #[must_use]
     pub const fn between(self, count: u64, slot: u64, low: u64, high: u64) -> u64 {
         assert!(low <= high && high - low < 1 << 32);
@@ -98,10 +98,10 @@ impl Luck {
         low + (((self.draw(count, slot) >> 32) * (high - low + 1)) >> 32)
     }
 
-    /// Whether something of this probability happens at (`count`, `slot`).
+    /// Tells whether an event with the given probability occurs at (`count`, `slot`).
     #[must_use]
     pub const fn happens(self, count: u64, slot: u64, probability: Probability) -> bool {
-        // With probability zero, which is the usual case, no number need be drawn.
+        // Skip the draw if the probability is zero, which is the common case.
         probability.0 > 0 && self.draw(count, slot) >> 32 < probability.0
     }
 }

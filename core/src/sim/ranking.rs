@@ -1,9 +1,9 @@
-//! Ranking: what a choice that names one message does to the stream that it is on.
+//! Ranking: applies a choice about one message to the stream that carries it.
 //!
-//! A message on a stream is never altered alone: what is behind it must not overtake it. So after
-//! each change the stream is ranked anew, in the order in which its messages were sent. A message
-//! arrives when it would alone, but not before the one in front of it; and if that is held, so is
-//! everything behind it.
+//! Changing a message on a stream affects the messages behind it, which must not overtake it. After
+//! each change the stream is therefore *ranked*: its arrival times are recomputed in send order. A
+//! message arrives when it would on an empty stream, but not before its predecessor. If a message
+//! is held, so are all messages behind it.
 
 use super::choice::Choice;
 use super::connection::{Connection, Ending, Stream};
@@ -14,7 +14,7 @@ use super::process::{NodeId, Process};
 use super::queue::HELD;
 use super::world::{Flight, Item, World};
 
-/// Where a message on a stream stands.
+/// The recomputed schedule of one message on a stream.
 struct Rank {
     count: u32,
     due_us: u64,
@@ -22,7 +22,7 @@ struct Rank {
 }
 
 impl<P: Process> World<P> {
-    /// Does what a choice says to one message on a stream.
+    /// Applies a choice that names one message on a stream.
     pub(super) fn handle_on_stream(&mut self, choice: &Choice<P::Operation>, event: EventId) {
         match *choice {
             Choice::Lose(id) => {
@@ -31,7 +31,7 @@ impl<P: Process> World<P> {
             }
             Choice::Delay { message: id, by_us } => {
                 self.alter(id, event, |flight, now_us| {
-                    // A message that was held may have been due long ago: it goes on from now.
+                    // A held message may be long overdue, in which case the delay counts from now.
                     flight.alone_us = flight.due_us.max(now_us).saturating_add(by_us);
                     flight.holds = false;
                 });
@@ -49,12 +49,12 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Whether a message is on the second stream of its connection.
+    /// Tells whether a message is on the second stream of its connection.
     fn is_on_second(&self, id: MessageId) -> bool {
         self.flights().any(|flight| flight.id == id && flight.apart)
     }
 
-    /// Changes the flights of the stream of `id` that are not lost, as `change` says.
+    /// Applies `change` to every message on the stream of `id` that is not lost.
     fn alter_stream(&mut self, id: MessageId, change: impl Fn(&mut Flight<P::Message>, u64)) {
         let (now_us, apart) = (self.now_us, self.is_on_second(id));
         self.queue.reschedule(|_, item| {
@@ -82,7 +82,8 @@ impl<P: Process> World<P> {
         });
     }
 
-    /// A message arrives now, and what is before it: the end of the handshake, too.
+    /// Makes message `id` and all earlier messages on its stream due now, and completes a pending
+    /// handshake too.
     fn deliver_up_to(&mut self, id: MessageId, event: EventId) {
         let now_us = self.now_us;
         self.hasten(id.to, id.from, now_us);
@@ -97,7 +98,7 @@ impl<P: Process> World<P> {
         });
     }
 
-    /// A message is lost now.
+    /// Drops message `id` now.
     fn lose_on_stream(&mut self, id: MessageId, event: EventId) {
         let Self { queue, sequence, now_us, .. } = self;
         queue.reschedule(|_, item| {
@@ -113,7 +114,7 @@ impl<P: Process> World<P> {
         });
     }
 
-    /// Ranks the stream of `id` anew, from message `since` on.
+    /// Recomputes the arrival times on the stream of `id`, starting at message number `since`.
     fn rank(&mut self, id: MessageId, since: u32, event: EventId) {
         let (from, to, apart) = (id.from, id.to, self.is_on_second(id));
         let place = Connection::place(from, to);

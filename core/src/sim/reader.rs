@@ -1,14 +1,14 @@
-//! Reading: the events of a branch, brought back from any step on.
+//! Reading: reconstructs the events of a branch from any step on.
 //!
-//! A run keeps its choices and some keyframes, not its events. Whoever wants to see a stretch of it
-//! (the timeline's window, a search for the next commit, an export) takes a [`Reader`]: a copy of
-//! the run at the keyframe before, which is replayed in silence up to the first step that is asked
-//! for, and tells what happens from there on. It goes on in slices, so that reading a long run
-//! never freezes the page, and it goes its own way: the cursor stays where it is.
+//! A run stores its choices and some keyframes, but not its events. Code that needs a range of
+//! events (the timeline's window, a search for the next commit, an export) uses a [`Reader`]. The
+//! reader clones the run at the preceding keyframe, replays it without recording up to the first
+//! requested step, and reports events from there on. It works in slices, so that reading a long run
+//! never blocks the page, and it does not move the history's cursor.
 //!
-//! A reader may read further than anybody has played. What it tells of there is what will happen if
-//! nobody intervenes; a choice that is made later makes it out of date. The history counts such
-//! changes ([`History::revision`]): what was read under another count is read again.
+//! A reader may read beyond the furthest point played. The events there are those that will happen
+//! without further intervention, so a later choice invalidates them. The history counts such
+//! changes ([`History::revision`]), and events read under another revision must be read again.
 
 use super::event::Event;
 use super::history::History;
@@ -17,37 +17,37 @@ use super::process::Process;
 use super::run::{Goal, Run};
 use super::time::Moment;
 
-/// A replay of a branch that tells what happens.
+/// A replay of a branch that reports its events.
 #[derive(Clone, Debug)]
 pub struct Reader<P: Process, M> {
     run: Run<P, M>,
     branch: usize,
-    /// The first step that is told of.
+    /// The first step whose events are reported.
     first: u64,
-    /// Whether it was found that nothing more will happen.
+    /// Whether the reader has found that the branch has no more steps.
     ended: bool,
 }
 
 impl<P: Process, M: Monitor<P>> Reader<P, M> {
-    /// The branch that it reads.
+    /// Returns the branch being read.
     #[must_use]
     pub const fn branch(&self) -> usize {
         self.branch
     }
 
-    /// The run, as far as it has been read.
+    /// Returns the run at the reader's position.
     #[must_use]
     pub const fn run(&self) -> &Run<P, M> {
         &self.run
     }
 
-    /// Steps up to where it is.
+    /// Returns the number of steps up to the reader's position.
     #[must_use]
     pub const fn steps(&self) -> u64 {
         self.run.world.steps()
     }
 
-    /// Whether nothing more will happen on the branch.
+    /// Tells whether the branch has no more steps.
     #[must_use]
     pub const fn has_ended(&self) -> bool {
         self.ended
@@ -55,8 +55,8 @@ impl<P: Process, M: Monitor<P>> Reader<P, M> {
 }
 
 impl<P: Process, M: Monitor<P>> History<P, M> {
-    /// A reader of a branch whose first event is that of step `first`. Step 0 is the start of all
-    /// nodes.
+    /// Creates a reader that reports the events of `branch` from step `first` on. Step 0 is the
+    /// start of all nodes.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -74,14 +74,15 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         Reader { run, branch, first, ended: false }
     }
 
-    /// Reads on, up to step `last` and by at most `most` steps; those that lead to the first one
-    /// count too. [`Reader::steps`] and [`Reader::has_ended`] tell how far it came.
+    /// Returns the next events, up to step `last`. Takes at most `most` steps, including those
+    /// replayed to reach the first reported step. [`Reader::steps`] and [`Reader::has_ended`] show
+    /// the progress.
     #[must_use]
     pub fn read(&self, reader: &mut Reader<P, M>, last: u64, most: u64) -> Vec<Event<P>> {
         self.read_to(reader, Goal::Steps(last), most)
     }
 
-    /// The same up to any goal.
+    /// Returns the next events like `read`, but up to an arbitrary goal.
     #[must_use]
     pub fn read_to(&self, reader: &mut Reader<P, M>, goal: Goal, most: u64) -> Vec<Event<P>> {
         let branch = &self.branches()[reader.branch];
@@ -102,8 +103,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         reader.run.world.narrate(true);
         while left > 0 && reader.run.step(choices, goal).is_some() {
             left -= 1;
-            // A replay builds its own logs and tables. Going on from the keyframe frees them, and
-            // shares those of the history instead.
+            // A replay builds its own logs and tables. Continuing from the keyframe frees them and
+            // shares the history's instead.
             if let Some(frame) = branch.keyframe_like(&reader.run) {
                 events.append(&mut reader.run.world.take_events());
                 reader.run = frame.clone();
@@ -119,12 +120,13 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         events
     }
 
-    /// When the next step of a reader is due, in microseconds; `None` if nothing more will happen.
+    /// Returns the time of the reader's next step, in microseconds, or `None` if there is none.
     pub fn next_time_us_of(&self, reader: &mut Reader<P, M>) -> Option<u64> {
         reader.run.next_time_us(&self.branches()[reader.branch].choices)
     }
 
-    /// How many steps a branch takes before a moment, or has taken so far if it has not come to it.
+    /// Returns the number of steps that `branch` takes before `moment`, or the number so far if the
+    /// branch has not reached that moment.
     ///
     /// # Panics
     /// If there is no such branch.

@@ -1,39 +1,42 @@
-//! Reliable links: each message once, in order and surely, over a network that promises nothing.
+//! Reliable links: exactly-once, in-order delivery over an unreliable network.
 //!
-//! A protocol that assumes order and no loss between two nodes can stand on the stream transport,
-//! as most do on TCP; or it can bring what it needs along and stand on datagrams. This is what it
-//! then brings: the plainest *sliding window* (Cerf and Kahn, "A protocol for packet network
-//! intercommunication", 1974), written sans I/O like everything else. So loss and duplication show
-//! up as delay, every acknowledgement can be watched, and a student can take the layer away.
+//! A protocol that assumes ordered, lossless links can use the stream transport, as most real ones
+//! use TCP, or it can use datagrams with this layer on top. The layer is a minimal *sliding window*
+//! (Cerf and Kahn, "A protocol for packet network intercommunication", 1974), written sans I/O like
+//! everything else. It turns loss and duplication into delay, every acknowledgement is visible, and
+//! a student can remove the layer.
 //!
-//! The host, a process, has one [`ReliableLinks`] for all its peers. It hands over what it wants to
-//! say ([`send`](ReliableLinks::send)), every [`Frame`] that arrives
-//! ([`receive`](ReliableLinks::receive)), and wakes the layer at the time that it asks for
-//! ([`next_wake_us`](ReliableLinks::next_wake_us), [`woken`](ReliableLinks::woken)): one timer
-//! serves all peers. In return it is told what to do, in order: the [`Action`]s.
+//! The host process has one [`ReliableLinks`] for all its peers. It passes the layer each outgoing
+//! message ([`send`](ReliableLinks::send)) and each incoming [`Frame`]
+//! ([`receive`](ReliableLinks::receive)), and wakes it at the requested time
+//! ([`next_wake_us`](ReliableLinks::next_wake_us), [`woken`](ReliableLinks::woken)), so one timer
+//! serves all peers. The layer returns [`Action`]s for the host to execute in order.
 //!
-//! - **Numbers.** What a node says to a peer is numbered from 1. The receiver delivers in order of
-//!   number; what comes early waits, what comes twice is dropped.
+//! - **Sequence numbers.** Messages to a peer are numbered from 1. The receiver delivers them in
+//!   order, buffers early ones and drops duplicates.
 //! - **Acknowledgements** are cumulative: "I have delivered everything up to this number". Every
-//!   frame carries one, so an answer acknowledges what it answers. Where there is no answer, an
-//!   empty frame says so after a short while; after a duplicate at once, since the one before was
-//!   evidently lost.
-//! - **Retransmission.** If the oldest message is not acknowledged within a timeout, it is sent
-//!   again, and the timeout is doubled up to a limit. An acknowledgement that shows that the next
-//!   one is missing too has that sent again at once (the partial acknowledgement of RFC 6582).
-//! - **A window** says how many messages may be under way to a peer at a time; the others wait.
-//! - **Epochs.** A node that crashes forgets all numbers. What makes it safe is an *incarnation*: a
-//!   number that the host keeps on disk and raises with each start, before it says anything. A
-//!   frame names the incarnation of its sender and the one of the receiver that it is meant for.
-//!   Numbers belong to the pair of incarnations, the *epoch*; a frame of another epoch delivers and
-//!   acknowledges nothing. So a node must learn of its peer's incarnation before it can say
-//!   anything: it begins with a *hello*, a frame to incarnation 0, which costs a round trip once.
+//!   frame carries one, so a reply acknowledges its request. If there is no reply, an empty frame
+//!   is sent after a short delay. A duplicate is acknowledged immediately, since the previous
+//!   acknowledgement was evidently lost.
+//! - **Retransmission.** If the oldest message is not acknowledged within a timeout, it is
+//!   retransmitted and the timeout doubles, up to a limit. If an acknowledgement shows that the
+//!   next message is missing too, that message is retransmitted immediately (the partial
+//!   acknowledgement of RFC 6582).
+//! - **A window** limits the number of messages in flight to a peer; the others wait.
+//! - **Epochs.** A node that crashes loses all sequence numbers. An *incarnation* makes this safe:
+//!   a number that the host keeps on disk and increments at each start, before it sends anything. A
+//!   frame names the incarnations of its sender and of its intended receiver. Sequence numbers are
+//!   scoped to this pair, the *epoch*, and a frame from another epoch delivers and acknowledges
+//!   nothing. A node must therefore learn its peer's incarnation before it can send messages. It
+//!   begins with a *hello*, a frame to incarnation 0, which costs one initial round trip.
 //! - **Reset.** When a peer turns out to have a new incarnation, a new epoch begins at number 1 on
-//!   both sides. What was not acknowledged in the old one is dropped, for nobody can know whether
-//!   it was delivered before the crash; the host is told, and it alone knows what to say again.
+//!   both sides. Unacknowledged messages of the old epoch are dropped, because it is unknown
+//!   whether they were delivered before the crash. The host is notified, since only it knows what
+//!   to resend.
 //!
-//! What is promised, then: in each epoch, what is delivered is a prefix of what was said, in order,
-//! each once; and all of it, if neither end crashes and the network is whole for long enough.
+//! **Guarantee:** in each epoch, the delivered messages are a prefix of the sent messages, in order
+//! and without duplicates. All are delivered if neither end crashes and the network works for long
+//! enough.
 
 mod peer;
 
@@ -41,29 +44,28 @@ use super::digest::{Digest, Encode};
 use super::process::NodeId;
 use peer::Peer;
 
-/// How a layer goes about it. Both ends have the same.
+/// The layer's settings, which are the same at both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ReliableSettings {
-    /// How many messages may be under way to one peer at a time; at least 1.
+    /// The maximum number of messages in flight to one peer; at least 1.
     pub window: u32,
-    /// After how long an unacknowledged message is sent again first, in microseconds: more than a
-    /// round trip.
+    /// The initial retransmission timeout, in microseconds; longer than a round trip.
     pub timeout_us: u64,
-    /// The longest that this grows to, doubled each time, in microseconds.
+    /// The upper limit of the timeout, which doubles with each retransmission, in microseconds.
     pub longest_timeout_us: u64,
-    /// How long an acknowledgement waits for something to travel with, in microseconds.
+    /// The time that an acknowledgement waits to be piggybacked on a message, in microseconds.
     pub ack_delay_us: u64,
 }
 
 impl Default for ReliableSettings {
-    /// For links of 5 to 15 ms.
+    /// Returns settings for links with a delay of 5 to 15 ms.
     fn default() -> Self {
         Self { window: 32, timeout_us: 60_000, longest_timeout_us: 1_000_000, ack_delay_us: 5_000 }
     }
 }
 
 impl ReliableSettings {
-    /// How long it takes, in microseconds, until a message has been sent again so many times.
+    /// Returns the time until a message has been retransmitted `times` times, in microseconds.
     #[must_use]
     pub fn repeating_us(&self, times: u32) -> u64 {
         let timeout_us = |time: u32| (self.timeout_us << time).min(self.longest_timeout_us);
@@ -71,16 +73,17 @@ impl ReliableSettings {
     }
 }
 
-/// What travels between two layers, as a datagram.
+/// A datagram exchanged between the layers of two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Frame<M> {
     /// The sender's incarnation.
     pub from: u32,
-    /// The incarnation of the receiver that it is meant for; 0: the sender does not know it.
+    /// The incarnation of the intended receiver, or 0 if the sender does not know it.
     pub to: u32,
-    /// The sender has delivered everything up to this number, in this epoch.
+    /// The cumulative acknowledgement: the sender has delivered all messages of this epoch up to
+    /// this number.
     pub acknowledged: u32,
-    /// A message and its number, if it carries one.
+    /// The sequence number and the message, if the frame carries one.
     pub content: Option<(u32, M)>,
 }
 
@@ -95,46 +98,46 @@ impl<M: Encode> Encode for Frame<M> {
     }
 }
 
-/// What the layer asks of its host.
+/// An action that the layer asks its host to execute.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Action<M> {
-    /// Send a frame, as a datagram.
+    /// A frame to send as a datagram.
     Send {
-        /// To whom.
+        /// The receiver.
         to: NodeId,
-        /// What.
+        /// The frame.
         frame: Frame<M>,
     },
-    /// A message has come, and everything before it in its epoch.
+    /// A message to deliver. All earlier messages of its epoch have been delivered.
     Deliver {
-        /// From whom.
+        /// The sender.
         from: NodeId,
-        /// What.
+        /// The message.
         message: M,
     },
-    /// A peer has lost its memory: what it had not acknowledged is dropped. What is said from now
-    /// on, and what is delivered from now on, belongs to a new epoch.
+    /// A notice that a peer has restarted, and that the messages it had not acknowledged are
+    /// dropped. Messages sent or delivered from now on belong to a new epoch.
     Reset {
-        /// Which.
+        /// The peer that restarted.
         peer: NodeId,
     },
 }
 
-/// The layer of one node, for all its peers. `M` is what the hosts say to each other.
+/// One node's reliable links to all its peers. `M` is the hosts' message type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReliableLinks<M> {
     incarnation: u32,
     settings: ReliableSettings,
-    /// By number of node; the node itself is among them.
+    /// The state per peer, indexed by node. Includes this node.
     peers: Vec<Peer<M>>,
 }
 
 impl<M: Clone> ReliableLinks<M> {
-    /// A layer that has said nothing, among so many nodes. No earlier run of this node had this
-    /// `incarnation`, and it is not 0.
+    /// Creates the layer for a world of `nodes` nodes. `incarnation` must be nonzero and differ
+    /// from all of this node's earlier incarnations.
     ///
     /// # Panics
-    /// If the incarnation is 0, or the window.
+    /// If the incarnation or the window is 0.
     #[must_use]
     pub fn new(nodes: u8, incarnation: u32, settings: ReliableSettings) -> Self {
         assert!(incarnation > 0, "incarnation 0 is what nobody has");
@@ -142,19 +145,19 @@ impl<M: Clone> ReliableLinks<M> {
         Self { incarnation, settings, peers: (0..nodes).map(|_| Peer::new()).collect() }
     }
 
-    /// This node's incarnation.
+    /// Returns this node's incarnation.
     #[must_use]
     pub const fn incarnation(&self) -> u32 {
         self.incarnation
     }
 
-    /// How it goes about it.
+    /// Returns the settings.
     #[must_use]
     pub const fn settings(&self) -> &ReliableSettings {
         &self.settings
     }
 
-    /// The incarnation of a peer, as far as it is known: with this node's it names the epoch.
+    /// Returns a peer's incarnation, if known. Together with this node's, it identifies the epoch.
     ///
     /// # Panics
     /// If there is no such node.
@@ -163,7 +166,7 @@ impl<M: Clone> ReliableLinks<M> {
         Some(self.peers[peer.index()].incarnation()).filter(|incarnation| *incarnation > 0)
     }
 
-    /// How many messages to a peer have not been acknowledged: under way, or waiting to be.
+    /// Returns the number of unacknowledged messages to a peer, in flight or waiting to be sent.
     ///
     /// # Panics
     /// If there is no such node.
@@ -172,13 +175,13 @@ impl<M: Clone> ReliableLinks<M> {
         self.peers[peer.index()].unacknowledged()
     }
 
-    /// When it wants to be woken next, in microseconds of the clock that `now_us` is read from.
+    /// Returns the time of the next wake-up, in microseconds on the clock that supplies `now_us`.
     #[must_use]
     pub fn next_wake_us(&self) -> Option<u64> {
         self.peers.iter().filter_map(Peer::next_wake_us).min()
     }
 
-    /// Says something to a peer. What is to be done is added to `actions`.
+    /// Sends a message to a peer. Appends the resulting actions to `actions`.
     ///
     /// # Panics
     /// If there is no such node.
@@ -187,7 +190,7 @@ impl<M: Clone> ReliableLinks<M> {
         peer.say(message, &mut lazy_ui);
     }
 
-    /// Says hello to a peer of which nothing is known, though there is nothing else to say.
+    /// Sends a hello to a peer whose incarnation is unknown, even if there is no message to send.
     ///
     /// # Panics
     /// If there is no such node.
@@ -196,7 +199,7 @@ impl<M: Clone> ReliableLinks<M> {
         peer.hail(&mut lazy_ui);
     }
 
-    /// Takes a frame that has arrived. What is to be done is added to `actions`.
+    /// Handles an incoming frame. Appends the resulting actions to `actions`.
     ///
     /// # Panics
     /// If there is no such node.
@@ -211,7 +214,8 @@ impl<M: Clone> ReliableLinks<M> {
         peer.take(frame, &mut lazy_ui);
     }
 
-    /// Does what is due. Being woken early does no harm. What is to be done is added to `actions`.
+    /// Sends the retransmissions and acknowledgements that are due, by appending to `actions`. An
+    /// early call is harmless.
     pub fn woken(&mut self, now_us: u64, actions: &mut Vec<Action<M>>) {
         for number in 0..self.peers.len() {
             if self.peers[number].next_wake_us().is_some_and(|due_us| due_us <= now_us) {
@@ -234,7 +238,7 @@ impl<M: Clone> ReliableLinks<M> {
     }
 }
 
-/// What a peer's part of the layer works with, during one call.
+/// The context that a `Peer` works with during one call.
 struct LazyUi<'a, M> {
     /// This node's own incarnation.
     incarnation: u32,

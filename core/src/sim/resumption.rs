@@ -1,47 +1,46 @@
-//! Resumption: what was under way when a stream's connection broke is said again on the next one.
+//! Resumption: resends on the next connection the messages lost when a connection broke.
 //!
-//! A [stream](super::connection) keeps order and loses nothing as long as its connection lasts.
-//! When that breaks, neither end knows how much of what it said has arrived. A protocol that rests
-//! on messages which come once, in order and surely needs a thin layer above, which outlives
-//! connections: as XMPP has one over TCP (XEP-0198, "Stream Management"), and MQTT in its sessions.
-//! That is what this is. It is much thinner than [reliable links](super::reliable), since the
-//! stream does most of the work: there are no numbers on messages, no timers, and nothing comes
-//! twice or early.
+//! A [stream](super::connection) is ordered and lossless while its connection lasts. When the
+//! connection breaks, neither end knows how many of its messages arrived. A protocol that needs
+//! exactly-once, in-order delivery therefore needs a thin layer that outlives connections, like
+//! XMPP's over TCP (XEP-0198, "Stream Management") or MQTT's sessions. This module is that layer.
+//! It is much thinner than [reliable links](super::reliable), since the stream does most of the
+//! work: there are no sequence numbers, no timers, and no duplicated or reordered messages.
 //!
-//! - **Both ends count.** A stream is in order, so the third message that was sent is the third
-//!   that arrives: nothing need be written on it. The sender keeps what it has said until it knows
-//!   that it was handled; the receiver says so after every [`HANDLED_EVERY`] messages.
-//! - **A new connection begins with a [`Resume`]** in each direction: who speaks, whom it takes the
-//!   other for, and how many of that one's messages it has handled. Nothing else is said before the
-//!   peer's has come. Then each end says again what the other has not handled, in order, and goes
-//!   on.
-//! - **A crash forgets the counts.** As with reliable links, an *incarnation* makes that safe: a
-//!   number that the host raises with each start. If the peer turns out to be in a new one, what it
-//!   had not handled is dropped, since nobody can know whether it was handled before the crash, and
-//!   the host is told: it alone knows what is worth saying again.
+//! - **Both ends count.** A stream is ordered, so the third message sent is the third to arrive,
+//!   and messages need no header. The sender keeps each message until it knows that the message was
+//!   handled. The receiver reports its count after every [`HANDLED_EVERY`] messages.
+//! - **A new connection begins with a [`Resume`]** in each direction. It carries the sender's
+//!   incarnation, the receiver's incarnation as the sender knows it, and the number of that
+//!   incarnation's messages handled. An end sends nothing else until the peer's `Resume` arrives.
+//!   It then resends, in order, the messages that the peer has not handled, and continues.
+//! - **A crash loses the counts.** As with reliable links, an *incarnation* makes this safe: a
+//!   number that the host increments at each start. If the peer turns out to have a new
+//!   incarnation, its unhandled messages are dropped, because it is unknown whether they were
+//!   handled before the crash. The host is notified, since only it knows what to resend.
 //!
-//! What is promised, then: between two incarnations, what is handled is a prefix of what was said,
-//! in order, each once; and all of it, if neither end crashes and there is a connection for long
-//! enough. Delay is all that a partition leaves behind.
+//! **Guarantee:** between two incarnations, the handled messages are a prefix of the sent messages,
+//! in order and without duplicates. All are handled if neither end crashes and a connection lasts
+//! long enough. A partition causes only delay.
 //!
-//! The layer asks for nothing by itself: the host, a process, calls it and sends what it returns.
+//! The layer is passive: the host process calls it and sends what it returns.
 
 use std::collections::VecDeque;
 
 use super::digest::{Digest, Encode};
 use super::process::NodeId;
 
-/// After how many messages of a peer it is told that they are handled.
+/// The number of handled messages after which the receiver reports its count to the sender.
 pub const HANDLED_EVERY: u32 = 32;
 
-/// The first words of a node on a new connection.
+/// The first message that a node sends on a new connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Resume {
     /// The sender's incarnation.
     pub from: u32,
-    /// The incarnation that the sender knows of the receiver; 0: none.
+    /// The receiver's incarnation as the sender knows it, or 0 if unknown.
     pub to: u32,
-    /// How many messages of that incarnation the sender has handled.
+    /// The number of messages from that incarnation that the sender has handled.
     pub handled: u32,
 }
 
@@ -52,29 +51,29 @@ impl Encode for Resume {
     }
 }
 
-/// What follows from a peer's [`Resume`].
+/// The result of handling a peer's [`Resume`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resumption<M> {
-    /// Whether the peer has lost its memory: what it had not handled is dropped.
+    /// Whether the peer has restarted, in which case its unhandled messages are dropped.
     pub is_reset: bool,
-    /// What is to be said to it now, in order: it has not handled it.
+    /// The messages that the peer has not handled, to be sent now in this order.
     pub again: Vec<M>,
 }
 
-/// What one node knows of its stream with another, across connections.
+/// One node's state of its stream with another node, kept across connections.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Peer<M> {
-    /// The peer's incarnation; 0: not known yet.
+    /// The peer's incarnation, or 0 if not known yet.
     incarnation: u32,
-    /// Whether what is said now may be sent at once.
+    /// Whether new messages may be sent immediately.
     is_open: bool,
-    /// What was said and is not known to be handled, in order.
+    /// The outgoing messages not yet known to be handled, in order.
     unhandled: VecDeque<M>,
-    /// How many messages the peer has handled of all that were said to this incarnation of it.
+    /// The number of messages that this incarnation of the peer is known to have handled.
     handled_there: u32,
-    /// How many of the peer's messages were handled here.
+    /// The number of the peer's messages handled here.
     handled_here: u32,
-    /// How many of them the peer was told of.
+    /// The value of `handled_here` last reported to the peer.
     told: u32,
 }
 
@@ -84,7 +83,7 @@ impl<M> Peer<M> {
         Self { incarnation, is_open, unhandled, handled_there: 0, handled_here: 0, told: 0 }
     }
 
-    /// The peer has handled so many messages altogether.
+    /// Records that the peer has handled `handled` messages in total, and discards those.
     fn learn(&mut self, handled: u32) {
         let news = handled.saturating_sub(self.handled_there) as usize;
         let news = news.min(self.unhandled.len());
@@ -93,18 +92,17 @@ impl<M> Peer<M> {
     }
 }
 
-/// The layer of one node, for all its peers. `M` is what the hosts say to each other.
+/// One node's resumable streams with all its peers. `M` is the hosts' message type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ResumableStreams<M> {
     incarnation: u32,
-    /// By number of node; the node itself is among them.
+    /// The state per peer, indexed by node. Includes this node.
     peers: Vec<Peer<M>>,
 }
 
 impl<M: Clone> ResumableStreams<M> {
-    /// The layer of a node in this incarnation, among so many nodes. A run begins with every node
-    /// in incarnation 1 and every connection open; a node that is started again has a higher one,
-    /// and knows nobody.
+    /// Creates the layer for a world of `nodes` nodes. A run begins with every node in incarnation
+    /// 1 and every connection open. A restarted node has a higher incarnation and knows no peer's.
     ///
     /// # Panics
     /// If the incarnation is 0.
@@ -116,7 +114,7 @@ impl<M: Clone> ResumableStreams<M> {
         Self { incarnation, peers }
     }
 
-    /// How many messages to a peer are not known to be handled.
+    /// Returns the number of messages to a peer that are not known to be handled.
     ///
     /// # Panics
     /// If there is no such node.
@@ -125,7 +123,7 @@ impl<M: Clone> ResumableStreams<M> {
         self.peers[peer.index()].unhandled.len()
     }
 
-    /// Whether what is said to a peer now is sent at once.
+    /// Tells whether a new message to a peer would be sent immediately.
     ///
     /// # Panics
     /// If there is no such node.
@@ -134,7 +132,8 @@ impl<M: Clone> ResumableStreams<M> {
         self.peers[peer.index()].is_open
     }
 
-    /// Keeps what is said to a peer. `true`: the host sends it now; else it will be told to.
+    /// Stores an outgoing message. Returns `true` if the host should send it now; otherwise
+    /// `resume` returns it later.
     ///
     /// # Panics
     /// If there is no such node.
@@ -144,8 +143,8 @@ impl<M: Clone> ResumableStreams<M> {
         peer.is_open
     }
 
-    /// A message of a peer has come, and is handled by the host in this step. Returns how many have
-    /// been, if it is time to tell the peer.
+    /// Counts a peer's message that the host handles in this step. Returns the total handled if it
+    /// is time to report it to the peer.
     ///
     /// # Panics
     /// If there is no such node.
@@ -159,7 +158,7 @@ impl<M: Clone> ResumableStreams<M> {
         Some(peer.handled_here)
     }
 
-    /// A peer says how many messages it has handled.
+    /// Records a peer's report of how many messages it has handled.
     ///
     /// # Panics
     /// If there is no such node.
@@ -167,7 +166,7 @@ impl<M: Clone> ResumableStreams<M> {
         self.peers[from.index()].learn(handled);
     }
 
-    /// The connection with a peer is broken: what is said to it waits.
+    /// Records that the connection with a peer is broken. New messages to that peer wait.
     ///
     /// # Panics
     /// If there is no such node.
@@ -175,20 +174,20 @@ impl<M: Clone> ResumableStreams<M> {
         self.peers[peer.index()].is_open = false;
     }
 
-    /// There is a connection with a peer again. What is to be sent first on it.
+    /// Records a new connection with a peer, and returns the first message to send on it.
     ///
     /// # Panics
     /// If there is no such node.
     pub fn connected(&mut self, peer: NodeId) -> Resume {
         let there = &mut self.peers[peer.index()];
-        // A node that was paused may have heard a peer's first words of a connection that was
-        // broken before the node was told of it. What it said on that is lost, and kept here.
+        // A node that was paused may have handled the peer's `Resume` from a connection that broke
+        // before the node was notified of it. Messages sent on it are lost, but still stored here.
         there.is_open = false;
         there.told = there.handled_here;
         Resume { from: self.incarnation, to: there.incarnation, handled: there.handled_here }
     }
 
-    /// A peer's first words on a new connection have come.
+    /// Handles a peer's `Resume` on a new connection.
     ///
     /// # Panics
     /// If there is no such node.
@@ -196,7 +195,8 @@ impl<M: Clone> ResumableStreams<M> {
         let own = self.incarnation;
         let peer = &mut self.peers[from.index()];
         let is_new = resume.from != peer.incarnation;
-        // What was said before anything was known of it is for whoever comes.
+        // Messages stored before any incarnation of the peer was known go to the first that
+        // appears.
         let is_reset = is_new && peer.incarnation != 0;
         if is_new {
             let unhandled = std::mem::take(&mut peer.unhandled);
@@ -205,7 +205,7 @@ impl<M: Clone> ResumableStreams<M> {
                 peer.unhandled = unhandled;
             }
         }
-        // One that takes this node for what it was before a crash has handled nothing of it.
+        // A peer that names an earlier incarnation of this node has handled no message of this one.
         if resume.to == own {
             peer.learn(resume.handled);
         }

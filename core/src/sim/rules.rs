@@ -1,49 +1,50 @@
-//! By which rules a run goes: those of the engine that it was made with.
+//! Versioned protocol rules: a run follows the rules of the engine version that created it.
 //!
-//! A fault of a protocol is mended, and yet every run that somebody kept takes the very steps that
-//! it took. So a run knows the version of its engine, and whoever changes a rule keeps the old one
-//! beside it, under a name, for the runs that go by it:
+//! Fixing a protocol must not change the steps of any saved run. A run therefore records its engine
+//! version. When you change a rule, keep the old behaviour under a name, for the runs that follow
+//! it:
 //!
 //! ```text
 //! if context.rules().has(OldRule::LoserOfItsDiskStaysEmpty) { … }
 //! ```
 //!
-//! An old rule is no planted bug: nobody chooses it, and no quiz asks for it. Each protocol lists
-//! its own, and says what was wrong with each. All changes between two releases share one version.
+//! An old rule is not a planted bug: users cannot select it, and no quiz asks about it. Each
+//! protocol lists its own old rules and documents the defect in each. All changes between two
+//! releases share one version.
 
-/// The version of the engine: it changes whenever the same run would take other steps.
+/// The engine version. It changes whenever the same run would take different steps.
 pub const ENGINE_VERSION: u32 = 3;
 
-/// The version of the engine whose rules a run goes by.
+/// The engine version whose rules a run follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rules(u32);
 
-/// A rule that has changed since.
+/// A rule that a later engine version replaced.
 pub trait Old: Copy {
-    /// The last version of the engine in which it was the rule.
+    /// Returns the last engine version in which the rule applied.
     fn last(self) -> u32;
 }
 
 impl Rules {
-    /// Those of today.
+    /// The rules of the current engine.
     pub const TODAY: Self = Self(ENGINE_VERSION);
-    /// Those of the first released engine.
+    /// The rules of the first released engine.
     pub const FIRST: Self = Self(1);
 
-    /// The rules of a version of the engine. One that is newer than this engine is not known here:
-    /// its runs go by the rules of today.
+    /// Returns the rules of an engine version. A version newer than this engine is unknown here, so
+    /// its runs follow the current rules.
     #[must_use]
     pub const fn of(engine: u32) -> Self {
         Self(engine)
     }
 
-    /// The version of the engine that they are of.
+    /// Returns the engine version of these rules.
     #[must_use]
     pub const fn engine(self) -> u32 {
         self.0
     }
 
-    /// Whether an old rule is still one of them.
+    /// Tells whether the old rule `old` applies under these rules.
     #[must_use]
     pub fn has(self, old: impl Old) -> bool {
         self.0 <= old.last()

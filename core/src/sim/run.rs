@@ -1,8 +1,8 @@
-//! A run: a world, the monitor that watches it, and the choices that are still to come.
+//! A run: a world, the monitor that observes it, and the position in its list of choices.
 //!
-//! A choice is made at a [`Moment`]; the run applies it once the world has got there. This is the
-//! only place that decides the order between choices and everything else, so a live run, a replay
-//! from the beginning and a replay from a keyframe cannot disagree.
+//! A choice is made at a [`Moment`], and the run applies it when the world reaches that moment.
+//! Only this module orders choices relative to other steps, so a live run, a replay from the
+//! beginning and a replay from a keyframe cannot disagree.
 
 use super::choice::Choice;
 use super::monitor::{Coming, Monitor};
@@ -13,41 +13,42 @@ use super::world::{Next, Stepped, World};
 /// A choice and its moment.
 pub type Timed<O> = (Moment, Choice<O>);
 
-/// Where a run should stop.
+/// The point at which a run should stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// At a moment.
+    /// A moment.
     Moment(Moment),
-    /// After so many steps since the beginning, or when nothing more happens.
+    /// A number of steps since the beginning. The run stops earlier if no step is left.
     Steps(u64),
 }
 
-/// A world in motion.
+/// A running world and its monitor.
 #[derive(Clone, Debug)]
 pub struct Run<P: Process, M> {
     /// The world.
     pub world: World<P>,
-    /// What watches it.
+    /// The monitor that observes the world.
     pub monitor: M,
     applied: usize,
 }
 
 impl<P: Process, M: Monitor<P>> Run<P, M> {
-    /// A run that begins with this world.
+    /// Creates a run that begins with `world`.
     #[must_use]
     pub fn new(world: World<P>, mut monitor: M) -> Self {
         monitor.begin(&world);
         Self { world, monitor, applied: 0 }
     }
 
-    /// How many of the choices have been applied.
+    /// Returns the number of choices applied so far.
     #[must_use]
     pub const fn applied(&self) -> usize {
         self.applied
     }
 
-    /// At which moment the next thing happens, and what: `None` is a choice. Nothing happens after
-    /// the longest run: a moment there could be reached, but no link could lead to it.
+    /// Returns the moment of the next step and the step itself, where an inner `None` means a
+    /// choice. No step is taken after `LONGEST_RUN_US`: a later moment could be reached, but no
+    /// shared link could lead to it.
     fn next(&mut self, choices: &[Timed<P::Operation>]) -> Option<(Moment, Option<Next>)> {
         self.next_ever(choices).filter(|(moment, _)| moment.time_us <= LONGEST_RUN_US)
     }
@@ -62,13 +63,14 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
         if let Some((choice, _)) = choices.get(self.applied)
             && due.is_none_or(|due| *choice <= due)
         {
-            // A choice whose moment has passed (a hand-written file may say so) is made at once.
+            // A choice whose moment has passed (possible in a hand-written file) applies
+            // immediately.
             return Some(((*choice).max(self.world.moment()), None));
         }
         due.map(|due| (due, next))
     }
 
-    /// When the next step is due, in microseconds.
+    /// Returns the time of the next step, in microseconds.
     pub fn next_time_us(&mut self, choices: &[Timed<P::Operation>]) -> Option<u64> {
         self.next(choices).map(|(moment, _)| moment.time_us)
     }
@@ -101,7 +103,7 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
         Some(stepped)
     }
 
-    /// Lets time pass up to the goal, once no step lies before it.
+    /// Advances time to `goal`. No step may be left before it.
     pub fn settle(&mut self, goal: Goal) {
         if let Goal::Moment(Moment { time_us, .. }) = goal
             && time_us.min(LONGEST_RUN_US) > self.world.now_us()

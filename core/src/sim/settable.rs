@@ -1,11 +1,11 @@
-//! What the settings of every protocol have in common: asserted by the tests of each.
+//! Assertions that hold for the settings of every protocol, called by each protocol's tests.
 
 use std::fmt::Debug;
 
 use super::bounds::Bounds;
 
-/// Asserts that settings are numbered by their place, that each can be set to its least and its
-/// greatest value without changing another, and that a value past these is brought within them.
+/// Asserts that each setting is numbered by its index, that it can be set to its minimum and
+/// maximum without changing another setting, and that a larger value is clamped to the maximum.
 pub fn assert_settable<S: Copy + PartialEq + Debug, F: Default>(
     all: &[S],
     numbered: impl Fn(S) -> (u16, Bounds),

@@ -1,35 +1,36 @@
-//! A list that grows at its end and whose copies share nearly everything.
+//! A persistent list that grows at its end and whose clones share nearly all their storage.
 //!
-//! A keyframe copies a whole world, and every write to a disk copies a server's durable state; with
-//! logs of a hundred thousand entries both must cost almost nothing. The list is cut into chunks
-//! that are shared by every copy, also the one that is not full yet: its free places can be written
-//! once. The first copy that grows writes there, which the others do not see, since each knows how
-//! many items are its own; a copy that finds a place taken has gone another way and continues in a
-//! chunk of its own. So a copy costs two words, and a log never pays for the copy on its disk.
+//! A keyframe clones a whole world, and every disk write clones a server's durable state. Both must
+//! cost almost nothing, even with logs of 100,000 entries. The list is split into chunks that all
+//! clones share, including the last, partly filled chunk, whose free slots are write-once. The
+//! first clone to grow writes there, which the others do not see because each knows its own length.
+//! A clone that finds its next slot taken has diverged, and continues in its own copy of the chunk.
+//! So a clone costs two words, and the clone on disk never makes appending to a log more expensive.
 //!
-//! The chunks are a stack, newest on top, in which each chunk also knows one far below it: the
-//! *jump*. The jumps are laid as in Myers, "An applicative random-access stack" (1983), so that a
-//! chunk is pushed, popped or copied at constant cost, and any one is found in logarithmically many
-//! hops. Persistent vectors of the `imbl` crate served here before; they are wider than this needs,
-//! at a cost that was felt in speed, in memory and in the size of the page.
+//! The chunks form a stack, newest on top, in which each chunk also points to one far below it: the
+//! *jump*. Jumps are laid out as in Myers, "An applicative random-access stack" (1983), so pushing,
+//! popping or copying a chunk takes constant time, and finding one takes a logarithmic number of
+//! hops. The persistent vectors of the `imbl` crate are more general than needed, at a noticeable
+//! cost in speed, memory and page size.
 
 use std::array;
 use std::cell::OnceCell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// How many items a chunk holds.
+/// The number of items that a chunk holds.
 const CHUNK: usize = 16;
 
-/// A chunk, and those below it, which are full.
+/// A chunk, with links to the chunks below it, which are all full.
 #[derive(Debug)]
 struct Chunk<T> {
-    /// Written from the first on; some may belong only to other lists that share the chunk.
+    /// The slots, filled from the first. Some items may belong only to other lists that share the
+    /// chunk.
     items: [OnceCell<T>; CHUNK],
-    /// How many chunks there are up to this one.
+    /// The number of chunks up to and including this one.
     height: usize,
     below: Option<Rc<Self>>,
-    /// A chunk further down; `None` where none is.
+    /// A chunk further down, if there is one.
     jump: Option<Rc<Self>>,
 }
 
@@ -38,8 +39,8 @@ fn height<T>(chunk: Option<&Rc<Chunk<T>>>) -> usize {
 }
 
 impl<T> Chunk<T> {
-    /// An empty chunk on top of another. Its jump goes as far as two equal jumps below it go
-    /// together, else to the chunk below.
+    /// Creates an empty chunk on top of `below`. If the two successive jumps from `below` have
+    /// equal length, the new jump leads to where they end; otherwise it leads to `below`.
     fn above(below: Option<Rc<Self>>) -> Self {
         let first = below.as_ref().and_then(|chunk| chunk.jump.as_ref());
         let second = first.and_then(|chunk| chunk.jump.as_ref());
@@ -51,7 +52,7 @@ impl<T> Chunk<T> {
 }
 
 impl<T: Clone> Chunk<T> {
-    /// A chunk at the same place with the same first items, and free places after them.
+    /// Returns a copy of this chunk that has only its first `kept` items.
     fn fork(&self, kept: usize) -> Self {
         let item = |place: usize| match self.items[place].get() {
             Some(item) if place < kept => OnceCell::from(item.clone()),
@@ -63,7 +64,7 @@ impl<T: Clone> Chunk<T> {
 }
 
 impl<T> Drop for Chunk<T> {
-    /// One after the other: a long list would overflow the call stack if each dropped the next.
+    /// Drops the chunks iteratively, because recursion would overflow the stack on a long list.
     fn drop(&mut self) {
         self.jump = None;
         let mut next = self.below.take();
@@ -77,10 +78,11 @@ impl<T> Drop for Chunk<T> {
 /// A list of `T`.
 #[derive(Debug)]
 pub struct SharedList<T> {
-    /// There is none if the list is empty. It may have items that belong only to other lists.
+    /// The top chunk, or `None` if the list is empty. It may hold items that belong only to other
+    /// lists.
     top: Option<Rc<Chunk<T>>>,
-    /// How many items are this list's. It is known without a look at the chunks: most questions
-    /// are about the last items, and about places past the end.
+    /// The number of items in this list. It is stored here, so that reading it touches no chunk:
+    /// most lookups are for the last items or past the end.
     length: usize,
 }
 
@@ -97,24 +99,24 @@ impl<T> Default for SharedList<T> {
 }
 
 impl<T: Clone> SharedList<T> {
-    /// How many items are below the top chunk.
+    /// Returns the number of items below the top chunk.
     const fn below_top(&self) -> usize {
         self.length.saturating_sub(1) / CHUNK * CHUNK
     }
 
-    /// How many items it has.
+    /// Returns the number of items.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.length
     }
 
-    /// Whether it has none.
+    /// Tells whether the list is empty.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.length == 0
     }
 
-    /// The item at a place, if there is one.
+    /// Returns the item at index `place`, if there is one.
     #[inline]
     #[must_use]
     pub fn get(&self, place: usize) -> Option<&T> {
@@ -126,25 +128,25 @@ impl<T: Clone> SharedList<T> {
         chunk.items[place % CHUNK].get()
     }
 
-    /// The last item, if there is one.
+    /// Returns the last item, if there is one.
     #[inline]
     #[must_use]
     pub fn last(&self) -> Option<&T> {
         self.top.as_ref()?.items[self.length.checked_sub(1)? % CHUNK].get()
     }
 
-    /// Every item, in order.
+    /// Returns all items, in order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.iter_from(0)
     }
 
-    /// Returns the items from place `first` on, in order.
+    /// Returns the items from index `first` on, in order.
     pub fn iter_from(&self, first: usize) -> impl Iterator<Item = &T> {
         (first..self.len()).filter_map(|place| self.get(place))
     }
 
-    /// Returns the place of the first item for which `is_before` is false, by binary search. It
-    /// must be true for all items before that place, and for none after.
+    /// Returns the index of the first item for which `is_before` is false, by binary search.
+    /// `is_before` must be true for all items before that index, and for none after.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.length);
         while low < high {
@@ -154,7 +156,7 @@ impl<T: Clone> SharedList<T> {
         low
     }
 
-    /// Puts an item at the end.
+    /// Appends an item.
     pub fn push(&mut self, item: T) {
         let place = self.length % CHUNK;
         match &mut self.top {
@@ -176,7 +178,7 @@ impl<T: Clone> SharedList<T> {
         self.length += 1;
     }
 
-    /// Takes the last item off, if there is one.
+    /// Removes and returns the last item, if there is one.
     pub fn pop(&mut self) -> Option<T> {
         let last = self.length.checked_sub(1)?;
         let top = self.top.as_mut()?;
@@ -201,7 +203,7 @@ impl<T: Clone> SharedList<T> {
     }
 }
 
-/// The chunk of this height, which lies below another one.
+/// Returns the chunk of the given height, searching down from `top`.
 fn below<T>(top: &Rc<Chunk<T>>, height: usize) -> Option<&Rc<Chunk<T>>> {
     let mut chunk = top;
     while chunk.height > height {
@@ -231,7 +233,7 @@ mod tests {
     use super::*;
     use crate::sim::random::Luck;
 
-    /// The same list, the naive way.
+    /// Asserts that `list` behaves like the plain slice `twin`.
     fn assert_same(list: &SharedList<u64>, twin: &[u64]) {
         assert_eq!(list.len(), twin.len());
         assert_eq!(list.is_empty(), twin.is_empty());
@@ -304,7 +306,7 @@ mod tests {
         let most = (1..=1_000_000 / CHUNK).step_by(97).map(hops_to).max();
         assert!(most.is_some_and(|hops| hops <= 48), "{most:?} hops, of 2 log2 of 62,500");
         assert!((0..1_000_000).step_by(997).all(|place| list.get(place) == Some(&(place as u64))));
-        // And it goes away without overflowing the stack.
+        // Dropping the list must not overflow the stack.
         drop(list);
     }
 

@@ -1,8 +1,8 @@
-//! Streaming: how a world carries messages on connections.
+//! Streaming: how a world carries messages over connections.
 //!
-//! What a [connection](super::connection) is, and what may happen to it, is told there. Here it
-//! happens: messages are put behind each other, connections break and open, and each end learns of
-//! it in a step of its own. None of this is reached where the transport is datagrams.
+//! The [connection](super::connection) module defines connections and their failures; this module
+//! executes them. Messages are queued in order, connections break and open, and each end is
+//! notified in a step of its own. None of this code runs on the datagram transport.
 
 use super::connection::{Connection, Ending, Journey, Phase, Signal, SignalKind};
 use super::event::{EventId, LossReason, What};
@@ -14,38 +14,39 @@ use super::queue::{HELD, Key};
 use super::world::{Flight, Item, World};
 
 impl<P: Process> World<P> {
-    /// The connection between two nodes; `None` where the transport is datagrams.
+    /// Returns the connection between two nodes, or `None` on the datagram transport.
     ///
     /// # Panics
-    /// If there are no such nodes.
+    /// If either node does not exist.
     #[must_use]
     pub fn connection(&self, one: NodeId, other: NodeId) -> Option<&Connection> {
         assert!(one.index().max(other.index()) < self.nodes.len(), "the nodes exist");
         self.connections.get(Connection::place(one, other))
     }
 
-    /// When the last of what nodes are to learn of their connections comes, in microseconds: that
-    /// one is broken, or opens. What was begun over a slow network comes late, though the network
-    /// is fast by then. 0: there is nothing to learn.
+    /// Returns the time of the last pending notification that a connection broke or opened, in
+    /// microseconds, or 0 if none is pending. A notification scheduled while the network was slow
+    /// arrives late, even if the network is fast by then.
     #[must_use]
     pub fn connections_settle_us(&self) -> u64 {
         let signals = self.queue.iter().filter(|(_, item)| matches!(item, Item::Signal(_)));
         signals.map(|((due_us, _), _)| due_us).max().unwrap_or(0)
     }
 
-    /// Whether a message is held on a stream: then all that follows it there waits, as if at a cut.
+    /// Tells whether a message is held on a stream. All later messages on that stream then wait, as
+    /// if the link were cut.
     #[must_use]
     pub fn is_stream_held(&self) -> bool {
         self.has_streams() && self.flights().any(|flight| flight.held_us.is_some())
     }
 
-    /// Whether messages travel on connections.
+    /// Tells whether messages travel over connections.
     pub(super) const fn has_streams(&self) -> bool {
         matches!(self.surroundings.transport, Transport::Streams)
     }
 
-    /// A message leaves: it is put behind what left before. If there is no connection it is lost,
-    /// half way, so that it can be seen to have been on its way.
+    /// Sends a message, behind the earlier messages on its stream. Without a connection the message
+    /// is lost halfway, so that the user can see it in flight.
     pub(super) fn stream(
         &mut self,
         (from, to): (NodeId, NodeId),
@@ -90,8 +91,8 @@ impl<P: Process> World<P> {
         self.queue.push(key, Item::Flight(flight));
     }
 
-    /// The connection between two nodes breaks, or what was to become one, if there is any. What
-    /// is under way on it is lost now, and its ends will learn of it.
+    /// Breaks the connection between two nodes, or aborts their handshake, if there is either.
+    /// Messages in flight on it are lost now, and its ends are notified later.
     pub(super) fn break_connection(
         &mut self,
         one: NodeId,
@@ -121,8 +122,8 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// What is under way between two nodes is lost now. What is lost already goes on to where it
-    /// breaks.
+    /// Drops the messages in flight between two nodes now. Messages that are already lost continue
+    /// to the point where they were due to be dropped.
     fn lose_streams(&mut self, lower: NodeId, higher: NodeId, event: EventId) {
         let Self { queue, sequence, now_us, .. } = self;
         queue.reschedule(|_, item| {
@@ -139,13 +140,13 @@ impl<P: Process> World<P> {
         });
     }
 
-    /// A node will learn something, after a while.
+    /// Schedules `signal` to reach its node after `after_us`.
     fn announce(&mut self, signal: Signal, after_us: u64) {
         let key = (self.now_us.saturating_add(after_us), self.next_sequence());
         self.queue.push(key, Item::Signal(Box::new(signal)));
     }
 
-    /// What nodes were to learn they will not, where `which` says so.
+    /// Cancels the pending signals that `which` selects.
     fn take_back(&mut self, which: impl Fn(&Signal) -> bool) {
         let stays = |item: &Item<P::Message>| match item {
             Item::Signal(signal) => !which(signal),
@@ -157,7 +158,8 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// What a node is to learn of its connections with a peer it learns by `latest_us`, in order.
+    /// Moves the pending `Broken` and `Acknowledged` signals about `peer` forward, so that `node`
+    /// receives them by `latest_us`, in that order.
     pub(super) fn hasten(&mut self, node: NodeId, peer: NodeId, latest_us: u64) {
         for kind in [SignalKind::Broken, SignalKind::Acknowledged] {
             let Self { queue, sequence, .. } = self;
@@ -172,8 +174,8 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// A node that has just lost its memory has no connections any more, and learns nothing of
-    /// them. What came while it was paused, and was not handled since, is lost too.
+    /// Breaks all connections of a node that has just lost its volatile state, without notifying
+    /// that node. Messages that arrived while it was paused and are still unhandled are lost too.
     pub(super) fn disconnect_all(&mut self, node: NodeId, event: EventId) {
         self.take_back(|signal| signal.node == node);
         let Self { queue, sequence, now_us, .. } = self;
@@ -192,14 +194,16 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Begins a handshake wherever there is no connection and nothing is in the way of one.
+    /// Begins a handshake for every broken connection whose nodes are running and whose links are
+    /// up.
     pub(super) fn reconnect(&mut self, event: EventId) {
         for place in 0..self.connections.len() {
             self.dial(place, event);
         }
     }
 
-    /// Begins a handshake if there is no connection and nothing is in the way of one.
+    /// Begins a handshake if the connection is broken, both nodes are running and both links are
+    /// up.
     pub(super) fn dial(&mut self, place: usize, event: EventId) {
         let connection = &self.connections[place];
         let (lower, higher) = connection.nodes();
@@ -217,7 +221,7 @@ impl<P: Process> World<P> {
         self.announce(Signal { node: lower, peer: higher, kind, cause: event }, delay_us);
     }
 
-    /// A node learns something.
+    /// Delivers a connection signal to its node, or adds it to the backlog if the node is paused.
     pub(super) fn learn(&mut self, signal: Box<Signal>) {
         let Signal { node, peer, kind, cause } = *signal;
         if self.nodes[node.index()].paused {
@@ -248,7 +252,8 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// A node is connected to a peer; and the peer after a while, if it is not.
+    /// Notifies `node` that it is connected to `peer`. If `after_us` is given, `peer` is not
+    /// connected yet and is notified after that delay.
     fn connect(&mut self, node: NodeId, peer: NodeId, cause: EventId, after_us: Option<u64>) {
         let epoch = self.connections[Connection::place(node, peer)].tell_connected(node);
         self.record(CONNECT, node, u64::from(epoch) << 8 | u64::from(peer.0));
@@ -261,8 +266,8 @@ impl<P: Process> World<P> {
         self.call(node, event, |process, _, context| process.connected(peer, context));
     }
 
-    /// What comes for a node just now, and was to come before sequence number `until`, comes after
-    /// what came while it was paused.
+    /// Moves the messages and signals that are due for `node` now, with a sequence number below
+    /// `until`, behind those that arrived while it was paused.
     pub(super) fn put_behind_backlog(&mut self, node: NodeId, until: u64) {
         let now_us = self.now_us;
         let is_due = |(due_us, sequence): Key, item: &Item<P::Message>| {

@@ -1,11 +1,12 @@
 //! Simulated time.
 //!
-//! Time is a whole number of microseconds since the run began. There is no wall clock anywhere in
-//! this crate: two things that happen at the same microsecond are ordered by the kernel's sequence
-//! numbers, so a run is one definite list of steps.
+//! Time is an integer number of microseconds since the run began. This crate never reads a wall
+//! clock. Steps in the same microsecond are ordered by the kernel's sequence numbers, so a run is a
+//! totally ordered list of steps.
 //!
-//! Because several steps may share a microsecond, a time alone does not name a place in a run. A
-//! [`Moment`] does: it is a time together with the number of steps already taken at that time.
+//! Because several steps may share a microsecond, a time alone does not identify a position in a
+//! run. A [`Moment`] does: it is a time together with the number of steps already taken at that
+//! time.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,8 +17,8 @@ pub const SECOND_US: u64 = 1_000_000;
 /// The longest run that the kernel accepts, in microseconds: one hour.
 pub const LONGEST_RUN_US: u64 = 3_600 * SECOND_US;
 
-/// A place between two steps of a run: before any step at a later time, and after `taken` steps at
-/// exactly `time_us`.
+/// A position between two steps of a run: after `taken` steps at exactly `time_us`, and before any
+/// step at a later time.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -32,36 +33,36 @@ impl Moment {
     /// The beginning of every run.
     pub const START: Self = Self { time_us: 0, taken: 0 };
 
-    /// The moment at `time_us` before any step of that time.
+    /// Returns the moment at `time_us` before any step at that time.
     #[must_use]
     pub const fn before(time_us: u64) -> Self {
         Self { time_us, taken: 0 }
     }
 
-    /// The moment at `time_us` after every step of that time.
+    /// Returns the moment at `time_us` after every step at that time.
     #[must_use]
     pub const fn after(time_us: u64) -> Self {
         Self { time_us, taken: u32::MAX }
     }
 }
 
-/// A stretch of time, in microseconds since the run began.
+/// A time interval, in microseconds since the run began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
-    /// Its beginning.
+    /// The start of the interval.
     pub from_us: u64,
-    /// Its end.
+    /// The end of the interval.
     pub to_us: u64,
 }
 
 impl Window {
-    /// The stretch between two times.
+    /// Creates the interval between two times.
     #[must_use]
     pub const fn new(from_us: u64, to_us: u64) -> Self {
         Self { from_us, to_us }
     }
 
-    /// How long it is, in microseconds.
+    /// Returns the interval's length, in microseconds.
     #[must_use]
     pub const fn length_us(self) -> u64 {
         self.to_us.saturating_sub(self.from_us)

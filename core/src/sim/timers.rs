@@ -1,10 +1,10 @@
 //! The timers of all nodes.
 //!
-//! A node sets and resets its timers far more often than they run out (every heartbeat resets an
-//! election timer), so they are not items of the queue: they are a small table, and the next one to
-//! run out is remembered, of each node and of all. Only the timers of one node are searched again,
-//! when that one changes. Of the many kinds of timers that there are a node has one or two running
-//! at a time: they are marked by a bit each, so that a search looks at no others.
+//! A node sets and resets its timers far more often than they expire (every heartbeat resets an
+//! election timer), so timers are kept in a small table instead of the queue. The table caches the
+//! next timer to expire, per node and overall. When a node's next timer changes, only that node's
+//! timers are searched again. There are many kinds of timers, but a node typically runs one or two
+//! at a time, so a bit mask marks the running timers and a search skips the rest.
 
 use super::clock::Clock;
 use super::event::EventId;
@@ -16,18 +16,18 @@ const STOPPED: u64 = NEVER.0;
 /// One timer of one node.
 #[derive(Clone, Copy, Debug)]
 pub struct Slot {
-    /// When it runs out, in microseconds of true time.
+    /// The expiry time, in microseconds of true time.
     pub due_us: u64,
-    /// When it was set, in microseconds of true time.
+    /// The time at which the timer was set, in microseconds of true time.
     pub set_us: u64,
     /// The event in which it was set.
     pub cause: EventId,
-    /// When it runs out, on the node's own clock.
+    /// The expiry time on the node's own clock.
     shown_due_us: u64,
-    /// It runs by the node's steady clock: a jump does not touch it.
+    /// Whether the timer uses the node's steady clock, so that clock jumps do not affect it.
     steady: bool,
     sequence: u64,
-    /// The node is paused: the timer cannot run out.
+    /// Whether the node is paused, in which case the timer cannot expire.
     frozen: bool,
 }
 
@@ -41,22 +41,22 @@ const EMPTY: Slot = Slot {
     frozen: false,
 };
 
-/// A timer set: which node, which timer, on which clock.
+/// The parameters for setting a timer.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// When it is set, in microseconds of true time.
+    /// The time at which the timer is set, in microseconds of true time.
     pub now_us: u64,
-    /// How long it runs, in microseconds of the node's clock.
+    /// The delay until expiry, in microseconds of the node's clock.
     pub delay_us: u64,
-    /// Whether it runs by the node's steady clock, which never jumps.
+    /// Whether the timer uses the node's steady clock, which never jumps.
     pub steady: bool,
-    /// Orders it among all that is due at the same time.
+    /// The sequence number, which orders the timer among everything due at the same time.
     pub sequence: u64,
     /// The event in which it is set.
     pub cause: EventId,
 }
 
-/// The timer that runs out next; where none does, its key is [`NEVER`].
+/// The next timer to expire. If there is none, the key is [`NEVER`].
 #[derive(Clone, Copy, Debug)]
 struct Next {
     key: Key,
@@ -65,22 +65,21 @@ struct Next {
 
 const NONE: Next = Next { key: NEVER, timer: 0 };
 
-/// The table.
+/// The table of all nodes' timers.
 #[derive(Clone, Debug)]
 pub struct Timers {
     slots: Vec<Slot>,
     per_node: usize,
-    /// By node: a bit for each of its timers. One without a bit is stopped; one that was set has a
-    /// bit until it is stopped.
+    /// A bit mask per node. A timer's bit is set from when the timer is set until it is stopped.
     running: Vec<u64>,
-    /// By node: which of its timers runs out next.
+    /// The next timer to expire, per node.
     next_of: Vec<Next>,
-    /// The node whose timer runs out next.
+    /// The node whose timer expires next.
     next: NodeId,
 }
 
 impl Timers {
-    /// A table for `nodes` nodes with `per_node` timers each, all stopped.
+    /// Creates a table for `nodes` nodes with `per_node` timers each, all stopped.
     ///
     /// # Panics
     /// If a node has more than 64 timers.
@@ -95,7 +94,7 @@ impl Timers {
         node.index() * self.per_node + timer as usize
     }
 
-    /// A timer, if it runs.
+    /// Returns a timer, if it is running.
     #[must_use]
     pub fn get(&self, node: NodeId, timer: u8) -> Option<&Slot> {
         if usize::from(timer) >= self.per_node {
@@ -105,7 +104,7 @@ impl Timers {
         (slot.due_us != STOPPED).then_some(slot)
     }
 
-    /// Sets a timer, whether it runs or not.
+    /// Starts a timer, or restarts it if it is running.
     pub fn set(&mut self, node: NodeId, timer: u8, clock: &Clock, setting: Setting) {
         let place = self.place(node, timer);
         let shown_due_us = clock.shows_us(setting.now_us) + setting.delay_us;
@@ -130,7 +129,7 @@ impl Timers {
         }
     }
 
-    /// Stops a timer, if it runs.
+    /// Stops a timer, if it is running.
     pub fn stop(&mut self, node: NodeId, timer: u8) {
         let place = self.place(node, timer);
         self.slots[place].due_us = STOPPED;
@@ -146,13 +145,15 @@ impl Timers {
         self.change_all(node, |slot| *slot = EMPTY);
     }
 
-    /// A paused node's timers do not run out; those that should have do so when it resumes.
+    /// Pauses or resumes a node's timers. Timers that come due during the pause expire when the
+    /// node resumes.
     pub fn freeze(&mut self, node: NodeId, frozen: bool) {
         self.change_all(node, |slot| slot.frozen = frozen);
     }
 
-    /// The node's clock was touched at `now_us`, and may have jumped: its timers keep what they
-    /// should show, and those that run by the steady clock keep how long they have left.
+    /// Recomputes a node's expiry times after its clock changed at `now_us`, possibly with a jump
+    /// of `jumped_us`. Ordinary timers keep their deadline on the node's clock; steady timers keep
+    /// their remaining duration.
     pub fn follow(&mut self, node: NodeId, clock: &Clock, now_us: u64, jumped_us: i64) {
         self.change_all(node, |slot| {
             if slot.due_us != STOPPED {
@@ -170,7 +171,7 @@ impl Timers {
         self.search(node);
     }
 
-    /// Looks which timer of a node runs out next.
+    /// Recomputes which timer of `node` expires next.
     fn search(&mut self, node: NodeId) {
         let mut next = NONE;
         let mut left = self.running[node.index()];
@@ -187,7 +188,7 @@ impl Timers {
         self.change_next(node, next);
     }
 
-    /// Another timer of a node runs out next, or at another time.
+    /// Updates the cached next timer of `node`, and with it the node whose timer expires next.
     fn change_next(&mut self, node: NodeId, next: Next) {
         let before = std::mem::replace(&mut self.next_of[node.index()], next);
         if node != self.next {
@@ -195,7 +196,7 @@ impl Timers {
                 self.next = node;
             }
         } else if next.key > before.key {
-            // As one number, two keys are compared at once.
+            // Packing a key into one integer makes comparisons faster.
             let order = |(due_us, sequence): Key| u128::from(due_us) << 64 | u128::from(sequence);
             let mut first = (order(next.key), node);
             for (place, other) in (0..).zip(&self.next_of) {
@@ -208,17 +209,17 @@ impl Timers {
         }
     }
 
-    /// The key of the timer that runs out next; [`NEVER`] where none does. One that should have run
-    /// out during a pause has a time in the past.
+    /// Returns the key of the next timer to expire, or [`NEVER`] if there is none. A timer that
+    /// came due during a pause has a time in the past.
     #[must_use]
     pub fn next_key(&self) -> Key {
         self.next_of.get(self.next.index()).map_or(NEVER, |next| next.key)
     }
 
-    /// Takes the timer that runs out next: it is stopped.
+    /// Stops the next timer to expire, and returns its node, its number and the event that set it.
     ///
     /// # Panics
-    /// If none runs: the kernel's mistake.
+    /// If no timer is running, which is a bug in the kernel.
     pub fn take_next(&mut self) -> (NodeId, u8, EventId) {
         let node = self.next;
         let Next { key, timer } = self.next_of[node.index()];

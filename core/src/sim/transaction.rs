@@ -1,14 +1,14 @@
-//! What belongs together of all that nodes say: a request, and what follows from it.
+//! Transactions, which group a request with the messages that it causes.
 
 use super::digest::{Digest, Encode};
 use super::process::NodeId;
 
-/// A request, and all that follows from it.
+/// The identifier of a request and of everything that it causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transaction {
-    /// Who asked.
+    /// The node that made the request.
     pub requester: NodeId,
-    /// The requester's number for it, from 1.
+    /// The requester's sequence number for the request, starting at 1.
     pub number: u32,
 }
 

@@ -1,44 +1,44 @@
-//! One peer, as the layer of reliable links keeps it: both directions of one epoch.
+//! The state of the reliable link with one peer: both directions of one epoch.
 //!
-//! The sending half is a queue that begins with the oldest unacknowledged message: so the place in
-//! the queue and the number differ by what is acknowledged. The receiving half is a number and what
-//! came early. All of it belongs to the epoch, and is thrown away with it.
+//! The sending half is a queue that begins with the oldest unacknowledged message, so the message
+//! at index `i` has sequence number `acknowledged + 1 + i`. The receiving half is a counter and a
+//! buffer of out-of-order messages. All state belongs to the epoch and is discarded with it.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{Action, Frame, LazyUi};
 
-/// The largest power of two by which a timeout grows, whatever its limit is.
+/// The maximum number of times that a timeout doubles, whatever its configured limit.
 const MAX_DOUBLINGS: u32 = 16;
 
-/// What one node knows of its links with another.
+/// One node's state of its links to and from another node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Peer<M> {
-    /// The peer's incarnation; 0: not known yet.
+    /// The peer's incarnation, or 0 if not known yet.
     incarnation: u32,
-    /// The peer has delivered everything up to this number.
+    /// The highest sequence number that the peer has acknowledged.
     acknowledged: u32,
-    /// Everything up to this number has been sent at least once.
+    /// The highest sequence number sent at least once.
     sent: u32,
-    /// From number `acknowledged + 1` on.
+    /// The unacknowledged messages, starting at number `acknowledged + 1`.
     queue: VecDeque<M>,
-    /// When the oldest message, or the hello, is sent again, in microseconds.
+    /// The time at which the oldest message, or the hello, is retransmitted, in microseconds.
     resend_us: Option<u64>,
-    /// How often it has been sent again since something was acknowledged.
+    /// The number of timeouts since the last new acknowledgement.
     resent: u32,
-    /// What had been sent when a message was last sent again: if less is acknowledged, the next one
-    /// is missing too.
+    /// The value of `sent` at the last timeout. A new acknowledgement below this number shows that
+    /// the next message is missing too.
     recovering: u32,
-    /// Everything up to this number was delivered here.
+    /// The highest sequence number delivered here.
     delivered: u32,
-    /// What came before its turn.
+    /// The messages that arrived out of order, by sequence number.
     early: BTreeMap<u32, M>,
-    /// By when this is to be acknowledged, in microseconds, if it is still to be.
+    /// The deadline for sending an acknowledgement, in microseconds, if one is pending.
     owes_us: Option<u64>,
 }
 
 impl<M: Clone> Peer<M> {
-    /// A peer of which nothing is known.
+    /// Creates the state for a peer whose incarnation is unknown.
     pub(super) const fn new() -> Self {
         Self {
             incarnation: 0,
@@ -69,7 +69,7 @@ impl<M: Clone> Peer<M> {
         }
     }
 
-    /// Puts a message at the end of the queue, and sends it if it may be under way.
+    /// Queues a message, and sends it if the peer's incarnation is known and the window allows.
     pub(super) fn say(&mut self, message: M, lazy_ui: &mut LazyUi<'_, M>) {
         self.queue.push_back(message);
         if self.incarnation > 0 {
@@ -80,7 +80,8 @@ impl<M: Clone> Peer<M> {
         assert!(self.resend_us.is_some(), "what was said is looked after");
     }
 
-    /// Says hello until it is answered, unless the peer is known or that has begun.
+    /// Starts sending hellos until one is answered. Does nothing if the peer's incarnation is known
+    /// or a hello is already pending.
     pub(super) fn hail(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.incarnation == 0 && self.resend_us.is_none() {
             self.send_frame(None, lazy_ui);
@@ -88,11 +89,11 @@ impl<M: Clone> Peer<M> {
         }
     }
 
-    /// Takes a frame that the peer has sent.
+    /// Handles a frame from the peer.
     pub(super) fn take(&mut self, frame: Frame<M>, lazy_ui: &mut LazyUi<'_, M>) {
         let Frame { from, to, acknowledged, content } = frame;
         if from < self.incarnation {
-            // It was sent before a crash of which this node knows.
+            // The frame was sent before a crash that this node already knows of.
             return;
         }
         if from > self.incarnation {
@@ -104,14 +105,14 @@ impl<M: Clone> Peer<M> {
                 self.accept(number, message, lazy_ui);
             }
         } else {
-            // The peer does not know whom it speaks to.
+            // The peer does not know this node's incarnation: reply at once to tell it.
             self.owes_us = Some(lazy_ui.now_us);
         }
         self.fill_window(lazy_ui);
         self.pay(lazy_ui);
     }
 
-    /// Does what is due.
+    /// Sends the retransmission or acknowledgement that is due.
     pub(super) fn wake(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.resend_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
             self.resent += 1;
@@ -122,8 +123,8 @@ impl<M: Clone> Peer<M> {
         assert!(self.next_wake_us().is_none_or(|due_us| due_us > lazy_ui.now_us), "all is done");
     }
 
-    /// The peer turns out to be in this incarnation. What was said before anything was known of it
-    /// waits for whatever incarnation answers; what was said to another one is dropped.
+    /// Begins an epoch with the peer's new incarnation. Messages queued before any incarnation was
+    /// known are kept for this one; messages for an earlier incarnation are dropped.
     fn begin_epoch(&mut self, incarnation: u32, lazy_ui: &mut LazyUi<'_, M>) {
         assert!(incarnation > self.incarnation, "incarnations rise");
         let waiting = std::mem::take(&mut self.queue);
@@ -153,7 +154,8 @@ impl<M: Clone> Peer<M> {
         assert_eq!(self.resend_us.is_none(), self.acknowledged == self.sent);
     }
 
-    /// Delivers a message if it is its turn, and what waited for it.
+    /// Delivers a message if it is next in order, followed by the buffered messages that it
+    /// unblocks.
     fn accept(&mut self, number: u32, message: M, lazy_ui: &mut LazyUi<'_, M>) {
         let next = self.delivered + 1;
         if number < next {
@@ -181,7 +183,7 @@ impl<M: Clone> Peer<M> {
         lazy_ui.actions.push(Action::Deliver { from: lazy_ui.node, message });
     }
 
-    /// Sends what waits, as far as the window allows.
+    /// Sends queued messages, as far as the window allows.
     fn fill_window(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.incarnation == 0 {
             return;
@@ -198,21 +200,22 @@ impl<M: Clone> Peer<M> {
         }
     }
 
-    /// Sends the oldest unacknowledged message again; or the hello, if nothing is known yet.
+    /// Retransmits the oldest unacknowledged message, or the hello if the peer's incarnation is
+    /// unknown.
     fn send_oldest(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         let oldest = self.queue.front().filter(|_| self.incarnation > 0).cloned();
         self.send_frame(oldest.map(|message| (self.acknowledged + 1, message)), lazy_ui);
         self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
     }
 
-    /// Sends an acknowledgement alone, if one is due.
+    /// Sends a standalone acknowledgement, if one is due.
     fn pay(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
         if self.owes_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
             self.send_frame(None, lazy_ui);
         }
     }
 
-    /// Every frame acknowledges what was delivered.
+    /// Sends a frame. Every frame acknowledges all messages delivered so far.
     fn send_frame(&mut self, content: Option<(u32, M)>, lazy_ui: &mut LazyUi<'_, M>) {
         self.owes_us = None;
         let (to, acknowledged) = (self.incarnation, self.delivered);

@@ -1,4 +1,4 @@
-//! Each promise of reliable links, and what goes over the wire for it.
+//! Tests of each guarantee of reliable links, and of the frames sent to provide it.
 
 use super::*;
 
@@ -7,7 +7,7 @@ const B: NodeId = NodeId(1);
 const SETTINGS: ReliableSettings =
     ReliableSettings { window: 3, timeout_us: 100, longest_timeout_us: 1_000, ack_delay_us: 10 };
 
-/// One node: its layer, its number, and what its host was told.
+/// One node: its ID, its layer, and the messages and resets reported to its host.
 struct End {
     node: NodeId,
     links: ReliableLinks<char>,
@@ -25,7 +25,7 @@ impl End {
         NodeId(1 - self.node.0)
     }
 
-    /// What is to be sent; what the host is told is written down.
+    /// Returns the frames to send, and records deliveries and resets.
     fn sort(&mut self, actions: Vec<Action<char>>) -> Vec<Frame<char>> {
         let mut frames = Vec::new();
         for action in actions {
@@ -70,7 +70,7 @@ impl End {
     }
 }
 
-/// Two ends that know each other.
+/// Returns two ends that know each other's incarnation.
 fn acquainted() -> (End, End) {
     let (mut a, mut b) = (End::new(A, 1), End::new(B, 1));
     let hello = a.say("", 0);

@@ -1,4 +1,4 @@
-//! Each promise of resumption, at two ends whose connection breaks.
+//! Tests of each guarantee of resumption, between two ends whose connection breaks.
 
 use super::*;
 
@@ -11,7 +11,7 @@ fn both() -> (Streams, Streams) {
     (Streams::new(2, 1), Streams::new(2, 1))
 }
 
-/// Says each letter; those that are sent.
+/// Submits each letter as a message, and returns those that are sent immediately.
 fn say(from: &mut Streams, to: NodeId, words: &str) -> String {
     words.chars().filter(|word| from.say(to, *word)).collect()
 }
@@ -21,7 +21,8 @@ fn broken(a: &mut Streams, b: &mut Streams) {
     b.disconnected(A);
 }
 
-/// A new connection: what each says again, and whether the other has lost its memory.
+/// Reconnects the ends. Returns, for each, the messages that it resends and whether its peer has
+/// restarted.
 fn reconnected(a: &mut Streams, b: &mut Streams) -> ((String, bool), (String, bool)) {
     let (of_a, of_b) = (a.connected(B), b.connected(A));
     let told = |resumption: Resumption<char>| {
@@ -129,7 +130,7 @@ fn first_words_on_a_connection_that_broke_before_a_node_was_told_of_it_do_no_har
     let (mut a, mut b) = both();
     broken(&mut a, &mut b);
     say(&mut b, A, "xy");
-    // B is paused: A's words have come when the connection breaks, and are handled later.
+    // B is paused: A's `Resume` arrives before the connection breaks, but is handled afterwards.
     let lost = a.connected(B);
     a.disconnected(B);
     assert_eq!(b.resume(A, lost).again, ['x', 'y'], "said into nothing");
