@@ -186,8 +186,8 @@ impl<M: Clone> ReliableLinks<M> {
     /// # Panics
     /// If there is no such node.
     pub fn send(&mut self, to: NodeId, message: M, now_us: u64, actions: &mut Vec<Action<M>>) {
-        let (peer, mut lazy_ui) = self.lazy_ui(to, now_us, actions);
-        peer.say(message, &mut lazy_ui);
+        let (peer, mut context) = self.context(to, now_us, actions);
+        peer.say(message, &mut context);
     }
 
     /// Sends a hello to a peer whose incarnation is unknown, even if there is no message to send.
@@ -195,8 +195,8 @@ impl<M: Clone> ReliableLinks<M> {
     /// # Panics
     /// If there is no such node.
     pub fn hail(&mut self, to: NodeId, now_us: u64, actions: &mut Vec<Action<M>>) {
-        let (peer, mut lazy_ui) = self.lazy_ui(to, now_us, actions);
-        peer.hail(&mut lazy_ui);
+        let (peer, mut context) = self.context(to, now_us, actions);
+        peer.hail(&mut context);
     }
 
     /// Handles an incoming frame. Appends the resulting actions to `actions`.
@@ -210,8 +210,8 @@ impl<M: Clone> ReliableLinks<M> {
         now_us: u64,
         actions: &mut Vec<Action<M>>,
     ) {
-        let (peer, mut lazy_ui) = self.lazy_ui(from, now_us, actions);
-        peer.take(frame, &mut lazy_ui);
+        let (peer, mut context) = self.context(from, now_us, actions);
+        peer.take(frame, &mut context);
     }
 
     /// Sends the retransmissions and acknowledgements that are due, by appending to `actions`. An
@@ -220,26 +220,26 @@ impl<M: Clone> ReliableLinks<M> {
         for number in 0..self.peers.len() {
             if self.peers[number].next_wake_us().is_some_and(|due_us| due_us <= now_us) {
                 let node = NodeId(u8::try_from(number).expect("nodes are numbered by bytes"));
-                let (peer, mut lazy_ui) = self.lazy_ui(node, now_us, actions);
-                peer.wake(&mut lazy_ui);
+                let (peer, mut context) = self.context(node, now_us, actions);
+                peer.wake(&mut context);
             }
         }
     }
 
-    fn lazy_ui<'a>(
+    fn context<'a>(
         &'a mut self,
         node: NodeId,
         now_us: u64,
         actions: &'a mut Vec<Action<M>>,
-    ) -> (&'a mut Peer<M>, LazyUi<'a, M>) {
+    ) -> (&'a mut Peer<M>, PeerContext<'a, M>) {
         let Self { incarnation, settings, peers } = self;
-        let lazy_ui = LazyUi { incarnation: *incarnation, settings, node, now_us, actions };
-        (&mut peers[node.index()], lazy_ui)
+        let context = PeerContext { incarnation: *incarnation, settings, node, now_us, actions };
+        (&mut peers[node.index()], context)
     }
 }
 
 /// The context that a `Peer` works with during one call.
-struct LazyUi<'a, M> {
+struct PeerContext<'a, M> {
     /// This node's own incarnation.
     incarnation: u32,
     settings: &'a ReliableSettings,
@@ -249,7 +249,7 @@ struct LazyUi<'a, M> {
     actions: &'a mut Vec<Action<M>>,
 }
 
-impl<M> LazyUi<'_, M> {
+impl<M> PeerContext<'_, M> {
     fn send(&mut self, frame: Frame<M>) {
         self.actions.push(Action::Send { to: self.node, frame });
     }

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::{Action, Frame, LazyUi};
+use super::{Action, Frame, PeerContext};
 
 /// The maximum number of times that a timeout doubles, whatever its configured limit.
 const MAX_DOUBLINGS: u32 = 16;
@@ -70,62 +70,62 @@ impl<M: Clone> Peer<M> {
     }
 
     /// Queues a message, and sends it if the peer's incarnation is known and the window allows.
-    pub(super) fn say(&mut self, message: M, lazy_ui: &mut LazyUi<'_, M>) {
+    pub(super) fn say(&mut self, message: M, context: &mut PeerContext<'_, M>) {
         self.queue.push_back(message);
         if self.incarnation > 0 {
-            self.fill_window(lazy_ui);
+            self.fill_window(context);
         } else {
-            self.hail(lazy_ui);
+            self.hail(context);
         }
         assert!(self.resend_us.is_some(), "what was said is looked after");
     }
 
     /// Starts sending hellos until one is answered. Does nothing if the peer's incarnation is known
     /// or a hello is already pending.
-    pub(super) fn hail(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
+    pub(super) fn hail(&mut self, context: &mut PeerContext<'_, M>) {
         if self.incarnation == 0 && self.resend_us.is_none() {
-            self.send_frame(None, lazy_ui);
-            self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
+            self.send_frame(None, context);
+            self.resend_us = Some(context.now_us + self.timeout_us(context));
         }
     }
 
     /// Handles a frame from the peer.
-    pub(super) fn take(&mut self, frame: Frame<M>, lazy_ui: &mut LazyUi<'_, M>) {
+    pub(super) fn take(&mut self, frame: Frame<M>, context: &mut PeerContext<'_, M>) {
         let Frame { from, to, acknowledged, content } = frame;
         if from < self.incarnation {
             // The frame was sent before a crash that this node already knows of.
             return;
         }
         if from > self.incarnation {
-            self.begin_epoch(from, lazy_ui);
+            self.begin_epoch(from, context);
         }
-        if to == lazy_ui.incarnation {
-            self.take_acknowledgement(acknowledged, lazy_ui);
+        if to == context.incarnation {
+            self.take_acknowledgement(acknowledged, context);
             if let Some((number, message)) = content {
-                self.accept(number, message, lazy_ui);
+                self.accept(number, message, context);
             }
         } else {
             // The peer does not know this node's incarnation: reply at once to tell it.
-            self.owes_us = Some(lazy_ui.now_us);
+            self.owes_us = Some(context.now_us);
         }
-        self.fill_window(lazy_ui);
-        self.pay(lazy_ui);
+        self.fill_window(context);
+        self.pay(context);
     }
 
     /// Sends the retransmission or acknowledgement that is due.
-    pub(super) fn wake(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
-        if self.resend_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
+    pub(super) fn wake(&mut self, context: &mut PeerContext<'_, M>) {
+        if self.resend_us.is_some_and(|due_us| due_us <= context.now_us) {
             self.resent += 1;
             self.recovering = self.sent;
-            self.send_oldest(lazy_ui);
+            self.send_oldest(context);
         }
-        self.pay(lazy_ui);
-        assert!(self.next_wake_us().is_none_or(|due_us| due_us > lazy_ui.now_us), "all is done");
+        self.pay(context);
+        assert!(self.next_wake_us().is_none_or(|due_us| due_us > context.now_us), "all is done");
     }
 
     /// Begins an epoch with the peer's new incarnation. Messages queued before any incarnation was
     /// known are kept for this one; messages for an earlier incarnation are dropped.
-    fn begin_epoch(&mut self, incarnation: u32, lazy_ui: &mut LazyUi<'_, M>) {
+    fn begin_epoch(&mut self, incarnation: u32, context: &mut PeerContext<'_, M>) {
         assert!(incarnation > self.incarnation, "incarnations rise");
         let waiting = std::mem::take(&mut self.queue);
         let is_first = self.incarnation == 0;
@@ -133,11 +133,11 @@ impl<M: Clone> Peer<M> {
         if is_first {
             self.queue = waiting;
         } else {
-            lazy_ui.actions.push(Action::Reset { peer: lazy_ui.node });
+            context.actions.push(Action::Reset { peer: context.node });
         }
     }
 
-    fn take_acknowledgement(&mut self, acknowledged: u32, lazy_ui: &mut LazyUi<'_, M>) {
+    fn take_acknowledgement(&mut self, acknowledged: u32, context: &mut PeerContext<'_, M>) {
         if acknowledged <= self.acknowledged || acknowledged > self.sent {
             return;
         }
@@ -147,84 +147,84 @@ impl<M: Clone> Peer<M> {
         if acknowledged == self.sent {
             self.resend_us = None;
         } else if acknowledged < self.recovering {
-            self.send_oldest(lazy_ui);
+            self.send_oldest(context);
         } else {
-            self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
+            self.resend_us = Some(context.now_us + self.timeout_us(context));
         }
         assert_eq!(self.resend_us.is_none(), self.acknowledged == self.sent);
     }
 
     /// Delivers a message if it is next in order, followed by the buffered messages that it
     /// unblocks.
-    fn accept(&mut self, number: u32, message: M, lazy_ui: &mut LazyUi<'_, M>) {
+    fn accept(&mut self, number: u32, message: M, context: &mut PeerContext<'_, M>) {
         let next = self.delivered + 1;
         if number < next {
-            self.owes_us = Some(lazy_ui.now_us);
+            self.owes_us = Some(context.now_us);
             return;
         }
-        if number - next >= lazy_ui.settings.window {
+        if number - next >= context.settings.window {
             return;
         }
-        let by_us = lazy_ui.now_us + lazy_ui.settings.ack_delay_us;
+        let by_us = context.now_us + context.settings.ack_delay_us;
         self.owes_us = Some(self.owes_us.map_or(by_us, |owes_us| owes_us.min(by_us)));
         if number > next {
             self.early.insert(number, message);
             return;
         }
-        self.deliver(message, lazy_ui);
+        self.deliver(message, context);
         while let Some(message) = self.early.remove(&(self.delivered + 1)) {
-            self.deliver(message, lazy_ui);
+            self.deliver(message, context);
         }
         assert!(self.early.keys().next().is_none_or(|number| *number > self.delivered + 1));
     }
 
-    fn deliver(&mut self, message: M, lazy_ui: &mut LazyUi<'_, M>) {
+    fn deliver(&mut self, message: M, context: &mut PeerContext<'_, M>) {
         self.delivered += 1;
-        lazy_ui.actions.push(Action::Deliver { from: lazy_ui.node, message });
+        context.actions.push(Action::Deliver { from: context.node, message });
     }
 
     /// Sends queued messages, as far as the window allows.
-    fn fill_window(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
+    fn fill_window(&mut self, context: &mut PeerContext<'_, M>) {
         if self.incarnation == 0 {
             return;
         }
-        while self.sent - self.acknowledged < lazy_ui.settings.window {
+        while self.sent - self.acknowledged < context.settings.window {
             let Some(message) = self.queue.get((self.sent - self.acknowledged) as usize) else {
                 return;
             };
             let content = Some((self.sent + 1, message.clone()));
             self.sent += 1;
-            self.send_frame(content, lazy_ui);
-            let due_us = lazy_ui.now_us + self.timeout_us(lazy_ui);
+            self.send_frame(content, context);
+            let due_us = context.now_us + self.timeout_us(context);
             self.resend_us.get_or_insert(due_us);
         }
     }
 
     /// Retransmits the oldest unacknowledged message, or the hello if the peer's incarnation is
     /// unknown.
-    fn send_oldest(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
+    fn send_oldest(&mut self, context: &mut PeerContext<'_, M>) {
         let oldest = self.queue.front().filter(|_| self.incarnation > 0).cloned();
-        self.send_frame(oldest.map(|message| (self.acknowledged + 1, message)), lazy_ui);
-        self.resend_us = Some(lazy_ui.now_us + self.timeout_us(lazy_ui));
+        self.send_frame(oldest.map(|message| (self.acknowledged + 1, message)), context);
+        self.resend_us = Some(context.now_us + self.timeout_us(context));
     }
 
     /// Sends a standalone acknowledgement, if one is due.
-    fn pay(&mut self, lazy_ui: &mut LazyUi<'_, M>) {
-        if self.owes_us.is_some_and(|due_us| due_us <= lazy_ui.now_us) {
-            self.send_frame(None, lazy_ui);
+    fn pay(&mut self, context: &mut PeerContext<'_, M>) {
+        if self.owes_us.is_some_and(|due_us| due_us <= context.now_us) {
+            self.send_frame(None, context);
         }
     }
 
     /// Sends a frame. Every frame acknowledges all messages delivered so far.
-    fn send_frame(&mut self, content: Option<(u32, M)>, lazy_ui: &mut LazyUi<'_, M>) {
+    fn send_frame(&mut self, content: Option<(u32, M)>, context: &mut PeerContext<'_, M>) {
         self.owes_us = None;
         let (to, acknowledged) = (self.incarnation, self.delivered);
-        lazy_ui.send(Frame { from: lazy_ui.incarnation, to, acknowledged, content });
+        context.send(Frame { from: context.incarnation, to, acknowledged, content });
     }
 
-    fn timeout_us(&self, lazy_ui: &LazyUi<'_, M>) -> u64 {
+    fn timeout_us(&self, context: &PeerContext<'_, M>) -> u64 {
         let doubled =
-            lazy_ui.settings.timeout_us.saturating_mul(1 << self.resent.min(MAX_DOUBLINGS));
-        doubled.min(lazy_ui.settings.longest_timeout_us).max(1)
+            context.settings.timeout_us.saturating_mul(1 << self.resent.min(MAX_DOUBLINGS));
+        doubled.min(context.settings.longest_timeout_us).max(1)
     }
 }
