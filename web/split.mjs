@@ -99,7 +99,7 @@ try {
   }
   // The tour needs nearly all parts: web/parts.js asks for them together.
   replace("fetch(new URL(", "fetchPart(new URL(");
-  const ofTour = apart.filter((name) => !small.includes(name) && !/judge|generals/.test(name));
+  const ofTour = apart.filter((name) => !small.includes(name) && /^chunk_|^split_(lazy_ui|locks|cache|brokers|detectors|system)\./.test(name));
   parted += `const OF_TOUR = ${JSON.stringify(ofTour.map((name) => `${stem}_${name}`))};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat(packed));

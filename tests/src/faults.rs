@@ -1,9 +1,8 @@
-//! Random weather: as sessions, for tests of what reads a run, whatever the run is; and what every
-//! lab's weather must keep.
+//! Random runs as sessions, and the assertions that every lab's fault injection must meet.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::faults::shrink::shrink;
-use lockstep_core::lab::faults::{Coverage, Demand, Drawn, Trial, Violation, draw};
+use lockstep_core::lab::faults::{Coverage, Demand, Drawn, MAX_SEEDS, Trial, Violation, draw};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, Session};
@@ -33,39 +32,143 @@ pub fn detected(seed: u64, demand: Demand, drawn: &Drawn) -> Option<String> {
     Some(format!("seed {seed}, {demand:?}: {}\n#{link}", violation.check.name()))
 }
 
-/// The bugs that no seed below `most_seeds` convicts. Prints how many seeds each of the others
-/// took.
-#[must_use]
-#[expect(clippy::print_stdout, reason = "the counts are for people to read")]
-pub fn never_detected(bugs: impl Iterator<Item = AnyBug>, most_seeds: u64) -> Vec<AnyBug> {
-    println!("{:<26} {:>5}  check", "bug", "seeds");
-    let missed = bugs.filter(|bug| {
-        let demand = Demand::of(*bug);
-        let found = (0..most_seeds)
-            .find_map(|seed| Some((seed, draw(seed, demand).violation()?.check.name())));
-        match found {
-            Some((seed, check)) => println!("{:<26} {:>5}  {check}", bug.name(), seed + 1),
-            None => println!("{:<26} {:>5}", bug.name(), "never"),
-        }
-        found.is_none()
-    });
-    missed.collect()
+/// The numbers and thresholds with which a lab's fault injection is tested.
+#[derive(Clone, Copy, Debug)]
+pub struct Suite {
+    /// The lab.
+    pub lab: Lab,
+    /// The number of runs without a bug.
+    pub sound_runs: u64,
+    /// The test of whether a run exercised the protocol, and the percentage that must be exceeded.
+    pub eventful: (fn(&Drawn) -> bool, u64),
+    /// The number of runs with `--wild`.
+    pub wild_runs: u64,
+    /// The percentage of wild runs with a broken assumption that must be exceeded.
+    pub void_percent: Option<u64>,
+    /// The number of seeds within which each planted bug is detected.
+    pub bug_seeds: u64,
+    /// The number of seeds within which every counted branch is taken.
+    pub branch_seeds: u64,
+    /// The bug whose run is shrunk, and the check that it must fail. The default is the first bug.
+    pub shrunk: Option<(&'static str, Option<&'static str>)>,
+    /// The number of runs with several bugs at once.
+    pub combined_runs: u64,
 }
 
-/// The rare branches that no run of a lab takes within so many seeds. Prints how often each was
-/// taken until all were.
-#[must_use]
-#[expect(clippy::print_stdout, reason = "the counts are for people to read")]
-pub fn never_taken(lab: Lab, most_seeds: u64) -> Vec<&'static str> {
-    let mut coverage = Coverage::of(lab);
-    let mut seeds = 0;
-    while seeds < most_seeds && coverage.missing().next().is_some() {
-        coverage.count(&draw(seeds, Demand { lab, ..Demand::default() }).trial);
-        seeds += 1;
+#[allow(clippy::missing_panics_doc, reason = "these functions are assertions")]
+impl Suite {
+    /// Returns the default suite of a lab.
+    #[must_use]
+    pub const fn of(lab: Lab) -> Self {
+        Self {
+            lab,
+            sound_runs: 1_000,
+            eventful: (|drawn| drawn.run.world.sent() > 0, 50),
+            wild_runs: 300,
+            void_percent: None,
+            bug_seeds: MAX_SEEDS,
+            branch_seeds: 1_000,
+            shrunk: None,
+            combined_runs: 150,
+        }
     }
-    println!("after {seeds} seeds:");
-    coverage.iter().for_each(|(branch, count)| println!("{count:>9}  {branch}"));
-    coverage.missing().collect()
+
+    const fn demand(&self, wild: bool) -> Demand {
+        Demand { lab: self.lab, wild, bug: None }
+    }
+
+    fn bugs(&self) -> impl Iterator<Item = AnyBug> {
+        AnyBug::all().filter(|bug| bug.lab() == self.lab)
+    }
+
+    /// Asserts that no check fails in `runs` runs, and returns how many of them `counts` accepts.
+    fn count_sound(&self, runs: u64, wild: bool, counts: impl Fn(&Drawn) -> bool) -> u64 {
+        let count = |seed| {
+            let drawn = draw(seed, self.demand(wild));
+            assert_eq!(detected(seed, self.demand(wild), &drawn), None);
+            u64::from(counts(&drawn))
+        };
+        (0..runs).map(count).sum()
+    }
+
+    /// Asserts that no check fails without a bug, and that enough runs are eventful.
+    pub fn assert_sound(&self) {
+        let ((is_eventful, percent), runs) = (self.eventful, self.sound_runs);
+        let eventful = self.count_sound(runs, false, is_eventful);
+        assert!(eventful > runs * percent / 100, "{:?}: {eventful} of {runs} eventful", self.lab);
+    }
+
+    /// Asserts that no check fails when assumptions are broken either.
+    pub fn assert_sound_when_wild(&self) {
+        let (checks, runs) = (self.lab.part().checks(), self.wild_runs);
+        let void = self.count_sound(runs, true, |drawn| {
+            checks.iter().any(|check| drawn.run.monitor.verdict(*check).assumption().is_some())
+        });
+        let is_enough = self.void_percent.is_none_or(|percent| void > runs * percent / 100);
+        assert!(is_enough, "{:?}: an assumption broke in {void} of {runs} runs", self.lab);
+    }
+
+    /// Asserts that every planted bug is detected. Prints how many seeds each one took.
+    #[expect(clippy::print_stdout, reason = "the counts are for people to read")]
+    pub fn assert_bugs_detected(&self) {
+        let is_missed = |bug: &AnyBug| {
+            let violation = |seed| Some((seed + 1, draw(seed, Demand::of(*bug)).violation()?));
+            let Some((seeds, violation)) = (0..self.bug_seeds).find_map(violation) else {
+                return true;
+            };
+            println!("{:<26} {seeds:>5}  {}", bug.name(), violation.check.name());
+            false
+        };
+        let missed: Vec<_> = self.bugs().filter(is_missed).map(AnyBug::name).collect();
+        assert_eq!(missed, [""; 0], "not detected within {} seeds", self.bug_seeds);
+    }
+
+    /// Asserts that every counted branch is taken. Prints how often each was taken by then.
+    #[expect(clippy::print_stdout, reason = "the counts are for people to read")]
+    pub fn assert_branches_taken(&self) {
+        let mut coverage = Coverage::of(self.lab);
+        let mut seeds = 0;
+        while seeds < self.branch_seeds && coverage.missing().next().is_some() {
+            coverage.count(&draw(seeds, self.demand(false)).trial);
+            seeds += 1;
+        }
+        coverage.iter().for_each(|(branch, count)| println!("{count:>9}  {branch}"));
+        assert_eq!(
+            coverage.missing().collect::<Vec<_>>(),
+            [""; 0],
+            "{:?}, {seeds} seeds",
+            self.lab
+        );
+    }
+
+    /// Asserts that runs, with and without a bug, repeat from their seeds, choices and links.
+    pub fn assert_repeatable(&self) {
+        for seed in 0..40 {
+            let bug = self.bugs().next().filter(|_| seed >= 20);
+            comes_again(seed, Demand { bug, ..self.demand(seed % 3 == 0) });
+        }
+    }
+
+    /// Asserts that a failing run shrinks.
+    pub fn assert_shrinks(&self) {
+        let named = self.shrunk.map(|(bug, _)| AnyBug::named(bug).expect("the bug exists"));
+        let bug = named.or_else(|| self.bugs().next()).expect("the lab has a bug");
+        let check = shrinks(Demand::of(bug), self.bug_seeds).check.name();
+        assert_eq!(check, self.shrunk.and_then(|(_, check)| check).unwrap_or(check));
+    }
+
+    /// Asserts that runs with a quarter of all bugs planted end without a panic.
+    pub fn assert_bugs_combine(&self) {
+        let is_detected = |seed: &u64| {
+            let mut trial = draw(*seed, self.demand(true)).trial;
+            let bits = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15);
+            for (_, bug) in (0..).zip(self.bugs()).filter(|(index, _)| bits >> index & 3 == 3) {
+                trial.config.plant(bug).expect("the bug is one of this lab");
+            }
+            trial.violation().is_some()
+        };
+        assert!((0..self.combined_runs).filter(is_detected).count() > 0, "{:?}", self.lab);
+    }
 }
 
 /// A run follows from its seed, and comes again from its choices and from its link.
@@ -95,8 +198,10 @@ pub fn comes_again(seed: u64, demand: Demand) {
 #[expect(clippy::must_use_candidate, reason = "that it returns is what is tested")]
 pub fn shrinks(demand: Demand, most_seeds: u64) -> Violation {
     let found = (0..most_seeds).map(|seed| draw(seed, demand));
+    // A run with very few choices may have nothing to spare.
+    let found = found.filter(|drawn| drawn.trial.choices.len() > 3);
     let mut found = found.filter_map(|drawn| Some((drawn.violation()?, drawn.trial)));
-    let (violation, trial) = found.next().expect("some run is convicted");
+    let (violation, trial) = found.next().expect("some run fails a check");
     let shrunk = shrink(trial.clone(), violation);
     assert_eq!(shrunk.violates(violation.check), Some(shrunk.end));
     assert!(shrunk.choices.len() < trial.choices.len(), "{:?}", shrunk.choices);

@@ -1,75 +1,155 @@
-//! Random weather: nothing is convicted without a bug, every bug is, and a run that shows something
-//! can be handed to anybody.
+//! Fault injection in each lab: no check fails without a bug, every planted bug is detected, and a
+//! failing run can be shrunk and shared. The whole system is in `system_faults`.
 //!
-//! The seeds are fixed, so a failure here happens again; each message names its seed, and
-//! `lockstep random --from SEED` shows it. Fresh seeds are drawn by `cargo xtask test --only
-//! random`.
-
-use std::collections::BTreeMap;
+//! The seeds are fixed. `lockstep random --lab LAB --from SEED` repeats a failure.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::shrink::shrink;
-use lockstep_core::lab::faults::{Demand, MAX_SEEDS, USUAL_STEPS, draw};
-use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::faults::{Demand, Drawn, MAX_SEEDS, USUAL_STEPS, draw};
+use lockstep_core::labs::brokers::protocol::node::Node;
+use lockstep_core::labs::cache::protocol::operation::Outcome;
+use lockstep_core::labs::detectors::checks::DetectorCheck;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
-use lockstep_tests::faults::{comes_again, detected, never_detected, never_taken};
+use lockstep_core::sim::time::LONGEST_RUN_US;
+use lockstep_tests::faults::{Suite, stays_fixed};
 
-/// How many runs without a bug.
-const SOUND_RUNS: u64 = 1_200;
-/// How many of them in wild weather.
-const WILD_RUNS: u64 = 400;
+/// Defines a module with the tests of each [`Suite`] that the expression yields.
+macro_rules! suites {
+    ($($module:ident: $suites:expr;)+) => { $(
+        mod $module {
+            use super::*;
 
-/// Within how many runs every branch is taken.
-const BRANCH_SEEDS: u64 = 3_000;
+            fn each(test: fn(&Suite)) {
+                $suites.into_iter().for_each(|suite| test(&suite));
+            }
 
-#[test]
-fn no_check_fails_without_a_bug_and_most_runs_come_to_something() {
-    let (mut steps, mut eventful) = (0, 0);
-    for seed in 0..SOUND_RUNS {
-        let demand = Demand::default();
-        let drawn = draw(seed, demand);
-        assert_eq!(detected(seed, demand, &drawn), None);
-        steps += drawn.run.world.steps();
-        eventful += u64::from(drawn.run.monitor.committed() > 0);
-    }
-    let usual = USUAL_STEPS * 9 / 10..=USUAL_STEPS * 11 / 10;
-    assert!(usual.contains(&(steps / SOUND_RUNS)), "{} steps a run", steps / SOUND_RUNS);
-    // Weather in which nothing is ever committed would prove nothing.
-    assert!(eventful > SOUND_RUNS * 8 / 10, "{eventful} of {SOUND_RUNS} committed something");
+            #[test]
+            fn no_check_fails_without_a_bug() {
+                each(Suite::assert_sound);
+            }
+
+            #[test]
+            fn no_check_fails_under_wild_faults() {
+                each(Suite::assert_sound_when_wild);
+            }
+
+            #[test]
+            fn every_planted_bug_is_detected() {
+                each(Suite::assert_bugs_detected);
+            }
+
+            #[test]
+            fn every_rare_branch_is_taken() {
+                each(Suite::assert_branches_taken);
+            }
+
+            #[test]
+            fn a_run_follows_from_its_seed_and_again_from_its_choices() {
+                each(Suite::assert_repeatable);
+            }
+
+            #[test]
+            fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
+                each(Suite::assert_shrinks);
+            }
+
+            #[test]
+            fn no_planted_bugs_together_make_an_assertion_fail() {
+                each(Suite::assert_bugs_combine);
+            }
+        }
+    )+ };
+}
+
+suites! {
+    raft: [Suite {
+        sound_runs: 1_200,
+        eventful: (|drawn| drawn.run.monitor.committed() > 0, 80),
+        wild_runs: 400,
+        branch_seeds: 3_000,
+        combined_runs: 300,
+        ..Suite::of(Lab::Raft)
+    }];
+    locks: [Suite {
+        sound_runs: 400,
+        eventful: (grants_locks, 80),
+        wild_runs: 200,
+        bug_seeds: 600,
+        branch_seeds: 600,
+        shrunk: Some(("token_per_term", Some("tokens_grow"))),
+        ..Suite::of(Lab::Locks)
+    }];
+    cache: [Suite {
+        eventful: (|drawn| answered(drawn) > 50, 80),
+        wild_runs: 400,
+        void_percent: Some(50),
+        shrunk: Some(("loss_not_reported", None)),
+        ..Suite::of(Lab::Cache)
+    }];
+    generals: [Suite { sound_runs: 3_000, branch_seeds: 3_000, ..Suite::of(Lab::Generals) }];
+    queue: [Suite {
+        sound_runs: 600,
+        eventful: (|drawn| worked(drawn) > 10, 50),
+        void_percent: Some(5),
+        shrunk: Some(("give_and_forget", None)),
+        ..Suite::of(Lab::Brokers)
+    }];
+    detectors: [Suite {
+        sound_runs: 600,
+        eventful: (has_fault_free_period, 20),
+        wild_runs: 100,
+        branch_seeds: 300,
+        shrunk: Some(("hearsay_revives", None)),
+        ..Suite::of(Lab::Detectors)
+    }];
+    declared: Lab::manifests().map(|manifest| Suite::of(manifest.lab));
+}
+
+fn grants_locks(drawn: &Drawn) -> bool {
+    let locks = drawn.run.monitor.locks().expect("it is the lock lab");
+    locks.moves().any(|(moves, _)| moves.len() > 1)
+}
+
+/// Counts the operations that the caches have answered.
+fn answered(drawn: &Drawn) -> usize {
+    let nodes = drawn.run.world.nodes().iter();
+    let caches = nodes.filter_map(|node| node.process.cache_node()?.cache());
+    let is_answered = |outcome| !matches!(outcome, Outcome::Pending | Outcome::Unknown);
+    let of_cache = caches.map(|cache| {
+        let record = cache.processor().record().iter();
+        record.filter(|operated| is_answered(operated.outcome)).count()
+    });
+    of_cache.sum()
+}
+
+/// Counts how often a consumer has processed a message.
+fn worked(drawn: &Drawn) -> u64 {
+    let nodes = drawn.run.world.nodes().iter();
+    nodes.filter_map(|node| Some(node.process.own::<Node>()?.consumer()?.works())).sum()
+}
+
+fn has_fault_free_period(drawn: &Drawn) -> bool {
+    drawn.run.monitor.verdict(DetectorCheck::LivingTrusted.into()).name() == "holds"
 }
 
 #[test]
-fn no_check_fails_under_wild_faults_either() {
-    for seed in 0..WILD_RUNS {
-        let demand = Demand { wild: true, ..Demand::default() };
-        assert_eq!(detected(seed, demand, &draw(seed, demand)), None);
-    }
-}
-
-/// Also says how many seeds convict each bug, with `-- --nocapture`.
-#[test]
-fn every_planted_bug_is_detected_within_a_bounded_number_of_seeds() {
-    let bugs = Bug::ALL.into_iter().map(AnyBug::from);
-    assert_eq!(never_detected(bugs, MAX_SEEDS), [], "within {MAX_SEEDS} seeds");
-}
-
-/// Also says how often each branch was taken by then.
-#[test]
-fn every_rare_branch_is_taken_within_a_bounded_number_of_seeds() {
-    let missing = never_taken(Lab::Raft, BRANCH_SEEDS);
-    assert_eq!(missing, Vec::<&str>::new(), "in {BRANCH_SEEDS} seeds");
+fn runs_that_once_failed_a_check_stay_fixed() {
+    assert!(stays_fixed(include_str!("../links/locks-convicted.txt")) > 1);
+    assert!(stays_fixed(include_str!("../links/cache-convicted.txt")) > 5);
+    assert!(stays_fixed(include_str!("../links/queue-convicted.txt")) > 1);
+    assert!(stays_fixed(include_str!("../links/detectors-convicted.txt")) > 0);
 }
 
 #[test]
-fn a_run_follows_from_its_seed_and_again_from_its_choices() {
-    for (seed, bug) in (0..40).zip([None, Some(Bug::VoteTwice.into())].into_iter().cycle()) {
-        comes_again(seed, Demand { wild: seed % 3 == 0, bug, ..Demand::default() });
-    }
+fn a_run_of_raft_takes_about_the_default_number_of_steps() {
+    let steps: u64 = (0..400).map(|seed| draw(seed, Demand::default()).run.world.steps()).sum();
+    let expected = USUAL_STEPS * 9 / 10..=USUAL_STEPS * 11 / 10;
+    assert!(expected.contains(&(steps / 400)), "{} steps a run", steps / 400);
 }
 
 #[test]
-fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
+fn a_shrunk_run_of_raft_has_no_choice_to_spare() {
     for bug in [Bug::VoteTwice, Bug::LeaderDropsEntries, Bug::NoConsistencyCheck] {
         let demand = Demand::of(bug.into());
         let (trial, violation) = (0..MAX_SEEDS)
@@ -78,7 +158,7 @@ fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
                 let violation = drawn.violation()?;
                 (drawn.trial.choices.len() > 20).then_some((drawn.trial, violation))
             })
-            .expect("some run with many choices is convicted");
+            .expect("some run with many choices fails a check");
         let shrunk = shrink(trial.clone(), violation);
         assert_eq!(shrunk.violates(violation.check), Some(shrunk.end));
         assert!(shrunk.choices.len() <= 12, "{bug:?}: {:?}", shrunk.choices);
@@ -93,16 +173,14 @@ fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
 }
 
 #[test]
-fn no_planted_bugs_together_make_an_assertion_fail() {
-    let mut detected = BTreeMap::<_, u64>::new();
-    for seed in 0..300_u64 {
-        let mut trial = draw(seed, Demand { wild: true, ..Demand::default() }).trial;
-        let planted = |bug: &Bug| seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> *bug as u8 & 3 == 3;
-        trial.config.bugs = Bug::ALL.into_iter().filter(planted).collect();
-        // That it returns is what is tested.
-        if let Some(violation) = trial.violation() {
-            *detected.entry(violation.check.name()).or_default() += 1;
-        }
-    }
-    assert!(!detected.is_empty(), "bugs together are convicted of something");
+fn a_run_in_which_nothing_can_happen_any_more_comes_to_its_end() {
+    let demand = Demand { wild: true, lab: Lab::Cache, bug: None };
+    let drawn = draw(924_743_807_526, demand);
+    assert_eq!(drawn.run.world.under_way(), 0, "the seed has lost what it was chosen for");
+}
+
+#[test]
+fn nothing_is_put_down_for_after_the_longest_run() {
+    let drawn = draw(707_614_455_956, Demand { wild: true, lab: Lab::Cache, bug: None });
+    assert!(drawn.trial.end.time_us > LONGEST_RUN_US * 9 / 10, "{:?}", drawn.trial.end);
 }

@@ -133,7 +133,10 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
         let entry = entry.expect("it can be read");
         let name = entry.file_name().to_string_lossy().into_owned();
         let is_known = LABS.into_iter().any(|lab| lab.contains(&&*name));
-        assert!(is_known || entry.path().is_file(), "`LABS` does not know {name}");
+        assert!(
+            is_known || name == "declared" || entry.path().is_file(),
+            "`LABS` does not know {name}"
+        );
     }
     let guide = fs::read_to_string(root.join("docs/adding-a-lab.md")).expect("there is a guide");
     for register in REGISTRIES {

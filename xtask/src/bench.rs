@@ -4,7 +4,7 @@
 //! if a figure misses its mark, because a busy machine is not a broken program. [`versus`] measures
 //! our Raft beside somebody else's, for which more has to be installed and built.
 
-use crate::page::Panics;
+use crate::page::Variant;
 use crate::shell::{cargo, command, find, root, run, target_folder, timed};
 use crate::{against, page, size, speed, suite, tools};
 use anyhow::{Context, Result, bail};
@@ -18,7 +18,7 @@ pub(crate) fn run_all() -> Result<()> {
     })?;
     timed("WebAssembly", in_wasm)?;
     timed("the page", || {
-        page::compile(Panics::Stop)?;
+        page::compile(Variant::default())?;
         size::report(&page::folder()?)
     })
 }

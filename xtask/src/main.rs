@@ -37,7 +37,7 @@ mod tools;
 mod version;
 
 use anyhow::{Context, Result, bail};
-use page::Panics;
+use page::Variant;
 use std::process::ExitCode;
 use suite::Extent;
 
@@ -45,6 +45,7 @@ const USAGE: &str = "\
 cargo xtask serve [--port N] [--no-build]   build the page and serve it on this machine
 cargo xtask build                           leave the page in dist/, for any static host
     (--messages, with either: a page that panics says why on the browser's console)
+    (--example-lab, with either: the page also has the lab of docs/adding-a-lab.md)
 cargo xtask test [--only STEP]…             run everything that must hold (STEP: one of those below)
     (--all: twenty times as many random runs, from a fresh seed or --seed N, and more story walks)
 cargo xtask bench                           measure the core, natively and in wasm, and the page
@@ -79,17 +80,17 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "serve" => {
             let port = options.value("--port")?.map(|port| port.parse()).transpose();
             let port = port.context("--port takes a number from 0 to 65535")?;
-            let (build, panics) = (!options.flag("--no-build"), panics(&mut options));
+            let (build, variant) = (!options.flag("--no-build"), variant(&mut options));
             options.finish()?;
             if build {
-                page::build(panics)?;
+                page::build(variant)?;
             }
             serve::forever(&page::folder()?, port.unwrap_or(serve::DEFAULT_PORT))
         }
         "build" => {
-            let panics = panics(&mut options);
+            let variant = variant(&mut options);
             options.finish()?;
-            page::build(panics)
+            page::build(variant)
         }
         "test" => {
             let only = options.values("--only")?;
@@ -127,7 +128,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "pictures" => {
             options.finish()?;
             tools::chromium()?;
-            page::build(Panics::Stop)?;
+            page::build(Variant::default())?;
             suite::pictures()
         }
         "help" | "--help" | "-h" => dispatch(&[]),
@@ -135,8 +136,11 @@ fn dispatch(arguments: &[String]) -> Result<()> {
     }
 }
 
-fn panics(options: &mut Options) -> Panics {
-    if options.flag("--messages") { Panics::Tell } else { Panics::Stop }
+fn variant(options: &mut Options) -> Variant {
+    Variant {
+        panic_messages: options.flag("--messages"),
+        example_lab: options.flag("--example-lab"),
+    }
 }
 
 /// What follows the command on the command line, taken out one by one, so that the rest is unknown.

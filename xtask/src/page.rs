@@ -25,17 +25,25 @@ const OWN_LIBRARY: [(&str, &str); 3] = [
     ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
 ];
 
-/// What the page does when it panics.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Panics {
-    /// It stops, without a message: a first visit is a tenth lighter without them.
-    Stop,
-    /// It says on the browser's console what was wrong and where, then stops.
-    Tell,
+/// The ways in which a build can differ from the published page.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Variant {
+    /// Whether a panic prints its message on the browser's console. That makes the first visit a
+    /// tenth heavier.
+    pub(crate) panic_messages: bool,
+    /// Whether the page has the lab of `docs/adding-a-lab.md`.
+    pub(crate) example_lab: bool,
+}
+
+impl Variant {
+    /// Returns the options that select it, for cargo and for Trunk.
+    fn features(self) -> &'static [&'static str] {
+        if self.example_lab { &["--features", "lockstep-core/example-lab"] } else { &[] }
+    }
 }
 
 /// Installs what building needs, then builds.
-pub(crate) fn build(panics: Panics) -> Result<()> {
+pub(crate) fn build(variant: Variant) -> Result<()> {
     let records = Records::open()?;
     let minutes = estimate::minutes(records.expect(RECORD, MINUTES));
     println!("Building the page takes about {minutes} min on this machine.");
@@ -48,23 +56,23 @@ pub(crate) fn build(panics: Panics) -> Result<()> {
     }
     timed("tools for the page", tools::for_page)?;
     let begun = Instant::now();
-    timed("building the page", || compile(panics))?;
+    timed("building the page", || compile(variant))?;
     records.note(RECORD, begun.elapsed())
 }
 
 /// Builds, where the tools are known to be present, but for those that are compiled meanwhile.
-pub(crate) fn compile(panics: Panics) -> Result<()> {
-    let library = if panics == Panics::Stop { tools::library::source()? } else { None };
+pub(crate) fn compile(variant: Variant) -> Result<()> {
+    let library = if variant.panic_messages { None } else { tools::library::source()? };
     let settings = settings(library.as_deref())?;
     // For minutes the compiler has work for one core only: the largest crate, and linking.
     thread::scope(|scope| {
         let programs = scope.spawn(tools::for_trunk);
-        let compiled = compile_programs(&settings);
+        let compiled = compile_programs(variant, &settings);
         programs.join().expect("installing does not panic").and(compiled)
     })?;
     // Trunk asks cargo for the same once more, and finds it done.
     let mut trunk = command(find("trunk").context("trunk is not on PATH")?)?;
-    trunk.args(["build", "--release"]).envs(settings);
+    trunk.args(["build", "--release"]).args(variant.features()).envs(settings);
     // Trunk reads this as an option of its own, and refuses the usual value, `1`.
     run(trunk.env_remove("NO_COLOR"))?;
     println!("the page is in {}", folder()?.display());
@@ -72,9 +80,9 @@ pub(crate) fn compile(panics: Panics) -> Result<()> {
 }
 
 /// The page's own program, and the clerk's, side by side.
-fn compile_programs(settings: &[(&'static str, String)]) -> Result<()> {
+fn compile_programs(variant: Variant, settings: &[(&'static str, String)]) -> Result<()> {
     let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", "page"])?;
-    build.args(["--target", WASM_TARGET]);
+    build.args(["--target", WASM_TARGET]).args(variant.features());
     run(build.envs(settings.iter().cloned()))
 }
 

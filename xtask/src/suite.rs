@@ -9,7 +9,7 @@
 
 use crate::address::Address;
 use crate::estimate::{self, Records};
-use crate::page::Panics;
+use crate::page::Variant;
 use crate::shell::{cargo, command, find, seconds, target_folder, timed};
 use crate::{address, page, serve, shell, size, speed, tools};
 use anyhow::{Context, Result, bail};
@@ -268,7 +268,7 @@ fn doc() -> Result<()> {
 }
 
 fn build_page() -> Result<()> {
-    page::compile(Panics::Stop)
+    page::compile(Variant::default())
 }
 
 fn weigh() -> Result<()> {

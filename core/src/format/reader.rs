@@ -11,7 +11,7 @@ use super::text::{filled, parse_duration, parse_moment, parse_probability, parse
 use super::word::{instead, meant, plain, shortened};
 use super::{Kind, Problem, Wrong};
 use crate::sim::random::Probability;
-use crate::sim::time::Moment;
+use crate::sim::time::{MILLISECOND_US, Moment};
 
 /// A value and its place.
 #[derive(Clone, Debug)]
@@ -185,6 +185,13 @@ impl<'a> Reader<'a> {
             Ok(0) => Ok(0),
             _ => self.parsed(Kind::Time, parse_duration),
         }
+    }
+
+    /// Reads a number of milliseconds, or a time that is a whole number of them.
+    pub(crate) fn milliseconds(&self) -> Result<u64, Problem> {
+        let time_us = || self.duration().ok().filter(|it| it.is_multiple_of(MILLISECOND_US));
+        let number = self.number().ok().or_else(|| Some(time_us()? / MILLISECOND_US));
+        number.ok_or_else(|| self.not_a(Kind::Milliseconds))
     }
 
     pub(crate) fn moment(&self) -> Result<Moment, Problem> {

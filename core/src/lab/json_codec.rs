@@ -92,3 +92,15 @@ pub fn node_of(place: &str, name: &str, names: Names) -> Result<NodeId, Problem>
     let number = meant(name, &known).ok_or_else(|| problem().instead(instead(name, &known)))?;
     Ok(nodes[number])
 }
+
+/// Reads the field `disk` of a configuration.
+pub(crate) fn read_disk(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    if let Some(disk) = fields.get("disk") {
+        let disk = disk.fields()?;
+        let mut sync = (config.sync_min_us, config.sync_max_us);
+        disk.read("sync", &mut sync, Reader::durations)?;
+        (config.sync_min_us, config.sync_max_us) = sync;
+        disk.finish()?;
+    }
+    Ok(())
+}

@@ -1,41 +1,42 @@
 //! The checks of all labs, and the block of numbers that each protocol has in links.
 
+use super::Lab;
 use super::numbering::of_all_protocols;
 use crate::check::Kind;
 use crate::check::raft::RaftCheck;
+use crate::lab::declared::Property;
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::cache::checks::{self as cache, CacheCheck};
 use crate::labs::detectors::checks::DetectorCheck;
 use crate::labs::generals::checks::GeneralsCheck;
 use crate::labs::locks::checks::LockCheck;
 use crate::labs::system::checks::ShopCheck;
-use crate::sim::numbers::{first, place};
+use crate::sim::numbers::place;
 
-/// The first number of each protocol's checks, bugs and settings. A protocol keeps its own for
-/// ever; 1, 3 and 9 to 63 are free.
+/// The number that the first check, bug and setting of each typed lab have in links.
 #[derive(Clone, Copy, Debug)]
 pub struct First;
 
 impl First {
     /// Raft.
-    pub const RAFT: u16 = first(0);
+    pub const RAFT: u16 = Lab::Raft.first();
     /// The lock manager.
-    pub const LOCK: u16 = first(2);
+    pub const LOCK: u16 = Lab::Locks.first();
     /// The cache.
-    pub const CACHE: u16 = first(4);
+    pub const CACHE: u16 = Lab::Cache.first();
     /// The two generals.
-    pub const GENERALS: u16 = first(5);
+    pub const GENERALS: u16 = Lab::Generals.first();
     /// The queue.
-    pub const BROKER: u16 = first(6);
+    pub const BROKER: u16 = Lab::Brokers.first();
     /// Failure detectors.
-    pub const DETECTOR: u16 = first(7);
+    pub const DETECTOR: u16 = Lab::Detectors.first();
     /// The shop.
-    pub const SHOP: u16 = first(8);
+    pub const SHOP: u16 = Lab::System.first();
 }
 
 of_all_protocols! {
     /// A property of a run.
-    Check {
+    Check, declared as Property by all_checks {
         /// One of Raft.
         Raft(RaftCheck) in First::RAFT,
         /// One of the lock manager.
@@ -65,6 +66,7 @@ impl Check {
             Self::Broker(check) => check.kind(),
             Self::Detector(check) => check.kind(),
             Self::Shop(check) => check.kind(),
+            Self::Declared(check) => check.row.kind,
         }
     }
 }

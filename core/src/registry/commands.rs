@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::Lab;
+use crate::lab::declared::Request;
 use crate::labs::brokers::protocol as broker;
 use crate::labs::cache::protocol as cache;
 use crate::labs::detectors::protocol as detector;
@@ -155,6 +156,8 @@ pub enum Ask {
     Broker(broker::message::Order),
     /// Something of a node with failure detectors.
     Detector(detector::message::Order),
+    /// A request to a node of a declared lab.
+    Declared(Request),
 }
 
 impl Ask {
@@ -167,6 +170,7 @@ impl Ask {
             Self::Cache(_) => Lab::Cache,
             Self::Broker(_) => Lab::Brokers,
             Self::Detector(_) => Lab::Detectors,
+            Self::Declared(request) => request.lab(),
         }
     }
 }
@@ -210,6 +214,7 @@ impl fmt::Display for Ask {
             Self::Cache(operation) => write!(formatter, "{operation}"),
             Self::Broker(order) => write!(formatter, "{order}"),
             Self::Detector(order) => write!(formatter, "{order}"),
+            Self::Declared(request) => write!(formatter, "{request}"),
         }
     }
 }
@@ -222,6 +227,7 @@ impl Encode for Ask {
             Self::Cache(operation) => operation.encode(digest),
             Self::Broker(order) => order.encode(digest),
             Self::Detector(order) => order.encode(digest),
+            Self::Declared(request) => request.encode(digest),
         }
     }
 }
@@ -239,6 +245,7 @@ enum Wire {
     Broker(broker::message::Order),
     Detector(detector::message::Order),
     Add(Text, u32),
+    Declared(Request),
 }
 
 impl From<Wire> for Ask {
@@ -253,6 +260,7 @@ impl From<Wire> for Ask {
             Wire::Broker(order) => order.into(),
             Wire::Detector(order) => order.into(),
             Wire::Add(key, amount) => Operation::Add(key, amount).into(),
+            Wire::Declared(request) => Self::Declared(request),
         }
     }
 }
@@ -271,6 +279,7 @@ impl From<Ask> for Wire {
             Ask::Cache(operation) => Self::Cache(operation),
             Ask::Broker(order) => Self::Broker(order),
             Ask::Detector(order) => Self::Detector(order),
+            Ask::Declared(request) => Self::Declared(request),
         }
     }
 }

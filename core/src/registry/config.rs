@@ -5,6 +5,7 @@
 
 use super::Lab;
 use crate::lab::LabConfig;
+use crate::lab::declared;
 use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
 use crate::labs::detectors::DetectorConfig;
@@ -31,6 +32,8 @@ pub enum OwnConfig {
     Detectors(DetectorConfig),
     /// The whole system: what each of its layers has, and the shop.
     System(Box<SystemConfig>),
+    /// A declared lab.
+    Declared(declared::Config),
 }
 
 impl LabConfig {
@@ -45,6 +48,7 @@ impl LabConfig {
             OwnConfig::Brokers(_) => Lab::Brokers,
             OwnConfig::Detectors(_) => Lab::Detectors,
             OwnConfig::System(_) => Lab::System,
+            OwnConfig::Declared(declared::Config { lab, .. }) => lab,
         }
     }
 }

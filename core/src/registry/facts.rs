@@ -104,6 +104,8 @@ pub(crate) enum Fact {
     Possible(u16, String),
     /// The item of this place: how many pieces there are, and its first price.
     Item(u8, u32, u32),
+    /// The parameter at this index of a declared lab's manifest.
+    Parameter(u8, u64),
 }
 
 /// A choice: microseconds since the one before, steps taken at its time, and what is done.
@@ -119,6 +121,7 @@ pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
         (OwnConfig::Brokers(brokers), OwnConfig::Brokers(usual)) => brokers.facts(usual),
         (OwnConfig::Detectors(own), OwnConfig::Detectors(usual)) => own.facts(usual),
         (OwnConfig::System(own), OwnConfig::System(usual)) => own.facts(usual),
+        (OwnConfig::Declared(own), OwnConfig::Declared(usual)) => own.facts(usual),
         _ => Vec::new(),
     }
 }
@@ -133,5 +136,6 @@ pub(crate) fn set_own(config: &mut LabConfig, fact: Fact) -> bool {
         OwnConfig::Brokers(brokers) => brokers.set_fact(&fact),
         OwnConfig::Detectors(detectors) => detectors.set_fact(&fact),
         OwnConfig::System(system) => system.set_fact(fact),
+        OwnConfig::Declared(own) => own.set_fact(&fact),
     }
 }

@@ -1,52 +1,48 @@
-//! The labs that there are.
+//! The enum of all labs.
 
-/// A lab: what its clusters carry, if it has any. Links name it by its place: **never reordered,
-/// new ones come last.**
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Lab {
-    /// A key-value store.
-    #[default]
-    Raft,
-    /// A lock table.
-    Locks,
-    /// Nothing: caches that keep each other coherent, without Raft.
-    Cache,
-    /// Nothing: two generals, without Raft.
-    Generals,
-    /// Nothing: brokers of a queue, without Raft.
-    Brokers,
-    /// Nothing: nodes with failure detectors, without Raft.
-    Detectors,
-    /// A lock table, on machines that also run a queue, a cache and failure detectors.
-    System,
+use crate::sim::numbers::first;
+
+macro_rules! lab_enum {
+    ($($kind:ident { $($lab:ident $name:literal $block:literal $folder:ident,)* })+) => {
+        /// A lab. The variants come from [the list of labs](crate::each_lab).
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Lab {
+            $($(#[doc = concat!("The lab `", $name, "`.")] $lab,)*)+
+        }
+
+        impl Lab {
+            /// Every lab.
+            pub const ALL: [Self; [$($($name,)*)+].len()] = [$($(Self::$lab,)*)+];
+
+            /// Returns its name in scenario files.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $($(Self::$lab => $name,)*)+
+                }
+            }
+
+            /// Returns the number that its first check, bug and setting have in links.
+            #[must_use]
+            pub const fn first(self) -> u16 {
+                match self {
+                    $($(Self::$lab => first($block),)*)+
+                }
+            }
+        }
+    };
+}
+
+crate::each_lab!(lab_enum);
+
+#[allow(clippy::derivable_impls, reason = "a macro writes the enum")]
+impl Default for Lab {
+    fn default() -> Self {
+        Self::Raft
+    }
 }
 
 impl Lab {
-    /// Every lab.
-    pub const ALL: [Self; 7] = [
-        Self::Raft,
-        Self::Locks,
-        Self::Cache,
-        Self::Generals,
-        Self::Brokers,
-        Self::Detectors,
-        Self::System,
-    ];
-
-    /// Its name in scenario files.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Raft => "raft",
-            Self::Locks => "locks",
-            Self::Cache => "cache",
-            Self::Generals => "generals",
-            Self::Brokers => "queue",
-            Self::Detectors => "detectors",
-            Self::System => "system",
-        }
-    }
-
     /// Whether it has servers that run Raft.
     #[must_use]
     pub const fn has_raft(self) -> bool {

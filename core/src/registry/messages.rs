@@ -6,6 +6,7 @@
 use serde::Serialize;
 
 use super::Lab;
+use crate::lab::declared::{Fields, Packet, TraceEvent};
 use crate::lab::view::kind::MessageKind;
 use crate::labs::brokers::messages as of_brokers;
 use crate::labs::brokers::protocol as broker;
@@ -39,6 +40,8 @@ pub enum Payload {
     Seated(Box<Seated>),
     /// The leader's machine tells the store whom it takes for failed.
     Shop(shop::report::Report),
+    /// A message of a declared lab.
+    Declared(Packet),
 }
 
 impl Payload {
@@ -48,6 +51,7 @@ impl Payload {
         match self {
             Self::Lock(_) => Lab::Locks,
             Self::Cache(_) | Self::Seated(_) => Lab::Cache,
+            Self::Declared(packet) => packet.lab,
             Self::Generals(_) => Lab::Generals,
             Self::Broker(_) => Lab::Brokers,
             Self::Detector(_) => Lab::Detectors,
@@ -66,13 +70,18 @@ impl Payload {
             Self::Detector(packet) => of_detectors::packet_kind(packet),
             Self::Seated(seated) => packet_kind(&seated.packet),
             Self::Shop(_) => MessageKind::Request,
+            Self::Declared(packet) => packet.kind().look.kind(),
         }
     }
 
     /// Whether it travels beside the others, where messages travel on streams.
     #[must_use]
     pub const fn is_apart(&self) -> bool {
-        if let Self::Detector(packet) = self { packet.is_apart() } else { false }
+        match self {
+            Self::Detector(packet) => packet.is_apart(),
+            Self::Declared(packet) => packet.is_apart,
+            _ => false,
+        }
     }
 }
 
@@ -86,6 +95,7 @@ impl Encode for Payload {
             Self::Detector(packet) => packet.encode(digest),
             Self::Seated(seated) => seated.encode(digest),
             Self::Shop(report) => report.encode(digest),
+            Self::Declared(packet) => packet.encode(digest),
         }
     }
 }
@@ -103,6 +113,8 @@ pub enum OwnMessageView {
     Packet(of_brokers::PacketView),
     /// A message between nodes with failure detectors.
     Speech(of_detectors::SpeechView),
+    /// The contents of a message of a declared lab.
+    Fields(Fields),
 }
 
 /// What a machine or a party says of itself.
@@ -120,6 +132,8 @@ pub enum Own {
     Detector(detector::note::Note),
     /// The shop.
     Shop(shop::note::Note),
+    /// A node of a declared lab.
+    Declared(Box<TraceEvent>),
 }
 
 impl Own {
@@ -129,6 +143,7 @@ impl Own {
         match self {
             Self::Lock(_) => Lab::Locks,
             Self::Cache(_) => Lab::Cache,
+            Self::Declared(event) => event.lab,
             Self::Generals(_) => Lab::Generals,
             Self::Broker(_) => Lab::Brokers,
             Self::Detector(_) => Lab::Detectors,
@@ -146,6 +161,7 @@ impl OwnNote for Own {
             Self::Broker(note) => note.name(),
             Self::Detector(note) => note.name(),
             Self::Shop(note) => note.name(),
+            Self::Declared(event) => event.name,
         }
     }
 }

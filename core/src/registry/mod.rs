@@ -22,7 +22,7 @@ mod lab;
 pub mod landmarks;
 pub mod messages;
 pub mod numbered;
-mod numbering;
+pub mod numbering;
 pub(crate) mod releases;
 pub mod view;
 
@@ -37,52 +37,33 @@ use crate::lab::faults::FaultModel;
 use crate::lab::json_codec::JsonCodec;
 use crate::lab::linearizability::Histories;
 use crate::lab::parts::{Part, Setup};
-use crate::labs::{brokers, cache, detectors, generals, locks, raft, system};
+use crate::labs::{self, cache, locks, raft, system};
 
-/// What can be said of the configurations of each lab.
-pub(crate) static SETUPS: [&dyn Setup; Lab::ALL.len()] = [
-    &raft::SETUP,
-    &locks::SETUP,
-    &cache::SETUP,
-    &generals::SETUP,
-    &brokers::SETUP,
-    &detectors::SETUP,
-    &system::SETUP,
-];
+macro_rules! tables {
+    (
+        typed { $($_lab:ident $_name:literal $_block:literal $typed:ident,)+ }
+        declared { $($__lab:ident $__name:literal $__block:literal $declared:ident,)* }
+    ) => {
+        /// The setup of each lab.
+        pub(crate) static SETUPS: [&dyn Setup; Lab::ALL.len()] =
+            [$(&labs::$typed::SETUP,)+ $(&labs::$declared::MANIFEST,)*];
 
-/// How each lab runs.
-pub(crate) static PARTS: [&dyn Part; Lab::ALL.len()] = [
-    &raft::PART,
-    &locks::PART,
-    &cache::PART,
-    &generals::PART,
-    &brokers::PART,
-    &detectors::PART,
-    &system::PART,
-];
+        /// The runtime part of each lab.
+        pub(crate) static PARTS: [&dyn Part; Lab::ALL.len()] =
+            [$(&labs::$typed::PART,)+ $(&labs::$declared::PART,)*];
 
-/// What judges the histories of each lab that has any.
+        /// The JSON codec of each lab.
+        pub(crate) static JSON_CODECS: [&dyn JsonCodec; Lab::ALL.len()] =
+            [$(&labs::$typed::JSON_CODEC,)+ $(&labs::$declared::MANIFEST,)*];
+
+        /// The fault model of each lab.
+        pub(crate) static FAULT_MODELS: [&dyn FaultModel; Lab::ALL.len()] =
+            [$(&labs::$typed::FAULT_MODEL,)+ $(&labs::$declared::MANIFEST,)*];
+    };
+}
+
+crate::each_lab!(tables);
+
+/// The history checker of each lab that has one.
 pub(crate) static HISTORIES: [&dyn Histories; 4] =
     [&raft::HISTORIES, &locks::HISTORIES, &cache::HISTORIES, &system::HISTORIES];
-
-/// How files and results spell what is of each lab alone.
-pub(crate) static JSON_CODECS: [&dyn JsonCodec; Lab::ALL.len()] = [
-    &raft::JSON_CODEC,
-    &locks::JSON_CODEC,
-    &cache::JSON_CODEC,
-    &generals::JSON_CODEC,
-    &brokers::JSON_CODEC,
-    &detectors::JSON_CODEC,
-    &system::JSON_CODEC,
-];
-
-/// What random weather does in each lab.
-pub(crate) static FAULT_MODELS: [&dyn FaultModel; Lab::ALL.len()] = [
-    &raft::FAULT_MODEL,
-    &locks::FAULT_MODEL,
-    &cache::FAULT_MODEL,
-    &generals::FAULT_MODEL,
-    &brokers::FAULT_MODEL,
-    &detectors::FAULT_MODEL,
-    &system::FAULT_MODEL,
-];

@@ -12,10 +12,11 @@ use crate::registry::numbering::of_all_protocols;
 use crate::sim::bounds::Bounds;
 
 use super::Lab;
+use crate::lab::declared::{Named, Number};
 
 of_all_protocols! {
     /// A bug of any protocol.
-    AnyBug {
+    AnyBug, declared as Named by all_bugs {
         /// One of Raft.
         Raft(raft::bug::Bug) in First::RAFT,
         /// One of the lock manager.
@@ -35,7 +36,7 @@ of_all_protocols! {
 
 of_all_protocols! {
     /// A setting of any protocol.
-    AnySetting {
+    AnySetting, declared as Number by all_settings {
         /// One of Raft.
         Raft(raft::setting::Setting) in First::RAFT,
         /// One of the lock manager.
@@ -68,6 +69,7 @@ macro_rules! of_labs {
                     Self::Broker(_) => Lab::Brokers,
                     Self::Detector(_) => Lab::Detectors,
                     Self::Shop(_) => Lab::System,
+                    Self::Declared(one) => one.lab,
                 }
             }
         }
@@ -115,6 +117,7 @@ impl AnySetting {
             Self::Broker(setting) => setting.bounds(),
             Self::Detector(setting) => setting.bounds(),
             Self::Shop(setting) => setting.bounds(),
+            Self::Declared(setting) => setting.row.bounds,
         }
     }
 
@@ -127,6 +130,7 @@ impl AnySetting {
             Self::Cache(setting) => setting.is_time(),
             Self::Broker(setting) => setting.is_time(),
             Self::Detector(setting) => setting.is_time(),
+            Self::Declared(setting) => setting.row.is_time,
         }
     }
 
@@ -139,6 +143,7 @@ impl AnySetting {
             Self::Broker(setting) => setting.options(),
             Self::Detector(setting) => setting.options(),
             Self::Shop(setting) => setting.options(),
+            Self::Declared(setting) => setting.row.options.to_vec(),
             Self::Cache(_) | Self::Generals(_) => Vec::new(),
         }
     }

@@ -5,6 +5,7 @@
 use serde::Serialize;
 
 use crate::lab::NodeName;
+use crate::lab::declared::NodeView;
 use crate::labs::brokers::QueueView;
 use crate::labs::cache::CacheView;
 use crate::labs::detectors::DetectorsView;
@@ -30,6 +31,8 @@ pub enum OwnView {
     Detectors(DetectorsView),
     /// All layers of the whole system, and the shop.
     System(Box<SystemView>),
+    /// The nodes of a declared lab.
+    Nodes(Vec<NodeView>),
 }
 
 impl OwnView {
@@ -39,7 +42,7 @@ impl OwnView {
         match self {
             Self::Locks(locks) => locks.leader_of(server),
             Self::System(system) => system.locks.leader_of(server),
-            Self::Cache(_) | Self::Generals(_) | Self::Queue(_) | Self::Detectors(_) => None,
+            _ => None,
         }
     }
 
@@ -54,6 +57,7 @@ impl OwnView {
             Self::Detectors(detectors) => detectors.nodes().collect(),
             // Every node has a part in the queue.
             Self::System(system) => system.queue.nodes().collect(),
+            Self::Nodes(nodes) => nodes.iter().map(|it| (it.node, it.up, it.paused)).collect(),
         }
     }
 }

@@ -50,6 +50,45 @@ impl<B: Plantable> Planted<B> {
     }
 }
 
+/// Defines a protocol's enum `Bug` from a list of `Variant = "name"`. Links identify a bug by its
+/// index, so **bugs are only appended.**
+macro_rules! planted_bugs {
+    ($(#[$meta:meta])* pub enum Bug { $($(#[$about:meta])* $bug:ident = $name:literal,)+ }) => {
+        $(#[$meta])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Bug {
+            $($(#[$about])* $bug,)+
+        }
+
+        impl Bug {
+            /// Every bug, in order.
+            pub const ALL: [Self; [$($name),+].len()] = [$(Self::$bug),+];
+
+            /// Returns its number within the protocol's block.
+            #[must_use]
+            pub const fn number(self) -> u16 {
+                $crate::sim::numbers::of_place(self as u8)
+            }
+
+            /// Returns its name in scenario files.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$bug => $name,)+
+                }
+            }
+        }
+
+        impl $crate::sim::planted::Plantable for Bug {
+            fn number(self) -> u8 {
+                self as u8
+            }
+        }
+    };
+}
+
+pub(crate) use planted_bugs;
+
 #[cfg(test)]
 mod tests {
     use super::*;

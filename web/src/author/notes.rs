@@ -81,7 +81,7 @@ pub(crate) fn say(notes: &mut Vec<Caption>, nth: usize, text: Wording) {
 pub(crate) fn remove(notes: &mut Vec<Caption>, nth: usize) {
     ask(notes, nth, None);
     notes.remove(nth);
-    heal(notes);
+    repair(notes);
 }
 
 /// Asks something at a note, or nothing. The moment of the answer stays where it says something.
@@ -110,12 +110,12 @@ pub(crate) fn put(notes: &mut Vec<Caption>, nth: usize, time_us: u64) -> Moment 
     if only_answered && !only_answers(notes, place) {
         notes.remove(place);
     }
-    heal(notes);
+    repair(notes);
     at
 }
 
 /// Sees to it that whatever the run is asked has a moment at which it answers.
-pub(crate) fn heal(notes: &mut Vec<Caption>) {
+pub(crate) fn repair(notes: &mut Vec<Caption>) {
     let mut nth = 0;
     while nth < notes.len() {
         let Caption { branch, at, .. } = notes[nth];

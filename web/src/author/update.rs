@@ -6,7 +6,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::{Asking, Offer, Own};
 use crate::author::notes;
-use crate::author::notes::{ask, at, heal, only_answers, open, put, remove, say, write};
+use crate::author::notes::{ask, at, only_answers, open, put, remove, repair, say, write};
 use crate::author::view::title;
 use crate::author::{Action, Author, Draft, Dragged, Field, Request, Stage, Typing};
 use crate::playback::update as playback;
@@ -244,7 +244,7 @@ fn choose(author: &mut Author, run: &mut Run, query: String) {
         } else if !notes[nth].says_something() && !only_answers(notes, nth) {
             notes.remove(nth);
         }
-        heal(notes);
+        repair(notes);
     });
     if let Some(asking) = &mut author.asking {
         asking.own = None;

@@ -33,6 +33,9 @@ pub(super) struct Topic {
     pub(super) stories: &'static [(Story, Both)],
 }
 
+/// The topic of a lab without a shelf: its stories are found by their own words.
+static NO_TERMS: Topic = Topic { name: [""; 2], terms: [""; 2], stories: &[] };
+
 /// A week of the course.
 #[derive(Debug)]
 pub(super) struct Week {
@@ -51,6 +54,8 @@ pub(super) enum Group {
     Incidents,
     /// The rules of a lab that can be broken.
     Rules(&'static Shelf),
+    /// All stories of a lab that has no shelf.
+    Lab(Lab),
 }
 
 impl Shelf {
@@ -69,7 +74,14 @@ impl Group {
     /// Every group. Each story of the gallery is in exactly one.
     pub(super) fn all() -> impl Iterator<Item = Self> {
         let topics = SHELVES.iter().flat_map(Shelf::groups);
-        topics.chain([Self::Incidents]).chain(SHELVES.iter().map(Self::Rules))
+        let rules = SHELVES.iter().map(Self::Rules);
+        topics.chain([Self::Incidents]).chain(Self::unshelved()).chain(rules)
+    }
+
+    /// Lists the groups of the labs that have no shelf.
+    pub(super) fn unshelved() -> impl Iterator<Item = Self> {
+        let has_no_shelf = |lab: &Lab| SHELVES.iter().all(|shelf| !shelf.labs.contains(lab));
+        Lab::ALL.into_iter().filter(has_no_shelf).map(Self::Lab)
     }
 
     /// The topic that it is; broken rules are none.
@@ -77,11 +89,15 @@ impl Group {
         match self {
             Self::Topic(_, topic) => Some(topic),
             Self::Incidents => Some(&INCIDENTS),
+            Self::Lab(_) => Some(&NO_TERMS),
             Self::Rules(_) => None,
         }
     }
 
     pub(super) fn stories(self) -> Vec<Story> {
+        if let Self::Lab(lab) = self {
+            return Story::ALL.into_iter().filter(|story| story.section().lab() == lab).collect();
+        }
         if let Self::Rules(shelf) = self {
             let of_lab = |lab: &'static Lab| {
                 let is_of_lab = |story: &Story| story.section().lab() == *lab;

@@ -6,6 +6,7 @@
 
 use std::cmp::Reverse;
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::catalogue::{Both, Group, Shelf, Topic};
@@ -138,7 +139,9 @@ impl Hits {
         let query = Query::of(text);
         // Its words may be in some story, but none is about it.
         let mut absent = NEAREST.iter().flat_map(|(terms, _)| terms.split(','));
-        if absent.any(|term| query.is(&Words::of(term))) {
+        // A declared lab may be about such a subject.
+        let is_declared = Lab::manifests().any(|it| query.is(&Words::of(it.lab.name())));
+        if !is_declared && absent.any(|term| query.is(&Words::of(term))) {
             return Self::default();
         }
         let is_called = |name: &dyn Fn(Language) -> &'static str| {

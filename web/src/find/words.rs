@@ -111,6 +111,7 @@ impl Language {
         match group {
             Group::Topic(_, topic) => self.both(topic.name).to_owned(),
             Group::Incidents => self.both(INCIDENTS.name).to_owned(),
+            Group::Lab(lab) => self.lab_subject(lab).to_owned(),
             Group::Rules(shelf) => {
                 let lab = self.shelf(shelf);
                 say!(self, "{lab}: broken rules", "{lab}: aturan yang dilanggar")
@@ -122,7 +123,7 @@ impl Language {
     pub(super) fn heading(self, group: Group) -> String {
         match group {
             Group::Topic(shelf, _) => format!("{}: {}", self.shelf(shelf), self.group(group)),
-            Group::Incidents | Group::Rules(_) => self.group(group),
+            Group::Incidents | Group::Rules(_) | Group::Lab(_) => self.group(group),
         }
     }
 

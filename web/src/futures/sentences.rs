@@ -5,7 +5,7 @@
 
 use lockstep_core::analysis::condition::Occasion;
 use lockstep_core::analysis::futures::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
-use lockstep_core::lab::view::{message_fields, message_kind};
+use lockstep_core::lab::view::message_fields;
 use lockstep_core::lab::{Choice, Event, Names, Session, What};
 use lockstep_core::labs::raft::electable::Support;
 
@@ -201,7 +201,7 @@ impl Language {
             What::Sent { id, message, .. } if *id == wanted => {
                 let asks = message_fields(message, names).into_iter().find(|it| it.0 == "command");
                 let asks = asks.map(|(_, command)| shortened(&command, LONGEST_COMMAND));
-                Some(asks.unwrap_or_else(|| self.message_kind(message_kind(message)).to_owned()))
+                Some(asks.unwrap_or_else(|| self.kind_of(message).to_owned()))
             }
             _ => None,
         });

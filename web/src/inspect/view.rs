@@ -3,10 +3,10 @@
 use lockstep_core::analysis::timeline_data::Arrow;
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::LabView;
+use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::{
     ClientView, Countdown, MessageView, PeerView, ReadView, RoleView, ServerView, SessionView,
 };
-use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -46,10 +46,10 @@ pub(crate) fn selected(
             match view.messages.iter().find(|message| message.id == id) {
                 Some(message) => {
                     let fields = run.session.message_fields(id).unwrap_or_default();
-                    of_message(page, message, &fields, view.time_us)
+                    of_message(run, page, message, &fields)
                 }
                 None => match &timeline.gone {
-                    Some((arrow, fields)) if arrow.id == id => of_gone(page, names, arrow, fields),
+                    Some((arrow, fields)) if arrow.id == id => of_gone(run, page, arrow, fields),
                     _ => html! {
                         <div class="inspect">
                             { title(page, Html::default(), names.message(id).to_string(), "") }
@@ -326,18 +326,18 @@ fn of_client(run: &Run, page: &Page<Action>, client: &ClientView) -> Html {
 
 /// A message that is not on its way any more: what became of it, and what it said.
 fn of_gone(
+    run: &Run,
     page: &Page<Action>,
-    names: Names,
     arrow: &Arrow,
     fields: &[(&'static str, String)],
 ) -> Html {
     let mark = message_icon(arrow.kind, u64::from(arrow.entries));
-    let kind = page.language.message_kind(arrow.kind);
+    let kind = page.language.message_kind_in(run.scene.lab, arrow.kind);
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {
         <div class="inspect">
-            { title(page, mark, names.message(arrow.id).to_string(), kind) }
-            <p>{ page.language.arrow(names, arrow) }</p>
+            { title(page, mark, run.session.names().message(arrow.id).to_string(), kind) }
+            <p>{ page.language.arrow(&run.session, arrow) }</p>
             <dl class="facts three">{ for fields }</dl>
         </div>
     }
@@ -345,21 +345,22 @@ fn of_gone(
 
 /// A message: what it says, with the names of the paper's figure 2.
 fn of_message(
+    run: &Run,
     page: &Page<Action>,
     message: &MessageView,
     fields: &[(&'static str, String)],
-    now_us: u64,
 ) -> Html {
+    let now_us = run.scene.view.time_us;
     let mark = message_icon(message.kind, message.entries);
-    let operation_outcome = match (message.held, message.breaks_us) {
+    let due = match (message.held, message.breaks_us) {
         (true, _) => page.word(Word::Held).to_owned(),
         (_, Some(_)) => page.word(Word::WillBreak).to_owned(),
         _ => page.language.duration(message.due_us.saturating_sub(now_us)),
     };
-    let kind = page.language.message_kind(message.kind);
+    let kind = page.language.message_kind_in(run.scene.lab, message.kind);
     let times = [
         line(page.word(Word::Sent), format!("{} s", page.language.seconds(message.sent_us)), ""),
-        line(page.word(Word::Due), operation_outcome, ""),
+        line(page.word(Word::Due), due, ""),
     ];
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {

@@ -3,12 +3,16 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::registry::numbering::Listed;
 use yew::prelude::*;
 
 use crate::interventions::Action;
 use crate::run::Run;
 use crate::ui::Page;
 use crate::words::words;
+
+/// The most values of a declared setting that are all offered.
+const MAX_OFFERED: u64 = 5;
 
 /// What is in the dialog.
 pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
@@ -21,6 +25,21 @@ pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
             <ul class="switches">{ for settings }</ul>
         </>
     }
+}
+
+/// Lists the values that are offered for a setting. A declared lab offers all if they are few, and
+/// else half, once and twice the default.
+fn offered(setting: AnySetting) -> Vec<u64> {
+    let AnySetting::Declared(Listed { row, .. }) = setting else {
+        return words(setting.lab()).offered(setting).to_vec();
+    };
+    if row.bounds.high - row.bounds.low < MAX_OFFERED || !row.options.is_empty() {
+        return (row.bounds.low..=row.bounds.high).collect();
+    }
+    let around = [row.default / 2, row.default, (2 * row.default).max(1)];
+    let mut values = around.map(|value| row.bounds.clamp(value)).to_vec();
+    values.dedup();
+    values
 }
 
 fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
@@ -46,7 +65,8 @@ fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
             </button>
         }
     };
-    let others = || words(setting.lab()).offered(setting).iter().filter(|value| **value != now);
+    let offered = offered(setting);
+    let others = || offered.iter().filter(|value| **value != now);
     let buttons = |compares: bool| -> Html {
         html! { <>{ for others().map(|value| button(*value, compares)) }</> }
     };

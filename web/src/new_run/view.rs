@@ -160,7 +160,7 @@ impl Parts<'_> {
         let defaults = Action::Change(Box::new(self.new_run.defaults()));
         let cannot = self.new_run.config().is_none();
         let (class, said) = match (cannot, self.warnings.len()) {
-            (true, _) => ("wrong", page.language.heal_first().to_owned()),
+            (true, _) => ("wrong", page.language.fix_first().to_owned()),
             (false, 0) => ("effect unwise", String::new()),
             (false, count) => ("effect unwise", page.language.unwise(count)),
         };

@@ -111,7 +111,7 @@ impl Language {
 
     /// Something is wrong.
     #[must_use]
-    pub const fn heal_first(self) -> &'static str {
+    pub const fn fix_first(self) -> &'static str {
         choose!(self, "Mend what is marked first.", "Perbaiki dulu yang ditandai.")
     }
 

@@ -3,7 +3,6 @@
 use lockstep_core::analysis::causality::Counts;
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::analysis::silence::{Awaited, Hindrance, Obstacle, Silence};
-use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::sim::process::NodeId;
 
@@ -241,7 +240,7 @@ impl Language {
         let node = names.name(event.node);
         match &event.what {
             What::Sent { id, message, .. } => {
-                let (to, what) = (names.name(id.to), self.message_kind(message_kind(message)));
+                let (to, what) = (names.name(id.to), self.kind_of(message));
                 say!(self, "{node} sends to {to}: {what}.", "{node} mengirim ke {to}: {what}.")
             }
             _ => say!(self, "{node} begins to write to disk.", "{node} mulai menulis ke disk."),

@@ -25,6 +25,8 @@ pub(crate) struct Props {
     pub(crate) id: MessageId,
     pub(crate) name: MessageName,
     pub(crate) kind: MessageKind,
+    /// The name of its kind.
+    pub(crate) what: &'static str,
     pub(crate) entries: u64,
     /// Where its trail ends, as seen from it.
     pub(crate) tail: Point,
@@ -63,7 +65,7 @@ pub(crate) fn MessageMark(props: &Props) -> Html {
         event.prevent_default();
         dispatch.emit(menu.clone());
     });
-    let what = page.language.message_kind(*kind);
+    let what = props.what;
     let label = match kind {
         MessageKind::Entries => format!("+{} {what}, {}", props.entries, props.name),
         _ if props.says.is_some() => {

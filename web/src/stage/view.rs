@@ -197,6 +197,7 @@ impl Stage<'_> {
                     id={message.id}
                     name={message.name}
                     kind={message.kind}
+                    what={page.language.message_kind_in(scene.lab, message.kind)}
                     entries={message.entries}
                     {tail}
                     doomed={message.breaks_us.is_some()}

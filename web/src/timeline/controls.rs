@@ -98,14 +98,14 @@ fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
         _ => None,
     };
     if let Some(arrow) = pointed.and_then(arrow) {
-        return language.arrow(names, arrow);
+        return language.arrow(&run.session, arrow);
     }
     if let Some(event) = &timeline.selected {
         let sentence = language.event(names, event).unwrap_or_default();
         return format!("{} s: {sentence}", language.seconds(event.time_us));
     }
     if let Some(arrow) = selected.and_then(arrow) {
-        return language.arrow(names, arrow);
+        return language.arrow(&run.session, arrow);
     }
     if timeline.reading.timeline_data().is_none() && timeline.filter.messages {
         return language.timeline(TimelineWord::Dense).to_owned();

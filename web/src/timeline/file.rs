@@ -228,9 +228,9 @@ mod tests {
 
     #[test]
     fn colours_are_those_of_the_page() {
-        let timeline_data = include_str!("../../style/page.css");
+        let style_sheet = include_str!("../../style/page.css");
         for colour in [INK, QUIET, HAIRLINE, LEADER, CANDIDATE, FOLLOWER, FAULT, DOWN] {
-            assert!(timeline_data.contains(colour), "{colour}");
+            assert!(style_sheet.contains(colour), "{colour}");
         }
     }
 }

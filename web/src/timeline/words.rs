@@ -1,7 +1,7 @@
 //! What the timeline says.
 
 use lockstep_core::analysis::timeline_data::{Arrow, End};
-use lockstep_core::lab::Names;
+use lockstep_core::lab::Session;
 
 use crate::ui::kinds::Group;
 use crate::words::{Language, choose, say};
@@ -76,9 +76,9 @@ impl Language {
 
     /// A message of the timeline: which, when it was sent, and what became of it.
     #[must_use]
-    pub fn arrow(self, names: Names, arrow: &Arrow) -> String {
-        let what = self.message_kind(arrow.kind);
-        let name = names.message(arrow.id);
+    pub fn arrow(self, session: &Session, arrow: &Arrow) -> String {
+        let what = self.message_kind_in(session.config().lab(), arrow.kind);
+        let name = session.names().message(arrow.id);
         let (sent, end) = (self.seconds(arrow.sent_us), self.seconds(arrow.end_us));
         match arrow.end {
             End::Arrived => say!(

@@ -128,14 +128,14 @@ impl Measure {
 
 /// The shortest percentage that reads back as so many parts of 2³².
 fn percent(parts: u64) -> String {
-    let json_codec = |decimals: u32| {
+    let spelling = |decimals: u32| {
         let hundred = 100 * 10_u128.pow(decimals);
         let rounded = (u128::from(parts) * hundred + (1 << 31)) >> 32;
         unscaled(u64::try_from(rounded).unwrap_or(u64::MAX), decimals)
     };
     let reads_back = |text: &String| Measure::Chance.read(text) == i64::try_from(parts).ok();
-    let mut spellings = (0..PERCENT_DECIMALS).map(json_codec);
-    spellings.find(reads_back).unwrap_or_else(|| json_codec(PERCENT_DECIMALS))
+    let mut spellings = (0..PERCENT_DECIMALS).map(spelling);
+    spellings.find(reads_back).unwrap_or_else(|| spelling(PERCENT_DECIMALS))
 }
 
 impl Blank {

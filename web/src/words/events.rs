@@ -1,7 +1,6 @@
 //! What happened, in words: one sentence for each kind of event, note and choice.
 
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Choice, Event, Names, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
@@ -21,7 +20,7 @@ impl Language {
         Some(match &event.what {
             What::Started => say!(self, "{node} starts.", "{node} mulai berjalan."),
             What::Delivered { id, message, .. } => {
-                let what = self.message_kind(message_kind(message));
+                let what = self.kind_of(message);
                 let from = names.name(id.from);
                 say!(
                     self,
@@ -30,7 +29,7 @@ impl Language {
                 )
             }
             What::Lost { id, message, reason, .. } => {
-                let what = self.message_kind(message_kind(message));
+                let what = self.kind_of(message);
                 let (from, to) = (names.name(id.from), names.name(id.to));
                 let why = self.loss_reason(*reason);
                 say!(

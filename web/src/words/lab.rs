@@ -3,6 +3,7 @@
 use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Lab, Names, NodeName};
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
@@ -13,6 +14,16 @@ use crate::words::{Language, Word};
 
 /// The words of a lab, in every language. Whatever is given is of this lab.
 pub trait LabWords: Sync {
+    /// Returns the label for a name in a declared lab's table.
+    fn term(&self, _: Language, name: &'static str) -> &'static str {
+        name
+    }
+
+    /// Returns the lab's own name for a kind of message, if it has one.
+    fn message_kind(&self, _: Language, _: MessageKind) -> Option<&'static str> {
+        None
+    }
+
     /// A check: its name, and what it says of a run.
     fn check(&self, language: Language, check: Check) -> [&'static str; 2];
 

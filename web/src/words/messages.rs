@@ -1,11 +1,28 @@
 //! Names of messages, of what clients do and of what became of it.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::view::{MessageKind, OperationView, OutcomeView, RoleView};
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::view::{MessageKind, OperationView, OutcomeView, RoleView, message_kind};
+use lockstep_core::raft::message::Message;
 
-use crate::words::{Language, Word, choose};
+use crate::words::{Language, Word, choose, words};
 
 impl Language {
+    /// Returns the name that a kind of message has in a lab.
+    #[must_use]
+    pub fn message_kind_in(self, lab: Lab, kind: MessageKind) -> &'static str {
+        let own = lab.manifest().and_then(|_| words(lab).message_kind(self, kind));
+        own.unwrap_or_else(|| self.message_kind(kind))
+    }
+
+    /// Returns the name of a message's kind.
+    #[must_use]
+    pub fn kind_of(self, message: &Message<Machine>) -> &'static str {
+        let lab = if let Message::Parcel(payload) = message { payload.lab() } else { Lab::Raft };
+        self.message_kind_in(lab, message_kind(message))
+    }
+
     /// What kind a message is.
     #[must_use]
     pub const fn message_kind(self, kind: MessageKind) -> &'static str {

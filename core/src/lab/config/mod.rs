@@ -153,6 +153,22 @@ impl LabConfig {
         Ok(())
     }
 
+    /// Checks that the fields which a lab without Raft does not use have their `default` values, so
+    /// that every run has one configuration. `copy_used` copies the fields that the lab uses,
+    /// besides the network and its own part.
+    pub(crate) fn check_unused(
+        &self,
+        default: &Self,
+        copy_used: impl FnOnce(&mut Self),
+    ) -> Result<(), ConfigProblem> {
+        let Self { rules, network, transport, .. } = *self;
+        let mut plain =
+            Self { rules, network, transport, own: self.own.clone(), ..default.clone() };
+        copy_used(&mut plain);
+        let problem = ConfigProblem { field: "lab", must: Must::BelongToLab };
+        if *self == plain { Ok(()) } else { Err(problem) }
+    }
+
     fn check_field(&self, field: Field) -> Result<(), ConfigProblem> {
         let Some(value) = field.get(self) else { return Ok(()) };
         if field != Field::Clients {

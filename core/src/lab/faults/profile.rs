@@ -77,7 +77,7 @@ impl FaultProfile {
         let mut apart = rng.apart(Apart::NearBug);
         let near = demand.bug.or_else(|| {
             let bugs: Vec<AnyBug> = AnyBug::all().filter(|bug| bug.lab() == demand.lab).collect();
-            apart.once_in(8).then(|| apart.pick(&bugs))
+            (!bugs.is_empty() && apart.once_in(8)).then(|| apart.pick(&bugs))
         });
         let mut profile = Self::draw_near(rng, Demand { bug: near, ..demand });
         profile.aim.ambushes = rng.apart(Apart::Ambush).once_in(2);

@@ -119,6 +119,12 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         context.nested(output::<G>, |context| Process::disconnected(self, peer, context));
     }
 
+    fn synced(&mut self, kept: &Kept, context: &mut Context<'_>) {
+        if let Some(durable) = kept.get() {
+            context.nested(output::<G>, |context| Process::synced(self, durable, context));
+        }
+    }
+
     fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
         let Some(operation) = G::operation(ask) else { return false };
         context.nested(output::<G>, |context| Process::operate(self, operation, context))

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 pub use super::kind::MessageKind;
 use crate::lab::cluster::members::content;
-use crate::lab::machine::Machine;
+use crate::lab::machine::{Machine, Payload};
 use crate::lab::{MessageName, Names, NodeName};
 use crate::raft::log::Term;
 use crate::raft::message::{AppendResult, Message, Reply};
@@ -25,7 +25,11 @@ pub struct MessageView {
     /// Whom to.
     pub to: NodeName,
     /// What kind it is.
+    #[serde(skip)]
     pub kind: MessageKind,
+    /// The name of that kind in the message's lab.
+    #[serde(rename = "kind")]
+    pub kind_name: &'static str,
     /// How many entries it carries.
     pub entries: u64,
     /// Its term, if it carries one.
@@ -68,6 +72,15 @@ pub fn message_kind(message: &Message<Machine>) -> MessageKind {
     }
 }
 
+/// Returns the name that the kind of a message has in its lab.
+#[must_use]
+pub fn message_kind_name(message: &Message<Machine>) -> &'static str {
+    match message {
+        Message::Parcel(Payload::Declared(packet)) => packet.kind().name,
+        _ => message_kind(message).name(),
+    }
+}
+
 pub(super) fn message_view(flight: &Flight<Message<Machine>>, names: Names) -> MessageView {
     let name = names.message(flight.id);
     let entries = match &flight.message {
@@ -80,6 +93,7 @@ pub(super) fn message_view(flight: &Flight<Message<Machine>>, names: Names) -> M
         from: name.from,
         to: name.to,
         kind: message_kind(&flight.message),
+        kind_name: message_kind_name(&flight.message),
         entries,
         term: flight.message.term(),
         sent_us: flight.sent_us,

@@ -15,7 +15,9 @@ pub use super::cluster::leader::{ReadView, SessionView, SnapshotView};
 pub use super::cluster::members::{EntryContent, MembersView, Standing, members_view};
 pub use super::cluster::server::{Countdown, EntryView, PeerView, RoleView, ServerView, countdown};
 use super::cluster::situation::Situation;
-pub use super::view::messages::{MessageKind, MessageView, message_fields, message_kind};
+pub use super::view::messages::{
+    MessageKind, MessageView, message_fields, message_kind, message_kind_name,
+};
 use crate::lab::NodeName;
 use crate::lab::machine::Machine;
 use crate::raft::client::{Operated, Outcome};

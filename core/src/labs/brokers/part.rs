@@ -14,7 +14,7 @@ use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, Names};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
@@ -52,21 +52,10 @@ impl Setup for BrokerSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        // What has no meaning here is not said: every run has one configuration.
-        let plain = LabConfig {
-            rules: config.rules,
-            network: config.network,
-            transport: config.transport,
-            sync_min_us: config.sync_min_us,
-            sync_max_us: config.sync_max_us,
-            request_timeout_us: config.request_timeout_us,
-            load_us: config.load_us,
-            own: config.own.clone(),
-            ..LabConfig::of_brokers()
-        };
-        if *config != plain {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
-        }
+        config.check_unused(&self.usual(), |plain| {
+            (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
+            (plain.request_timeout_us, plain.load_us) = (config.request_timeout_us, config.load_us);
+        })?;
         own(config).check()
     }
 
@@ -88,32 +77,7 @@ impl Setup for BrokerSetup {
         matches!(ask, Ask::Broker(order) if own(config).has(order))
     }
 
-    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-        let AnySetting::Broker(setting) = setting else { return None };
-        Some(own(config).features.get(setting))
-    }
-
-    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
-        if let (AnySetting::Broker(setting), Some(brokers)) = (setting, config.brokers_mut()) {
-            brokers.features.set(setting, value);
-        }
-    }
-
-    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
-        own(config).bugs.iter().copied().map(AnyBug::Broker).collect()
-    }
-
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
-        let (AnyBug::Broker(bug), Some(brokers)) = (bug, config.brokers_mut()) else {
-            return Err(Must::BelongToLab);
-        };
-        brokers.bugs.push(bug);
-        Ok(())
-    }
-
-    fn sort_bugs(&self, config: &mut LabConfig) {
-        config.brokers_mut().into_iter().for_each(|brokers| brokers.bugs.sort_unstable());
-    }
+    settings_and_bugs!(Broker, brokers, brokers_mut);
 }
 
 impl Part for BrokerPart {

@@ -15,7 +15,7 @@ use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic};
 use crate::lab::{Lab, Names};
 use crate::labs::cache::checks::CacheCheck;
@@ -74,13 +74,7 @@ impl Setup for CacheSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        // What has no meaning is not said: every run has one configuration.
-        let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
-        let rules = config.rules;
-        let plain = LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_cache() };
-        if *config != plain {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
-        }
+        config.check_unused(&self.usual(), |_| {})?;
         own(config).check()
     }
 
@@ -106,32 +100,7 @@ impl Setup for CacheSetup {
         matches!(ask, Ask::Cache(operation) if own(config).has(*operation))
     }
 
-    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-        let AnySetting::Cache(setting) = setting else { return None };
-        Some(own(config).features.get(setting))
-    }
-
-    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
-        if let (AnySetting::Cache(setting), Some(cache)) = (setting, config.cache_mut()) {
-            cache.features.set(setting, value);
-        }
-    }
-
-    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
-        own(config).bugs.iter().copied().map(AnyBug::Cache).collect()
-    }
-
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
-        let (AnyBug::Cache(bug), Some(cache)) = (bug, config.cache_mut()) else {
-            return Err(Must::BelongToLab);
-        };
-        cache.bugs.push(bug);
-        Ok(())
-    }
-
-    fn sort_bugs(&self, config: &mut LabConfig) {
-        config.cache_mut().into_iter().for_each(|cache| cache.bugs.sort_unstable());
-    }
+    settings_and_bugs!(Cache, cache, cache_mut);
 }
 
 impl Part for CachePart {

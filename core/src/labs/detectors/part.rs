@@ -15,7 +15,7 @@ use crate::lab::machine::{Ask, Own, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, Names, Session};
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
@@ -55,20 +55,10 @@ impl Setup for DetectorsSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        // What has no meaning here is not said: every run has one configuration.
-        let plain = LabConfig {
-            rules: config.rules,
-            network: config.network,
-            transport: config.transport,
-            sync_min_us: config.sync_min_us,
-            sync_max_us: config.sync_max_us,
-            load_us: config.load_us,
-            own: config.own.clone(),
-            ..LabConfig::of_detectors()
-        };
-        if *config != plain {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
-        }
+        config.check_unused(&self.usual(), |plain| {
+            (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
+            plain.load_us = config.load_us;
+        })?;
         own(config).check()
     }
 
@@ -90,32 +80,7 @@ impl Setup for DetectorsSetup {
         matches!(ask, Ask::Detector(order) if own(config).has(*order))
     }
 
-    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-        let AnySetting::Detector(setting) = setting else { return None };
-        Some(own(config).features.get(setting))
-    }
-
-    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
-        if let (AnySetting::Detector(setting), Some(own)) = (setting, config.detectors_mut()) {
-            own.features.set(setting, value);
-        }
-    }
-
-    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
-        own(config).bugs.iter().copied().map(AnyBug::Detector).collect()
-    }
-
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
-        let (AnyBug::Detector(bug), Some(own)) = (bug, config.detectors_mut()) else {
-            return Err(Must::BelongToLab);
-        };
-        own.bugs.push(bug);
-        Ok(())
-    }
-
-    fn sort_bugs(&self, config: &mut LabConfig) {
-        config.detectors_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
-    }
+    settings_and_bugs!(Detector, detectors, detectors_mut);
 }
 
 impl Part for DetectorsPart {

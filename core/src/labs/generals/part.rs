@@ -61,14 +61,7 @@ impl Setup for GeneralsSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        // What is said of servers and clients has no meaning here, so it stays as it usually is.
-        let (network, transport, own_too) = (config.network, config.transport, config.own.clone());
-        let rules = config.rules;
-        let plain =
-            LabConfig { network, transport, rules, own: own_too, ..LabConfig::of_generals() };
-        if *config != plain {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
-        }
+        config.check_unused(&self.usual(), |_| {})?;
         own(config).check()
     }
 

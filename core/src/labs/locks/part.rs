@@ -15,7 +15,7 @@ use crate::lab::machine::{Ask, Command, LeaderTask, Machine, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, Names};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
@@ -128,32 +128,7 @@ impl Setup for LocksSetup {
         }
     }
 
-    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-        let AnySetting::Lock(setting) = setting else { return None };
-        Some(own(config).features.get(setting))
-    }
-
-    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
-        if let (AnySetting::Lock(setting), Some(locks)) = (setting, config.locks_mut()) {
-            locks.features.set(setting, value);
-        }
-    }
-
-    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
-        own(config).bugs.iter().copied().map(AnyBug::Lock).collect()
-    }
-
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
-        let (AnyBug::Lock(bug), Some(locks)) = (bug, config.locks_mut()) else {
-            return Err(Must::BelongToLab);
-        };
-        locks.bugs.push(bug);
-        Ok(())
-    }
-
-    fn sort_bugs(&self, config: &mut LabConfig) {
-        config.locks_mut().into_iter().for_each(|locks| locks.bugs.sort_unstable());
-    }
+    settings_and_bugs!(Lock, locks, locks_mut);
 }
 
 impl Part for LocksPart {

@@ -206,7 +206,7 @@ impl OwnMonitor for SystemMonitor {
             Check::Broker(check) => self.queue.verdict(check),
             Check::Detector(check) => self.detectors.verdict(check),
             Check::Shop(check) => self.shop.verdict(check),
-            Check::Raft(_) | Check::Generals(_) => Verdict::NotReached,
+            Check::Raft(_) | Check::Generals(_) | Check::Declared(_) => Verdict::NotReached,
         };
         // A home is no node: its machine answers for it.
         if let Verdict::Fails(failure)

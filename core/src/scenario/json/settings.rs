@@ -9,9 +9,8 @@ use crate::format::word::meant;
 use crate::lab::Lab;
 use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
-use crate::scenario::{Kind, Problem, Wrong};
+use crate::scenario::{Problem, Wrong};
 use crate::sim::bounds::Bounds;
-use crate::sim::time::MILLISECOND_US;
 
 /// The setting that a text names. One of another lab is known too, and refused elsewhere; what is
 /// offered is this lab's.
@@ -27,15 +26,6 @@ fn is_switch(setting: AnySetting) -> bool {
     setting.bounds() == Bounds::SWITCH && setting.options().is_empty()
 }
 
-/// A number of milliseconds, or a time that is one.
-fn milliseconds(reader: &Reader<'_>) -> Result<u64, Problem> {
-    let whole =
-        |time_us: u64| time_us.is_multiple_of(MILLISECOND_US).then_some(time_us / MILLISECOND_US);
-    let number = reader.number().ok();
-    let number = number.or_else(|| whole(reader.duration().ok()?));
-    number.ok_or_else(|| reader.not_a(Kind::Milliseconds))
-}
-
 /// What a setting is set to.
 pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Problem> {
     if is_switch(setting) {
@@ -45,7 +35,7 @@ pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Pro
     if !options.is_empty() {
         return reader.which(&options).map(|place| place as u64);
     }
-    let value = if setting.is_time() { milliseconds(reader) } else { reader.number() }?;
+    let value = if setting.is_time() { reader.milliseconds() } else { reader.number() }?;
     let Bounds { low, high } = setting.bounds();
     let out_of_bounds = || reader.problem(Wrong::OutOfBounds(Must::LieBetween(low, high)));
     if setting.bounds().contains(value) { Ok(value) } else { Err(out_of_bounds()) }

@@ -19,6 +19,7 @@ pub(super) fn overview(page: &Page<Action>) -> Html {
         <>
             <div class="overview">
                 { shelves(page) }
+                { other_labs(page) }
                 { incidents(page) }
                 { licenses::link(page.language) }
             </div>
@@ -59,6 +60,15 @@ fn card(shelf: &'static Shelf, page: &Page<Action>) -> Html {
             <ul class="topics">{ for shelf.groups().map(topic).chain([item("rules", rules)]) }</ul>
         </>
     }
+}
+
+/// Links to the labs that have no shelf.
+fn other_labs(page: &Page<Action>) -> Html {
+    let link = |group| {
+        let name = page.language.group(group);
+        item(&name, to_search(page, "topic", &name))
+    };
+    html! { <ul class="topics other-labs">{ for Group::unshelved().map(link) }</ul> }
 }
 
 fn incidents(page: &Page<Action>) -> Html {

@@ -2,6 +2,7 @@
 //! their place in `ALL`: **never reordered, new ones come last.**
 
 use crate::sim::bounds::Bounds;
+use crate::sim::planted::planted_bugs;
 
 /// Something that can be set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -40,22 +41,10 @@ impl Setting {
     }
 }
 
-/// A rule that can be broken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Bug {
-    /// Whoever has the plan attacks, whatever was confirmed.
-    AttackUnconfirmed,
-}
-
-impl Bug {
-    /// Every bug, in the order of its number.
-    pub const ALL: [Self; 1] = [Self::AttackUnconfirmed];
-
-    /// Its name in a scenario file.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::AttackUnconfirmed => "attack_unconfirmed",
-        }
+planted_bugs! {
+    /// A rule that can be broken.
+    pub enum Bug {
+        /// Whoever has the plan attacks, whatever was confirmed.
+        AttackUnconfirmed = "attack_unconfirmed",
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::sim::bounds::Bounds;
-use crate::sim::planted::{Plantable, Planted};
+use crate::sim::planted::{Planted, planted_bugs};
 
 /// The detectors that the ring can go by; at first none but the keeper's own grace.
 const RING_BY: [Option<Detector>; 4] =
@@ -88,71 +88,31 @@ impl Features {
     }
 }
 
-/// A rule that can be broken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Bug {
-    /// A shop sells though nothing is left.
-    LimitIgnored,
-    /// A shop gives each attempt of an order a number of its own.
-    NumberPerAttempt,
-    /// The till puts the message as soon as it knows the price, before the sale.
-    SentFirst,
-    /// The post loses its list of orders when it restarts.
-    PostForgets,
-    /// The till takes the price of the last order, and does not ask the cache.
-    OldPrice,
-    /// An order ends before its message is stored.
-    SendNotAwaited,
-    /// The store never moves a line away from a silent home.
-    HomeNeverMoves,
-    /// A shop answers "sold out" while one piece is left.
-    LastPieceRefused,
-    /// A shop's till does not run errands after the shop has restarted.
-    TillNotRestarted,
-    /// The store forgets in a crash which brokers it removed because of reports.
-    RemovalsForgotten,
-    /// The store moves a line before the leases that its old home granted have expired.
-    HomeMovesEarly,
-}
-
-impl Bug {
-    /// Every one, in the order of its number.
-    pub const ALL: [Self; 11] = [
-        Self::LimitIgnored,
-        Self::NumberPerAttempt,
-        Self::SentFirst,
-        Self::PostForgets,
-        Self::OldPrice,
-        Self::SendNotAwaited,
-        Self::HomeNeverMoves,
-        Self::LastPieceRefused,
-        Self::TillNotRestarted,
-        Self::RemovalsForgotten,
-        Self::HomeMovesEarly,
-    ];
-
-    /// Its name in scenario files and results.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::LimitIgnored => "limit_ignored",
-            Self::NumberPerAttempt => "number_per_attempt",
-            Self::SentFirst => "sent_first",
-            Self::PostForgets => "post_forgets",
-            Self::OldPrice => "old_price",
-            Self::SendNotAwaited => "send_not_awaited",
-            Self::HomeNeverMoves => "home_never_moves",
-            Self::LastPieceRefused => "last_piece_refused",
-            Self::TillNotRestarted => "till_not_restarted",
-            Self::RemovalsForgotten => "removals_forgotten",
-            Self::HomeMovesEarly => "home_moves_early",
-        }
-    }
-}
-
-impl Plantable for Bug {
-    fn number(self) -> u8 {
-        self as u8
+planted_bugs! {
+    /// A rule that can be broken.
+    pub enum Bug {
+        /// A shop sells though nothing is left.
+        LimitIgnored = "limit_ignored",
+        /// A shop gives each attempt of an order a number of its own.
+        NumberPerAttempt = "number_per_attempt",
+        /// The till puts the message as soon as it knows the price, before the sale.
+        SentFirst = "sent_first",
+        /// The post loses its list of orders when it restarts.
+        PostForgets = "post_forgets",
+        /// The till takes the price of the last order, and does not ask the cache.
+        OldPrice = "old_price",
+        /// An order ends before its message is stored.
+        SendNotAwaited = "send_not_awaited",
+        /// The store never moves a line away from a silent home.
+        HomeNeverMoves = "home_never_moves",
+        /// A shop answers "sold out" while one piece is left.
+        LastPieceRefused = "last_piece_refused",
+        /// A shop's till does not run errands after the shop has restarted.
+        TillNotRestarted = "till_not_restarted",
+        /// The store forgets in a crash which brokers it removed because of reports.
+        RemovalsForgotten = "removals_forgotten",
+        /// The store moves a line before the leases that its old home granted have expired.
+        HomeMovesEarly = "home_moves_early",
     }
 }
 

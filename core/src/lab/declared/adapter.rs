@@ -1,0 +1,147 @@
+//! Adapts a [`Protocol`] to the framework's traits. This code is compiled once per declared lab.
+
+use std::marker::PhantomData;
+
+use super::config::own;
+use super::monitor::Monitor;
+use super::{Answers, Checker, ObservedNode, Packet, Protocol, TraceEvent, Value};
+use crate::check::{Check, LaneState};
+use crate::lab::about::Field;
+use crate::lab::machine::{Ask, Own, Party, Payload, ProtocolAdapter};
+use crate::lab::metrics::{Meter, Metric, Record, Run};
+use crate::lab::monitor::OwnMonitor;
+use crate::lab::parts::Part;
+use crate::lab::query::NOBODY;
+use crate::lab::{Lab, LabConfig, LabView, Names};
+use crate::raft::participant::Timer;
+use crate::registry::messages::OwnMessageView;
+use crate::sim::process::{NodeId, TimerKind};
+
+/// The runtime part of the lab whose protocol is `P`.
+#[derive(Debug)]
+pub struct Adapter<P>(PhantomData<fn() -> P>);
+
+impl<P: Protocol> Adapter<P> {
+    /// The only value.
+    pub const NEW: Self = Self(PhantomData);
+
+    /// The shared timer for each of the protocol's, padded to a fixed length.
+    const TIMERS: [Timer; Timer::PLAIN] = {
+        let roles = P::MANIFEST.timers;
+        assert!(roles.len() == P::Timer::ALL.len(), "the manifest lists every timer");
+        let mut timers = [Timer::Load; Timer::PLAIN];
+        let mut index = 0;
+        while index < roles.len() {
+            timers[index] = roles[index].timer();
+            index += 1;
+        }
+        timers
+    };
+}
+
+impl<P: Protocol> ProtocolAdapter for P {
+    const TIMERS: &'static [Timer] = Adapter::<P>::TIMERS.split_at(P::Timer::ALL.len()).0;
+    const FIRST: u16 = P::MANIFEST.lab.first();
+
+    fn parcel(message: P::Message) -> Payload {
+        Payload::Declared(Packet::new::<P>(message))
+    }
+
+    fn message(payload: Payload) -> Option<P::Message> {
+        if let Payload::Declared(packet) = payload { packet.take::<P>() } else { None }
+    }
+
+    fn own_note(note: P::Note) -> Own {
+        let (name, fields) = P::trace_event(note);
+        Own::Declared(Box::new(TraceEvent { lab: P::MANIFEST.lab, name, fields }))
+    }
+
+    fn operation(ask: Ask) -> Option<P::Operation> {
+        let Ask::Declared(request) = ask else { return None };
+        <P as Protocol>::operation(request.kind.into(), &request.arguments)
+    }
+
+    fn feature(&self, setting: u16) -> Option<u64> {
+        self.setting(setting)
+    }
+
+    fn lane(&self, _: u8) -> LaneState {
+        self.state().look.lane_state()
+    }
+}
+
+fn message<P: Protocol>(payload: &Payload) -> Option<&P::Message> {
+    if let Payload::Declared(packet) = payload { packet.get::<P>() } else { None }
+}
+
+impl<P: Protocol> Part for Adapter<P> {
+    fn lab(&self) -> Lab {
+        P::MANIFEST.lab
+    }
+
+    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+        let (names, own) = (config.names(), own(config));
+        let party = |(id, _)| {
+            let mut node = P::new(id, names, own);
+            for (setting, value) in P::MANIFEST.all_settings().zip(&own.settings) {
+                node.set(setting.number() - P::FIRST, *value);
+            }
+            own.bugs.iter().for_each(|bug| node.plant(bug.number() - P::FIRST, true));
+            Party::Own(Box::new(node))
+        };
+        names.nodes().map(party).collect()
+    }
+
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+        Some(Box::new(Monitor::<P>::new(P::Checker::new(config.names(), own(config)))))
+    }
+
+    fn meter(&self) -> Option<Box<dyn Meter>> {
+        Some(Box::new(Self::NEW))
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        P::MANIFEST.all_checks().collect()
+    }
+
+    fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+        let topic = P::MANIFEST.queries.iter().find(|topic| topic.word == word)?;
+        let name = about.first()?.parse().ok()?;
+        let node = view.declared_nodes().iter().find(|node| node.name == name)?;
+        if word == "state" {
+            return node.up.then(|| node.state.name.to_owned());
+        }
+        // The view has names in place of node numbers.
+        let text = node.fields.get(word)?.text(Names::default());
+        let names_node = matches!(topic.answers, Answers::Server | Answers::Client);
+        text.or_else(|| names_node.then(|| NOBODY.to_owned()))
+    }
+
+    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+        Some(OwnMessageView::Fields(P::message_fields(message::<P>(payload)?).named(names)))
+    }
+
+    fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {
+        message::<P>(payload).map(P::message_fields).unwrap_or_default().texts(names)
+    }
+}
+
+impl<P: Protocol> Meter for Adapter<P> {
+    fn metrics(&self) -> Vec<&'static Metric> {
+        P::MANIFEST.gauges.iter().map(|(metric, _)| metric).collect()
+    }
+
+    fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
+        for (id, node) in (0..).map(NodeId).zip(run.world.nodes()) {
+            let fields = ObservedNode::<P>::new(id, node).process().fields();
+            for (metric, field) in P::MANIFEST.gauges {
+                match fields.get(field) {
+                    Some(Value::Number(number)) => record.set(metric, id.index(), *number),
+                    Some(Value::Flag(flag)) => record.set(metric, id.index(), u64::from(*flag)),
+                    Some(Value::Nothing) => record.set(metric, id.index(), 0),
+                    _ => {}
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The two arguments of a [checker](super::Checker): the run that it sees, and its report.
+
+use std::marker::PhantomData;
+
+use super::timing::{Timing, is_at_rest};
+use super::{Manifest, Protocol};
+use crate::check::findings::Findings;
+use crate::check::{Assumption, Check, Now};
+use crate::lab::Node;
+use crate::sim::process::NodeId;
+use crate::sim::world::{self, World};
+
+/// A run after a step.
+#[derive(Debug)]
+pub struct Observed<'a, P> {
+    pub(super) world: &'a World<Node>,
+    pub(super) timing: Timing,
+    pub(super) protocol: PhantomData<P>,
+}
+
+/// A node after a step.
+#[derive(Debug)]
+pub struct ObservedNode<'a, P> {
+    /// The node's number.
+    pub id: NodeId,
+    /// Whether the node is up. A paused node is up.
+    pub up: bool,
+    node: &'a world::Node<Node>,
+    protocol: PhantomData<P>,
+}
+
+impl<'a, P: Protocol> ObservedNode<'a, P> {
+    pub(super) const fn new(id: NodeId, node: &'a world::Node<Node>) -> Self {
+        Self { id, up: node.up, node, protocol: PhantomData }
+    }
+
+    /// Returns the process. For a node that is down, this is the process that it would recover.
+    #[must_use]
+    pub fn process(&self) -> &'a P {
+        self.node.process.own().expect("all nodes of a declared lab have one type")
+    }
+
+    /// Returns the state that has reached the node's disk, if any has.
+    #[must_use]
+    pub fn disk(&self) -> Option<&'a P::Durable> {
+        self.node.disk.synced().party()?.get()
+    }
+}
+
+impl<'a, P: Protocol> Observed<'a, P> {
+    /// Returns one node.
+    #[must_use]
+    pub fn node(&self, id: NodeId) -> ObservedNode<'a, P> {
+        ObservedNode::new(id, self.world.node(id))
+    }
+
+    /// Lists all nodes: the servers, then the clients.
+    pub fn nodes(&self) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
+        self.world.nodes().iter().zip(0..).map(|(node, id)| ObservedNode::new(NodeId(id), node))
+    }
+
+    /// Returns the true time, in microseconds.
+    #[must_use]
+    pub const fn now_us(&self) -> u64 {
+        self.world.now_us()
+    }
+
+    /// Returns the longest message delay that the network's settings have allowed so far.
+    #[must_use]
+    pub const fn max_delay_us(&self) -> u64 {
+        self.timing.max_delay_us
+    }
+
+    /// Returns the longest that a message can wait for its sender's disk. A write can queue behind
+    /// one other.
+    #[must_use]
+    pub const fn max_write_us(&self) -> u64 {
+        2 * self.world.surroundings().sync_max_us
+    }
+
+    /// Returns the first broken assumption of the synchronous model, if any: a message was lost,
+    /// duplicated or delayed by hand, a link was cut, a node was paused, or a clock or timer was
+    /// tampered with. Crashes and restarts do not count.
+    #[must_use]
+    pub const fn asynchrony(&self) -> Option<Assumption> {
+        self.timing.asynchrony
+    }
+
+    /// Returns [`Assumption::DisksDestroyed`] if any disk has been destroyed.
+    #[must_use]
+    pub fn disk_loss(&self) -> Option<Assumption> {
+        let is_lost = self.world.nodes().iter().any(|node| node.disk.destroyed() > 0);
+        is_lost.then_some(Assumption::DisksDestroyed)
+    }
+}
+
+/// The record of a run's verdicts, apart from the failures.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Progress {
+    /// The checks that have been reached, one bit each.
+    pub(super) reached: u64,
+    /// Whether a liveness check is waiting for its bound to pass.
+    pub(super) is_settling: bool,
+}
+
+/// The place where a checker reports. A check is a variant of the lab's enum of checks; methods
+/// panic for an index that the manifest does not have.
+#[derive(Debug)]
+pub struct Report<'a> {
+    pub(super) manifest: &'static Manifest,
+    pub(super) world: &'a World<Node>,
+    pub(super) fault_free_since_us: Option<u64>,
+    pub(super) findings: &'a mut Findings<Check>,
+    pub(super) progress: &'a mut Progress,
+}
+
+impl Report<'_> {
+    /// Reports that `nodes` violate a check.
+    pub fn fail(&mut self, check: impl Into<usize>, nodes: Vec<NodeId>) {
+        self.fail_unless(None, check, nodes);
+    }
+
+    /// Reports that `nodes` violate a check. If an assumption is `broken`, the check does not fail:
+    /// its verdict names the assumption instead.
+    pub fn fail_unless(
+        &mut self,
+        broken: Option<Assumption>,
+        check: impl Into<usize>,
+        nodes: Vec<NodeId>,
+    ) {
+        let (check, now) = (self.check(check), Now::from(self.world));
+        self.findings.fail_unless(broken, check, nodes, (None, None), now);
+    }
+
+    /// Reports that a liveness or coverage check has been met.
+    pub fn reach(&mut self, check: impl Into<usize>) {
+        self.progress.reached |= 1 << check.into();
+    }
+
+    /// Tells whether a liveness check is due: the run has been fault-free for `bound_us`, or it is
+    /// fault-free and nothing is left to happen. A random run goes on until then.
+    ///
+    /// A run is fault-free while no link is cut or lossy, no message is held, no node is paused and
+    /// no clock drifts. Nodes may be down. Every intervention and request restarts the period.
+    pub fn is_due(&mut self, bound_us: u64) -> bool {
+        let Some(since_us) = self.fault_free_since_us else { return false };
+        let is_due = self.world.now_us() >= since_us + bound_us || is_at_rest(self.world);
+        self.progress.is_settling |= !is_due;
+        is_due
+    }
+
+    fn check(&self, check: impl Into<usize>) -> Check {
+        self.manifest.all_checks().nth(check.into()).expect("the manifest lists the check")
+    }
+}

@@ -1,0 +1,181 @@
+//! The configuration of a declared lab: one number for each row of its manifest.
+
+use super::{Manifest, Number};
+use crate::format::{ConfigProblem, Must};
+use crate::lab::machine::Ask;
+use crate::lab::parts::Setup;
+use crate::lab::query::Topic;
+use crate::lab::{Lab, LabConfig, Names};
+use crate::registry::OwnConfig;
+use crate::registry::facts::Fact;
+use crate::registry::numbered::{AnyBug, AnySetting};
+use crate::sim::bounds::Bounds;
+use crate::sim::time::MILLISECOND_US;
+
+/// The part of a run's configuration that a declared lab adds.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Config {
+    /// The lab.
+    pub lab: Lab,
+    /// The value of each parameter.
+    pub parameters: Vec<u64>,
+    /// The initial value of each setting.
+    pub settings: Vec<u64>,
+    /// The bugs that are planted from the start, sorted.
+    pub bugs: Vec<AnyBug>,
+}
+
+impl Config {
+    /// Returns the value of a parameter.
+    #[must_use]
+    pub fn parameter(&self, parameter: impl Into<usize>) -> u64 {
+        self.parameters[parameter.into()]
+    }
+
+    /// Returns the value of a parameter that is a time, in microseconds.
+    #[must_use]
+    pub fn parameter_us(&self, parameter: impl Into<usize>) -> u64 {
+        self.parameter(parameter) * MILLISECOND_US
+    }
+
+    /// Lists the facts that a link stores for parameters that differ from `default`.
+    pub(crate) fn facts(&self, default: &Self) -> Vec<Fact> {
+        let pairs = (0..).zip(self.parameters.iter().zip(&default.parameters));
+        let changed = pairs.filter(|(_, (value, default))| value != default);
+        changed.map(|(index, (value, _))| Fact::Parameter(index, *value)).collect()
+    }
+
+    /// Applies a link's fact. Returns `false` if the lab has no such parameter.
+    pub(crate) fn set_fact(&mut self, fact: &Fact) -> bool {
+        let Fact::Parameter(index, value) = *fact else { return false };
+        self.parameters.get_mut(usize::from(index)).map(|slot| *slot = value).is_some()
+    }
+}
+
+impl LabConfig {
+    /// Returns the declared lab's part, if the lab is a declared one.
+    #[must_use]
+    pub const fn declared(&self) -> Option<&Config> {
+        if let OwnConfig::Declared(config) = &self.own { Some(config) } else { None }
+    }
+
+    /// Returns the declared lab's part for editing, if the lab is a declared one.
+    pub const fn declared_mut(&mut self) -> Option<&mut Config> {
+        if let OwnConfig::Declared(config) = &mut self.own { Some(config) } else { None }
+    }
+}
+
+pub(super) fn own(config: &LabConfig) -> &Config {
+    config.declared().expect("the lab is a declared one")
+}
+
+fn within(field: &'static str, value: u64, bounds: Bounds) -> Result<(), ConfigProblem> {
+    let problem = ConfigProblem { field, must: Must::LieBetween(bounds.low, bounds.high) };
+    if bounds.contains(value) { Ok(()) } else { Err(problem) }
+}
+
+impl Number {
+    /// Checks that `value` is within the bounds.
+    pub(super) fn check(&self, value: u64) -> Result<(), ConfigProblem> {
+        let Bounds { low, high } = self.bounds;
+        within(self.name, value, self.bounds).map_err(|problem| {
+            let must = Must::LastBetween(low * MILLISECOND_US, high * MILLISECOND_US);
+            if self.is_time { ConfigProblem { must, ..problem } } else { problem }
+        })
+    }
+}
+
+impl Manifest {
+    fn index_of(&self, setting: AnySetting) -> Option<usize> {
+        self.all_settings().position(|own| own == setting)
+    }
+}
+
+impl Setup for Manifest {
+    fn lab(&self) -> Lab {
+        self.lab
+    }
+
+    fn manifest(&self) -> Option<&Manifest> {
+        Some(self)
+    }
+
+    fn usual(&self) -> LabConfig {
+        let defaults = |rows: &[Number]| rows.iter().map(|row| row.default).collect();
+        let (parameters, settings) = (defaults(self.parameters), defaults(self.settings));
+        let own = Config { lab: self.lab, parameters, settings, bugs: Vec::new() };
+        let mut config = LabConfig { own: OwnConfig::Declared(own), ..LabConfig::default() };
+        (config.servers, config.clients) = (self.servers.default, self.clients.default);
+        config.network.delay_min_us = self.delay_us.low;
+        config.network.delay_max_us = self.delay_us.high;
+        config
+    }
+
+    fn names(&self, config: &LabConfig) -> Names {
+        Names { servers: config.servers, clients: config.clients, ..Names::default() }
+    }
+
+    fn topics(&self) -> Vec<&'static Topic> {
+        self.queries.iter().collect()
+    }
+
+    fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
+        within("servers", config.servers.into(), self.servers.bounds())?;
+        within("clients", config.clients.into(), self.clients.bounds())?;
+        config.check_unused(&self.usual(), |plain| {
+            (plain.servers, plain.clients) = (config.servers, config.clients);
+            if self.has_disks {
+                (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
+            }
+        })?;
+        let own = own(config);
+        if own.parameters.len() != self.parameters.len()
+            || own.settings.len() != self.settings.len()
+            || own.bugs.iter().any(|bug| bug.lab() != self.lab)
+        {
+            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+        }
+        for (row, value) in self.parameters.iter().zip(&own.parameters) {
+            row.check(*value)?;
+        }
+        for (row, value) in self.settings.iter().zip(&own.settings) {
+            within("features", *value, row.bounds)?;
+        }
+        if !own.bugs.is_sorted_by(|one, other| one < other) {
+            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+        }
+        Ok(())
+    }
+
+    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
+        let Ask::Declared(request) = ask else { return false };
+        let Some(row) = request.row().filter(|_| request.lab() == self.lab) else { return false };
+        let mut pairs = row.arguments.iter().zip(&request.arguments);
+        row.arguments.len() == request.arguments.len()
+            && pairs.all(|(row, value)| row.bounds.contains(*value))
+    }
+
+    fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
+        own(config).settings.get(self.index_of(setting)?).copied()
+    }
+
+    fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
+        if let (Some(index), Some(own)) = (self.index_of(setting), config.declared_mut()) {
+            own.settings[index] = setting.bounds().clamp(value);
+        }
+    }
+
+    fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
+        own(config).bugs.clone()
+    }
+
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+        let own = config.declared_mut().filter(|_| bug.lab() == self.lab);
+        own.ok_or(Must::BelongToLab)?.bugs.push(bug);
+        Ok(())
+    }
+
+    fn sort_bugs(&self, config: &mut LabConfig) {
+        config.declared_mut().into_iter().for_each(|own| own.bugs.sort_unstable());
+    }
+}

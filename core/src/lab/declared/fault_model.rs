@@ -1,0 +1,162 @@
+//! Fault injection and shrinking for a declared lab.
+//!
+//! Every declared lab gets all faults that its manifest gives a meaning to. Where a fault breaks an
+//! assumption of a check, the checker reports that assumption. One run in three has only crashes
+//! and restarts, so that checks which assume a reliable network are exercised too.
+
+use super::config::own;
+use super::{Config, Manifest, Number, Request};
+use crate::lab::Choice;
+use crate::lab::faults::{
+    Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
+    network_of,
+};
+use crate::lab::machine::Ask;
+use crate::lab::parts::Setup;
+use crate::sim::bounds::Bounds;
+use crate::sim::process::NodeId;
+use crate::sim::time::MILLISECOND_US;
+
+/// A change of a setting.
+const SET: Fault = Fault::Own(0);
+/// A crash of a client. [`Fault::Crash`] is aimed at servers.
+const CRASH_CLIENT: Fault = Fault::Own(1);
+
+/// The faults that break bounds on delays and clocks, or lose or duplicate messages.
+const ASYNCHRONY: [Fault; 12] = [
+    Fault::Pause,
+    Fault::Cut,
+    Fault::Partition,
+    Fault::Clog,
+    Fault::Storm,
+    Fault::Lose,
+    Fault::Duplicate,
+    Fault::Delay,
+    Fault::Deliver,
+    Fault::Fire,
+    Fault::Drift,
+    Fault::Jump,
+];
+
+/// Draws a value for each row. Times are spread over all orders of magnitude.
+fn draw_values(rows: &[Number], rng: &mut Rng) -> Vec<u64> {
+    let draw = |&Number { random: Bounds { low, high }, is_time, .. }| {
+        if is_time && low > 0 { rng.scale(low, high) } else { rng.between(low, high) }
+    };
+    rows.iter().map(draw).collect()
+}
+
+impl Manifest {
+    /// Returns the longest that a fault lasts: long enough for the protocol's timeouts to expire.
+    fn longest_fault_us(&self, config: &Config) -> u64 {
+        let parameters = self.parameters.iter().zip(&config.parameters);
+        let values = parameters.chain(self.settings.iter().zip(&config.settings));
+        let times_ms = values.filter(|(row, _)| row.is_time).map(|(_, value)| *value);
+        (4 * times_ms.max().unwrap_or(0) * MILLISECOND_US).max(10 * self.delay_us.high)
+    }
+}
+
+impl FaultModel for Manifest {
+    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+        let mut config = self.usual();
+        let only_crashes = rng.once_in(3);
+        if !only_crashes {
+            let often = Often { times: 2, loss: 500 };
+            config.network = network_of(rng, Bounds::new(1, self.delay_us.high), often);
+        }
+        config.servers = rng.small(self.servers.min, self.servers.max);
+        config.clients = rng.small(self.clients.min, self.clients.max);
+        let has_clients = config.clients > 0;
+        let own = config.declared_mut()?;
+        own.parameters = draw_values(self.parameters, rng);
+        own.settings = draw_values(self.settings, rng);
+        let longest_us = self.longest_fault_us(own);
+        let faults = [
+            (Fault::Crash, true),
+            (Fault::PowerFailure, true),
+            (CRASH_CLIENT, has_clients),
+            (Fault::CrashUnsynced, self.has_disks),
+            (Fault::DestroyDisk, self.has_disks && demand.wild),
+            (SET, !self.settings.is_empty()),
+        ];
+        let mut weights = [0; Fault::MAX];
+        for (fault, applies) in faults.into_iter().chain(ASYNCHRONY.map(|it| (it, !only_crashes))) {
+            weights[fault.place()] = if applies && rng.once_in(2) { rng.scale(1, 64) } else { 0 };
+        }
+        if !self.requests.is_empty() {
+            weights[Fault::Operate.place()] = rng.scale(8, 64);
+        }
+        let settable = self.all_settings().zip(self.settings);
+        Some(FaultProfile {
+            config,
+            weights,
+            gap: rng.scale(1, self.fault_steps.high / 4 + 1),
+            steps: rng.between(self.fault_steps.low, self.fault_steps.high),
+            fault_free: rng.once_in(2),
+            lasts_us: Bounds::new(MILLISECOND_US, longest_us),
+            drift_ppm: rng.scale(1_000, 1_000_000),
+            settable: Vec::new(),
+            own_settable: settable.map(|(setting, row)| (setting, row.random)).collect(),
+            slowest_us: longest_us,
+            loses: true,
+            rests_us: longest_us,
+            leaves_dead: false,
+            only_reads: false,
+            aim: Aim::default(),
+        })
+    }
+
+    /// Picks any server, to stay down through the fault-free period.
+    fn dispensable(&self, nemesis: &mut Nemesis, _: &LabRun) -> Option<NodeId> {
+        let last = nemesis.profile.config.servers - 1;
+        Some(NodeId(nemesis.rng.small(0, last)))
+    }
+
+    fn inject(&self, nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
+        if Fault::Own(fault) == SET {
+            return nemesis.set_own(run);
+        }
+        let (first, last) = (nemesis.profile.config.servers, nemesis.nodes() - 1);
+        if first <= last {
+            let client = NodeId(nemesis.rng.small(first, last));
+            nemesis.crash_for_a_while(run, client);
+        }
+    }
+
+    fn family(&self, fault: u8) -> Option<Family> {
+        (Fault::Own(fault) == CRASH_CLIENT).then_some(Family::Crashes)
+    }
+
+    /// Makes a random request of a client, or of a server if there are no clients.
+    fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {
+        let Some(last) = self.requests.len().checked_sub(1) else { return true };
+        let (names, rng) = (nemesis.profile.config.names(), &mut nemesis.rng);
+        let first = if names.clients == 0 { 0 } else { names.servers };
+        let node = NodeId(rng.small(first, names.count() - 1));
+        let kind = rng.small(0, u8::try_from(last).unwrap_or(u8::MAX));
+        let arguments = draw_values(self.requests[usize::from(kind)].arguments, rng);
+        let operation = Ask::Declared(Request { lab: self.lab as u8, kind, arguments });
+        nemesis.act(run, Choice::Operate { node, operation });
+        true
+    }
+
+    /// Tries fewer nodes, and the default of each parameter and setting.
+    fn shrink(&self, shrinker: &mut Shrinker) {
+        while shrinker.try_with(|config| config.clients = config.clients.saturating_sub(1)) {}
+        while shrinker.try_with(|config| config.servers -= 1) {}
+        let default = self.usual();
+        let mut try_own = |change: &dyn Fn(&mut Config)| {
+            shrinker.try_with(|config| config.declared_mut().into_iter().for_each(change))
+        };
+        for (index, value) in own(&default).settings.iter().enumerate() {
+            try_own(&|config| config.settings[index] = *value);
+        }
+        for (index, value) in own(&default).parameters.iter().enumerate() {
+            try_own(&|config| config.parameters[index] = *value);
+        }
+    }
+
+    fn branches(&self) -> &'static [&'static str] {
+        &["copy_arrived", "lost:chance", "lost:choice", "lost:cut", "lost:down"]
+    }
+}

@@ -1,0 +1,91 @@
+//! Reads and writes a declared lab's part of scenario files, by the names in its manifest.
+
+use serde_json::{Map, Value};
+
+use super::config::own;
+use super::{Manifest, Number, Request};
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::format::{Kind, Must, Problem, Wrong};
+use crate::lab::json_codec::{Field, JsonCodec, read_disk};
+use crate::lab::machine::{Ask, Own};
+use crate::lab::{LabConfig, Names};
+use crate::sim::bounds::Bounds;
+use crate::sim::time::MILLISECOND_US;
+
+impl Number {
+    fn is_switch(&self) -> bool {
+        self.options.is_empty() && !self.is_time && self.bounds == Bounds::new(0, 1)
+    }
+
+    /// Reads a value, and refuses one that is out of bounds.
+    fn read(&self, reader: &Reader<'_>) -> Result<u64, Problem> {
+        let value = match self.options {
+            [] if self.is_time => reader.milliseconds()?,
+            [] if self.is_switch() => reader.boolean()?.into(),
+            [] => reader.number()?,
+            options => reader.which(options)? as u64,
+        };
+        self.check(value).map_err(|problem| reader.problem(Wrong::OutOfBounds(problem.must)))?;
+        Ok(value)
+    }
+
+    fn write(&self, value: u64) -> Value {
+        match usize::try_from(value).ok().and_then(|index| self.options.get(index)) {
+            Some(name) => (*name).into(),
+            None if self.is_time => duration(value * MILLISECOND_US).into(),
+            None if self.is_switch() => (value == 1).into(),
+            None => value.into(),
+        }
+    }
+}
+
+impl JsonCodec for Manifest {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+        fields.read("servers", &mut config.servers, Reader::few)?;
+        fields.read("clients", &mut config.clients, Reader::few)?;
+        if self.has_disks {
+            read_disk(fields, config)?;
+        }
+        let values = config.declared_mut().into_iter().flat_map(|own| &mut own.parameters);
+        let mut pairs = self.parameters.iter().zip(values);
+        pairs.try_for_each(|(row, value)| fields.read(row.name, value, |field| row.read(field)))
+    }
+
+    fn write(&self, config: &LabConfig, _: &LabConfig, object: &mut Map<String, Value>) {
+        for (row, value) in self.parameters.iter().zip(&own(config).parameters) {
+            if *value != row.default {
+                object.insert(row.name.to_owned(), row.write(*value));
+            }
+        }
+    }
+
+    /// Reads `"write": { "value": 7 }`. An argument that is left out has its default.
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
+        if self.requests.is_empty() {
+            return Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)));
+        }
+        let names: Vec<&'static str> = self.requests.iter().map(|row| row.name).collect();
+        let (name, given) = fields.only(&names, Kind::Choice)?;
+        let (kind, row) =
+            (0..).zip(self.requests).find(|(_, row)| row.name == name).expect("listed");
+        let given = given.fields()?;
+        let argument =
+            |row: &Number| given.get(row.name).map_or(Ok(row.default), |field| row.read(&field));
+        let arguments = row.arguments.iter().map(argument).collect::<Result<_, _>>()?;
+        given.finish()?;
+        Ok(Ask::Declared(Request { lab: self.lab as u8, kind, arguments }))
+    }
+
+    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+        let Ask::Declared(request) = ask else { return Map::new() };
+        let Some(row) = request.row() else { return Map::new() };
+        let pairs = row.arguments.iter().zip(&request.arguments);
+        let arguments = pairs.map(|(row, value)| (row.name.to_owned(), row.write(*value)));
+        Map::from_iter([(row.name.to_owned(), Value::Object(arguments.collect()))])
+    }
+
+    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
+        if let Own::Declared(event) = note { event.fields.texts(names) } else { Vec::new() }
+    }
+}

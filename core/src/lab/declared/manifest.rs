@@ -1,0 +1,288 @@
+//! The table in which a lab declares its names, bounds and looks.
+//!
+//! Links identify parameters, settings, bugs, checks and requests by their index, and omit default
+//! values. So once a lab is released, **rows are only appended and defaults never change.**
+//!
+//! A manifest holds no function pointer: the page would load the protocol together with it.
+
+use super::looks::{Label, Shape, Tone};
+use crate::check::{Check, Kind};
+use crate::lab::Lab;
+use crate::lab::metrics::Metric;
+use crate::lab::query::Topic;
+use crate::raft::participant::Timer;
+use crate::registry::numbered::{AnyBug, AnySetting};
+use crate::registry::numbering::Listed;
+use crate::sim::bounds::Bounds;
+use crate::sim::time::MILLISECOND_US;
+
+/// Everything that is known of a lab without running it.
+#[derive(Debug)]
+pub struct Manifest {
+    /// The lab.
+    pub lab: Lab,
+    /// The number of servers, 1 to 9. They are named `n1`, `n2`, …
+    pub servers: Count,
+    /// The number of clients, 0 to 4. They are named `c1`, `c2`, … and numbered after the servers.
+    pub clients: Count,
+    /// Whether nodes write to disk.
+    pub has_disks: bool,
+    /// The default range of message delays, in microseconds.
+    pub delay_us: Bounds,
+    /// Numbers that are fixed for a run: the fields of a scenario file's `config`.
+    pub parameters: &'static [Number],
+    /// Numbers that can also change during a run: the fields of `config.features`.
+    pub settings: &'static [Number],
+    /// The bugs that can be planted.
+    pub bugs: &'static [Named],
+    /// The checks.
+    pub checks: &'static [Property],
+    /// The requests that a user can make of a client, or of a server if there are no clients.
+    pub requests: &'static [RequestKind],
+    /// The protocol's timers, in the order of its `Timer` enum. No two have the same role.
+    pub timers: &'static [TimerRole],
+    /// The kinds of messages. No two have the same shape.
+    pub messages: &'static [Label<Shape>],
+    /// The states of nodes. No two have the same tone.
+    pub states: &'static [Label<Tone>],
+    /// The queries about a node. The field of the same name answers each; `state` is the state.
+    pub queries: &'static [Topic],
+    /// The metrics of each node, each with the name of the field that it samples.
+    pub gauges: &'static [(Metric, &'static str)],
+    /// The names of the lab's stories.
+    pub stories: Stories,
+    /// The number of steps during which a random run injects faults.
+    pub fault_steps: Bounds,
+}
+
+impl Manifest {
+    /// Returns the table of a lab with three servers and nothing else.
+    #[must_use]
+    pub const fn of(lab: Lab) -> Self {
+        Self {
+            lab,
+            servers: Count::exactly(3),
+            clients: Count::exactly(0),
+            has_disks: false,
+            delay_us: Bounds::new(5 * MILLISECOND_US, 15 * MILLISECOND_US),
+            parameters: &[],
+            settings: &[],
+            bugs: &[],
+            checks: &[],
+            requests: &[],
+            timers: &[],
+            messages: &[],
+            states: &[],
+            queries: &[],
+            gauges: &[],
+            stories: Stories { questions: &[], bugs: &[] },
+            fault_steps: Bounds::new(50, 500),
+        }
+    }
+
+    /// Lists the lab's checks as members of the registry.
+    pub fn all_checks(&self) -> impl Iterator<Item = Check> + use<> {
+        Listed::all(self.lab, self.checks).map(Check::Declared)
+    }
+
+    /// Lists the lab's bugs as members of the registry.
+    pub fn all_bugs(&self) -> impl Iterator<Item = AnyBug> + use<> {
+        Listed::all(self.lab, self.bugs).map(AnyBug::Declared)
+    }
+
+    /// Lists the lab's settings as members of the registry.
+    pub fn all_settings(&self) -> impl Iterator<Item = AnySetting> + use<> {
+        Listed::all(self.lab, self.settings).map(AnySetting::Declared)
+    }
+}
+
+/// The number of nodes of one kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Count {
+    /// The default.
+    pub default: u8,
+    /// The smallest that a user can choose.
+    pub min: u8,
+    /// The largest that a user can choose.
+    pub max: u8,
+}
+
+impl Count {
+    /// Creates a count that a user can choose from `min` to `max`.
+    #[must_use]
+    pub const fn new(default: u8, min: u8, max: u8) -> Self {
+        Self { default, min, max }
+    }
+
+    /// Creates a fixed count.
+    #[must_use]
+    pub const fn exactly(count: u8) -> Self {
+        Self::new(count, count, count)
+    }
+
+    /// Returns the range that a user can choose from.
+    #[must_use]
+    pub const fn bounds(self) -> Bounds {
+        Bounds::new(self.min as u64, self.max as u64)
+    }
+}
+
+/// A row that has only a name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Named {
+    /// The name in scenario files and results.
+    pub name: &'static str,
+}
+
+impl Named {
+    /// Creates a row.
+    #[must_use]
+    pub const fn new(name: &'static str) -> Self {
+        Self { name }
+    }
+}
+
+/// A check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Property {
+    /// The name in scenario files and results.
+    pub name: &'static str,
+    /// When the property must hold.
+    pub kind: Kind,
+}
+
+impl Property {
+    /// Creates a safety property: it must hold after every step.
+    #[must_use]
+    pub const fn always(name: &'static str) -> Self {
+        Self { name, kind: Kind::Always }
+    }
+
+    /// Creates a liveness property: it must hold within a bound once faults stop.
+    #[must_use]
+    pub const fn within(name: &'static str) -> Self {
+        Self { name, kind: Kind::Within }
+    }
+
+    /// Creates a coverage property: it shows that something has happened, and never fails.
+    #[must_use]
+    pub const fn sometimes(name: &'static str) -> Self {
+        Self { name, kind: Kind::Sometimes }
+    }
+}
+
+/// A parameter, a setting, or an argument of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Number {
+    /// The name in scenario files.
+    pub name: &'static str,
+    /// The default value.
+    pub default: u64,
+    /// The values that a user can choose.
+    pub bounds: Bounds,
+    /// The values that random runs draw from.
+    pub random: Bounds,
+    /// Whether the value is a time, in milliseconds.
+    pub is_time: bool,
+    /// The names of the values from 0 up, if they have names.
+    pub options: &'static [&'static str],
+}
+
+impl Number {
+    /// Creates a whole number from `min` to `max`.
+    #[must_use]
+    pub const fn new(name: &'static str, default: u64, min: u64, max: u64) -> Self {
+        let bounds = Bounds::new(min, max);
+        Self { name, default, bounds, random: bounds, is_time: false, options: &[] }
+    }
+
+    /// Creates a time, in milliseconds.
+    #[must_use]
+    pub const fn time_ms(name: &'static str, default: u64, min: u64, max: u64) -> Self {
+        Self { is_time: true, ..Self::new(name, default, min, max) }
+    }
+
+    /// Creates a switch: 0 is off and 1 is on.
+    #[must_use]
+    pub const fn switch(name: &'static str, default: bool) -> Self {
+        Self::new(name, default as u64, 0, 1)
+    }
+
+    /// Creates a choice between named options. The first is the default.
+    #[must_use]
+    pub const fn one_of(name: &'static str, options: &'static [&'static str]) -> Self {
+        Self { options, ..Self::new(name, 0, 0, options.len() as u64 - 1) }
+    }
+
+    /// Narrows the range that random runs draw from.
+    #[must_use]
+    pub const fn random(self, min: u64, max: u64) -> Self {
+        Self { random: Bounds::new(min, max), ..self }
+    }
+}
+
+/// A kind of request that a user can make.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RequestKind {
+    /// The name in scenario files.
+    pub name: &'static str,
+    /// The arguments.
+    pub arguments: &'static [Number],
+}
+
+/// The purpose of a timer. Scenario files and the page name a timer by its role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimerRole {
+    /// Starts an election.
+    Election,
+    /// Sends heartbeats.
+    Heartbeat,
+    /// Gives up waiting for a reply.
+    RequestTimeout,
+    /// Tries again.
+    Retry,
+    /// Ends a piece of work or a pause.
+    Work,
+    /// Renews a lease.
+    Renewal,
+    /// Sends unacknowledged messages again.
+    Retransmission,
+    /// Notices that a peer has been silent for too long.
+    Silence,
+    /// Probes a peer.
+    Probe,
+}
+
+impl TimerRole {
+    /// Returns the shared timer that has this role.
+    pub(super) const fn timer(self) -> Timer {
+        match self {
+            Self::Election => Timer::Election,
+            Self::Heartbeat => Timer::Heartbeat,
+            Self::RequestTimeout => Timer::RequestTimeout,
+            Self::Retry => Timer::Retry,
+            Self::Work => Timer::Work,
+            Self::Renewal => Timer::Renewal,
+            Self::Retransmission => Timer::Retransmission,
+            Self::Silence => Timer::Silence,
+            Self::Probe => Timer::Probe,
+        }
+    }
+}
+
+/// The names of a lab's stories. Each is a file in the lab's `stories` folder.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stories {
+    /// The stories that explain the protocol. The lab opens with the first.
+    pub questions: &'static [&'static str],
+    /// One story for each planted bug, in the order of the bugs.
+    pub bugs: &'static [&'static str],
+}
+
+impl Stories {
+    /// Returns the number of stories.
+    #[must_use]
+    pub const fn count(self) -> usize {
+        self.questions.len() + self.bugs.len()
+    }
+}

@@ -1,0 +1,96 @@
+//! Declared labs: a lab as one table and two traits.
+//!
+//! A lab lists its settings, bugs, checks, messages and states in a [`Manifest`], which is plain
+//! data. Its configuration, scenario files, links, fault injection and shrinking follow from that
+//! table, through code that all declared labs share. The lab's node implements [`Protocol`], and
+//! its checks implement [`Checker`]. `docs/adding-a-lab.md` is the guide.
+//!
+//! Only [`Adapter`] is generic over the protocol. In the page it lies in the lab's own chunk, while
+//! the manifest is loaded with the lazy UI.
+
+mod adapter;
+mod checking;
+mod config;
+mod erased;
+mod fault_model;
+mod fields;
+mod json_codec;
+mod looks;
+mod macros;
+mod manifest;
+mod monitor;
+mod timing;
+
+pub use adapter::Adapter;
+pub use checking::{Observed, ObservedNode, Report};
+pub use config::Config;
+pub use erased::{NodeView, Packet, Request, TraceEvent};
+pub use fields::{Fields, Value};
+pub use looks::{Label, Shape, Tone};
+#[cfg_attr(
+    not(feature = "example-lab"),
+    allow(unused_imports, reason = "there may be no lab")
+)]
+pub(crate) use macros::{declare, stories};
+pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+
+pub use super::metrics::Metric;
+pub use super::query::{Answers, Subject, Topic};
+pub use super::{Lab, Names};
+pub use crate::check::Assumption;
+
+use crate::sim::process::{NodeId, Process};
+
+/// The node of a declared lab: how it is created, and how it and its messages are shown.
+pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
+    /// The lab's table.
+    const MANIFEST: &'static Manifest;
+
+    /// The lab's checks.
+    type Checker: Checker<Self>;
+
+    /// Creates node `id`. The framework then calls [`Process::set`] for each setting, and
+    /// [`Process::plant`] for each planted bug.
+    fn new(id: NodeId, names: Names, config: &Config) -> Self;
+
+    /// Returns the node's state: a row of [`Manifest::states`].
+    fn state(&self) -> &'static Label<Tone>;
+
+    /// Returns the node's visible variables. Pictures, results, queries and gauges read them.
+    fn fields(&self) -> Fields;
+
+    /// Returns the current value of a setting, numbered as in [`Process::set`].
+    fn setting(&self, _setting: u16) -> Option<u64> {
+        None
+    }
+
+    /// Returns the kind of a message: a row of [`Manifest::messages`].
+    fn message_kind(message: &Self::Message) -> &'static Label<Shape>;
+
+    /// Returns the contents of a message.
+    fn message_fields(_message: &Self::Message) -> Fields {
+        Fields::new()
+    }
+
+    /// Returns the name and the contents of a trace event.
+    fn trace_event(note: Self::Note) -> (&'static str, Fields);
+
+    /// Converts a user's request to an operation. `kind` is an index into [`Manifest::requests`],
+    /// and the arguments are within their bounds.
+    fn operation(_kind: usize, _arguments: &[u64]) -> Option<Self::Operation> {
+        None
+    }
+}
+
+/// The checks of a declared lab. A checker observes the nodes from outside and keeps its own
+/// record, which is copied into keyframes.
+pub trait Checker<P: Protocol>: Clone + 'static {
+    /// Creates the checker for a new run.
+    fn new(names: Names, config: &Config) -> Self;
+
+    /// Called just before node `to` handles a message.
+    fn before_delivery(&mut self, _from: NodeId, _to: NodeId, _message: &P::Message) {}
+
+    /// Called at the start of the run and after every step.
+    fn observe(&mut self, world: &Observed<'_, P>, report: &mut Report<'_>);
+}

@@ -1,0 +1,81 @@
+//! Tracks whether a run keeps the timing assumptions that checks commonly need.
+
+use crate::check::{Assumption, MAX_DRIFT_PPM};
+use crate::lab::{Choice, Node};
+use crate::raft::participant::Timer;
+use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::random::Probability;
+use crate::sim::world::World;
+
+/// The number of message delays that a reordered message can take.
+const REORDERED_DELAYS: u64 = 5;
+
+/// The timing of a run so far.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Timing {
+    /// The first fault, other than a crash or a restart, that has broken synchrony.
+    pub(super) asynchrony: Option<Assumption>,
+    /// The start of the current fault-free period. `None` while a fault lasts.
+    pub(super) fault_free_since_us: Option<u64>,
+    /// The longest that any link has delayed messages, by its settings.
+    pub(super) max_delay_us: u64,
+}
+
+impl Timing {
+    /// Records an intervention that is about to be made.
+    pub(super) fn foresee(&mut self, choice: &Choice) {
+        let broken = match choice {
+            Choice::Pause(_) | Choice::Cut { .. } | Choice::Partition(_) => Assumption::NodesFailed,
+            Choice::Lose(_) | Choice::Duplicate(_) | Choice::Deliver(_) => {
+                Assumption::LinksDisorderly
+            }
+            Choice::Delay { .. } | Choice::Hold(_) => Assumption::NetworkSlow,
+            Choice::Fire { .. } | Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
+                Assumption::ClocksStray
+            }
+            _ => return,
+        };
+        self.asynchrony.get_or_insert(broken);
+    }
+
+    /// Surveys the world at the start of the run, and after each intervention.
+    pub(super) fn survey(&mut self, world: &World<Node>) {
+        let ids = || (0..).map(NodeId).take(world.nodes().len());
+        let pairs = || ids().flat_map(|from| ids().map(move |to| (from, to)));
+        let links = || pairs().map(|(from, to)| world.link(from, to));
+        let delay_us = links().map(|link| longest_delay_us(&link.settings)).max().unwrap_or(0);
+        self.max_delay_us = self.max_delay_us.max(delay_us);
+        let is_lossy = links().any(|link| link.settings.loss != Probability::NEVER);
+        let has_copies = world.surroundings().transport == Transport::Datagrams
+            && links().any(|link| link.settings.duplicate != Probability::NEVER);
+        if is_lossy || has_copies {
+            self.asynchrony.get_or_insert(Assumption::LinksDisorderly);
+        }
+        let is_fault_free = !is_lossy
+            && links().all(|link| link.up)
+            && world.flights().all(|flight| flight.held_us.is_none())
+            && world.nodes().iter().all(|node| !node.paused && !node.clock.drifts(MAX_DRIFT_PPM));
+        // The period starts once everything that the faults may have delayed has happened.
+        let arrivals = world.flights().map(|flight| flight.due_us);
+        let pending = arrivals.chain(expiries_us(world));
+        let since_us = pending.fold(world.now_us().max(world.connections_settle_us()), u64::max);
+        self.fault_free_since_us = is_fault_free.then_some(since_us);
+    }
+}
+
+/// Tells whether no message, write or timer is pending.
+pub(super) fn is_at_rest(world: &World<Node>) -> bool {
+    world.is_idle() && expiries_us(world).next().is_none()
+}
+
+/// Lists the times at which the running timers expire.
+fn expiries_us(world: &World<Node>) -> impl Iterator<Item = u64> {
+    let timers = &Timer::ALL[..Timer::PLAIN];
+    let of_node = move |id| timers.iter().filter_map(move |timer| world.timer(id, *timer));
+    (0..).map(NodeId).take(world.nodes().len()).flat_map(of_node).map(|slot| slot.due_us)
+}
+
+const fn longest_delay_us(link: &LinkSettings) -> u64 {
+    link.delay_max_us * if link.reorder.parts() == 0 { 1 } else { REORDERED_DELAYS }
+}

@@ -1,0 +1,114 @@
+//! The bar in which a user composes a request to a node of a declared lab.
+
+use lockstep_core::lab::declared::{Manifest, Number, Request, RequestKind};
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::interventions::{Deed, Tool, asking, numbers, selected_node};
+use crate::labs::declared::form::blank;
+use crate::labs::declared::manifest;
+use crate::labs::{Action, Shown};
+use crate::run::{Reason, Run};
+use crate::ui::Page;
+use crate::words::{Word, choose, words};
+
+/// A request as far as it has been typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RequestForm {
+    lab: Lab,
+    node: NodeId,
+    kind: u8,
+    pub(super) arguments: Vec<String>,
+}
+
+impl RequestForm {
+    /// Creates a request with the default arguments.
+    fn new(lab: Lab, node: NodeId, kind: u8) -> Self {
+        let form = Self { lab, node, kind, arguments: Vec::new() };
+        let defaults = form.row().arguments.iter().map(|argument| argument.default.to_string());
+        Self { arguments: defaults.collect(), ..form }
+    }
+
+    fn row(&self) -> &'static RequestKind {
+        &manifest(self.lab).requests[usize::from(self.kind)]
+    }
+
+    pub(super) fn into_tool(self) -> Tool {
+        Tool::of_lab(self.node, self)
+    }
+
+    /// Returns the intervention, or `None` while an argument is invalid.
+    pub(super) fn choice(&self) -> Option<Choice> {
+        let pairs = self.row().arguments.iter().zip(&self.arguments);
+        let values = pairs.map(|(row, text)| blank(row).read(text).ok().map(i64::unsigned_abs));
+        let arguments = values.collect::<Option<_>>()?;
+        let request = Request { lab: self.lab as u8, kind: self.kind, arguments };
+        Some(Choice::Operate { node: self.node, operation: Ask::Declared(request) })
+    }
+}
+
+/// Lists the nodes that take requests: the clients, or the servers if there are no clients.
+fn receivers(names: Names) -> impl Iterator<Item = NodeId> {
+    (if names.clients == 0 { 0 } else { names.servers }..names.count()).map(NodeId)
+}
+
+/// Opens the bar for the selected node, or else for the first receiver that is up.
+pub(super) fn begin(run: &Run, manifest: &Manifest) -> Result<Deed, Reason> {
+    if manifest.requests.is_empty() {
+        return Err(Reason::NoClients);
+    }
+    let (names, nodes) = (run.session.names(), run.scene.view.declared_nodes());
+    let is_up = |node: &NodeId| nodes[node.index()].up;
+    let selected = selected_node(run).ok().filter(|node| receivers(names).any(|it| it == *node));
+    let node = selected.or_else(|| receivers(names).find(is_up)).filter(is_up);
+    Ok(Deed::Ask(RequestForm::new(manifest.lab, node.ok_or(Reason::IsDown)?, 0).into_tool()))
+}
+
+/// Draws the bar.
+pub(super) fn bar(shown: &Shown<'_>, page: &Page<Action>, form: &RequestForm) -> Html {
+    let (language, names, lab) = (page.language, shown.run.session.names(), form.lab);
+    let nodes = receivers(names).map(|node| (node.0, names.name(node).to_string()));
+    let kinds = manifest(lab).requests.iter().map(|row| words(lab).term(language, row.name));
+    let kinds = (0..).zip(kinds.map(str::to_owned));
+    let set_node = changed(page, form, |form, node| form.node = NodeId(node));
+    let set_kind =
+        changed(page, form, |form, kind| *form = RequestForm::new(form.lab, form.node, kind));
+    let pairs = || form.row().arguments.iter().zip(&form.arguments);
+    let argument = |(index, (row, text)): (usize, (&Number, &String))| {
+        let set = changed(page, form, move |form, text| form.arguments[index] = text);
+        let (blank, (low, high)) = (blank(row), blank(row).bounds());
+        let bounds = language.bounds(blank.measure(), low, high);
+        html! {
+            <label key={row.name} class="labelled">
+                <span>{ format!("{} ({bounds})", words(lab).term(language, row.name)) }</span>
+                { numbers::number(language, blank, text, blank.read(text).err(), None, set) }
+            </label>
+        }
+    };
+    let fields = html! {
+        <>
+            { asking::choice("Node", form.node.0, nodes, set_node) }
+            { asking::choice(page.word(Word::Operation), form.kind, kinds, set_kind) }
+            <span class="pair numbers">{ for pairs().enumerate().map(argument) }</span>
+        </>
+    };
+    let fault =
+        choose!(language, "Enter a number in the range.", "Masukkan angka dalam rentangnya.");
+    asking::bar(&page.of(Action::Interventions), fields, form.choice().is_none().then_some(fault))
+}
+
+/// Returns a callback that applies `set` to a copy of the form.
+fn changed<T: 'static>(
+    page: &Page<Action>,
+    form: &RequestForm,
+    set: impl Fn(&mut RequestForm, T) + 'static,
+) -> Callback<T> {
+    let (dispatch, form) = (page.dispatch.clone(), form.clone());
+    Callback::from(move |value| {
+        let mut form = form.clone();
+        set(&mut form, value);
+        dispatch.emit(Action::Request(form));
+    })
+}

@@ -1,0 +1,146 @@
+//! Tests of the default page, with the example lab, and of every declared lab's dictionary.
+
+use std::collections::BTreeSet;
+
+use lockstep_core::lab::declared::{Fields, Number};
+use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::machine::Own as LabNote;
+use lockstep_core::lab::{Lab, Note, What};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::run::Goal;
+
+use crate::app::features::interventions::deed;
+use crate::app::model::Model;
+use crate::app::update::tests::{open_file, page, seek};
+use crate::interventions::{Command, Deed, Tool};
+use crate::labs::declared::{RequestForm, cards, manifest};
+use crate::labs::register::dictionary;
+use crate::labs::{self, Request, first_story};
+use crate::new_run::NewRun;
+use crate::run::{Reason, Selection};
+use crate::words::Language;
+
+const CLIENT: NodeId = NodeId(3);
+
+/// Opens the example's first story: n3 crashes at 50 ms, and c1 writes 7 at 100 ms.
+fn at(time_us: u64) -> Model {
+    let mut model = page();
+    open_file(&mut model, first_story(Lab::Example).json());
+    seek(&mut model, time_us);
+    model
+}
+
+#[test]
+fn the_headline_and_the_cards_show_states_and_fields() {
+    let model = at(165_000);
+    let view = &model.run.scene.view;
+    let (subject, states) = labs::page(Lab::Example).head(Language::Indonesian, view);
+    assert_eq!(subject, "Penulisan dengan kuorum");
+    assert_eq!(states, "melayani: n1, n2 · mati: n3 · menulis: c1");
+    let fields = |node: usize| cards::fields(&model.shown(), &view.declared_nodes()[node]);
+    assert_eq!(fields(0), [("stores", "7".to_owned()), ("version", "1".to_owned())]);
+    assert_eq!(fields(3), [("version", "1".to_owned()), ("acks", "—".to_owned())]);
+}
+
+#[test]
+fn messages_and_events_have_the_labs_own_words() {
+    let model = at(165_000);
+    let kind = model.run.scene.view.messages[0].kind;
+    assert_eq!(Language::Indonesian.message_kind_in(Lab::Example, kind), "tersimpan");
+    let mut run = first_story(Lab::Example).scenario();
+    let (names, choices) = (run.config.names(), std::mem::take(&mut run.choices));
+    let mut run = run.config.begin(1, true);
+    while run.step(&choices, Goal::Steps(100)).is_some() {}
+    let events = run.world.take_events();
+    let said: Vec<_> = events.iter().filter_map(|it| Language::English.event(names, it)).collect();
+    for sentence in ["n1 receives from c1: store.", "c1: write finished (value 7)."] {
+        assert!(said.iter().any(|one| one == sentence), "{sentence} in {said:?}");
+    }
+}
+
+#[test]
+fn a_request_is_sent_only_with_valid_arguments() {
+    let model = at(10_000);
+    let Ok(Deed::Ask(mut tool)) = deed(&model, Command::Operate) else { panic!("no bar opens") };
+    let mut form = tool.own::<RequestForm>().expect("the bar is for a request").clone();
+    let sent = labs::page(Lab::Example).confirm(&model.run, &mut tool);
+    let [Request::Make(choice)] = &sent[..] else { panic!("{sent:?}") };
+    assert_eq!((choice.nodes(), tool), (vec![CLIENT], Tool::None));
+    assert!(model.run.session.config().allows(choice));
+    for wrong in ["", "x", "0", "100"] {
+        form.arguments[0] = wrong.to_owned();
+        assert_eq!(form.choice(), None, "{wrong}");
+    }
+}
+
+#[test]
+fn only_a_running_timer_can_be_fired() {
+    let mut model = at(120_000);
+    model.run.selection = Some(Selection::Node(NodeId(0)));
+    assert_eq!(deed(&model, Command::TimeOut), Err(Reason::NoTimer));
+    model.run.selection = Some(Selection::Node(CLIENT));
+    let Ok(Deed::Make(choice)) = deed(&model, Command::TimeOut) else { panic!("no timer fires") };
+    assert_eq!(choice.nodes(), [CLIENT]);
+}
+
+#[test]
+fn a_configuration_comes_back_from_its_form_and_a_wrong_number_starts_nothing() {
+    for lab in Lab::manifests().map(|manifest| manifest.lab) {
+        for seed in 0..20 {
+            let mut config = draw(seed, Demand { lab, ..Demand::default() }).trial.config;
+            config.network = lockstep_core::lab::LabConfig::usual(lab).network;
+            let mut new_run = NewRun::of(&config);
+            assert_eq!(new_run.config(), Some(config), "{lab:?}, seed {seed}");
+            new_run.change_own(|typed: &mut Vec<String>| typed[0] = "10".to_owned());
+            assert_eq!(new_run.config(), None);
+        }
+    }
+}
+
+/// Collects the names of the fields and trace events that some random runs show.
+fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
+    let mut names = BTreeSet::new();
+    let of = |fields: &Fields| fields.iter().map(|(name, _)| name).collect::<Vec<_>>();
+    for seed in 0..50 {
+        let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+        let mut run = trial.config.begin(seed, true);
+        while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
+        for event in run.world.take_events() {
+            if let What::Noted(Note::Own(LabNote::Declared(event))) = event.what {
+                names.extend(of(&event.fields).into_iter().chain([event.name]));
+            }
+        }
+        let view = lockstep_core::lab::Session::open(&trial.config, seed, Vec::new()).view(0);
+        names.extend(view.declared_nodes().iter().flat_map(|node| of(&node.fields)));
+    }
+    names
+}
+
+#[test]
+fn every_name_of_a_declared_lab_has_words_in_both_languages() {
+    for lab in Lab::manifests().map(|manifest| manifest.lab) {
+        let (table, dictionary) = (manifest(lab), dictionary(lab));
+        let numbers = || table.parameters.iter().chain(table.settings);
+        let arguments = || table.requests.iter().flat_map(|request| request.arguments);
+        let mut labelled = names_in_runs(lab);
+        labelled.extend(table.messages.iter().map(|label| label.name));
+        labelled.extend(table.states.iter().map(|label| label.name));
+        labelled.extend(table.requests.iter().map(|request| request.name));
+        labelled.extend(arguments().map(|argument| argument.name));
+        labelled.extend(numbers().flat_map(|number: &Number| number.options));
+        let explained = numbers().map(|number| number.name);
+        let explained = explained.chain(table.bugs.iter().map(|bug| bug.name));
+        let explained = explained.chain(table.checks.iter().map(|check| check.name));
+        let needs = labelled.into_iter().map(|name| (name, 1)).chain(explained.map(|it| (it, 2)));
+        let needs = needs.chain(table.stories.questions.iter().map(|name| (*name, 3)));
+        let is_missing = |(name, texts): &(&str, usize)| {
+            let entry = dictionary.entries.iter().find(|entry| entry.name == *name);
+            entry.is_none_or(|entry| entry.texts[..*texts].as_flattened().contains(&""))
+        };
+        let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();
+        assert_eq!(missing, [""; 0], "these lack a label, `about` or `guide` in {lab:?}");
+        let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        assert!(stories.all(|story| Language::English.story(story) != story.name()));
+    }
+}

@@ -1,0 +1,163 @@
+//! Builds a declared lab's labels and sentences from its dictionary.
+
+use lockstep_core::check::Check;
+use lockstep_core::lab::declared::Number;
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::query::{NOBODY, NOTHING};
+use lockstep_core::lab::view::MessageKind;
+use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::bounds::Bounds;
+use lockstep_core::sim::time::MILLISECOND_US;
+
+use crate::labs::declared::{Dictionary, manifest};
+use crate::words::queries::Asked;
+use crate::words::{LabWords, Language, choose, say};
+
+/// The words, the form and the quiz of a declared lab. They are loaded with the lazy UI.
+#[derive(Debug)]
+pub struct DeclaredUi {
+    /// The lab.
+    pub lab: Lab,
+    /// Its words.
+    pub dictionary: Dictionary,
+}
+
+impl DeclaredUi {
+    /// Returns the label and the explanation of a name.
+    pub(super) fn explained(&self, language: Language, name: &'static str) -> [&'static str; 2] {
+        let [label, about, _] = self.dictionary.texts(language, name);
+        [label, about]
+    }
+
+    /// Translates a name that may come from a user's query.
+    fn translated<'a>(&self, language: Language, name: &'a str) -> &'a str {
+        self.dictionary.find(language, name).map_or(name, |[label, ..]| label)
+    }
+
+    /// Formats the value of a parameter or setting.
+    fn value(&self, language: Language, row: &Number, value: u64) -> String {
+        match usize::try_from(value).ok().and_then(|index| row.options.get(index)) {
+            Some(option) => self.term(language, option).to_owned(),
+            None if row.is_time => language.duration(value * MILLISECOND_US),
+            None if row.bounds != Bounds::SWITCH => value.to_string(),
+            None if value == 0 => choose!(language, "off", "mati").to_owned(),
+            None => choose!(language, "on", "hidup").to_owned(),
+        }
+    }
+}
+
+/// Translates the values that every lab's fields can have.
+pub(super) fn plain_value(language: Language, value: &str) -> &str {
+    match value {
+        "yes" => choose!(language, "yes", "ya"),
+        "no" => choose!(language, "no", "tidak"),
+        NOTHING | NOBODY => choose!(language, "none", "tidak ada"),
+        _ => value,
+    }
+}
+
+impl LabWords for DeclaredUi {
+    fn term(&self, language: Language, name: &'static str) -> &'static str {
+        self.dictionary.texts(language, name)[0]
+    }
+
+    fn message_kind(&self, language: Language, kind: MessageKind) -> Option<&'static str> {
+        let label = manifest(self.lab).messages.iter().find(|label| label.look.kind() == kind)?;
+        Some(self.term(language, label.name))
+    }
+
+    fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
+        self.explained(language, check.name())
+    }
+
+    /// A bug's story takes the bug's words where it has none of its own.
+    fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
+        let bug = if let Story::Declared(story) = story { story.bug() } else { None };
+        let of_bug = || {
+            let [label, about] = self.explained(language, manifest(self.lab).bugs.get(bug?)?.name);
+            Some([label, label, about])
+        };
+        let own = self.dictionary.find(language, story.name());
+        own.or_else(of_bug).unwrap_or([story.name(), story.name(), ""])
+    }
+
+    fn query(&self, asked: &Asked<'_>) -> [String; 2] {
+        let Asked { language, word, about: [node, ..], answer } = *asked;
+        let answer = self.translated(language, plain_value(language, answer));
+        if word == "state" {
+            return [
+                say!(language, "What state is {node} in?", "Apa status {node}?"),
+                say!(language, "{node}'s state: {answer}", "status {node}: {answer}"),
+            ];
+        }
+        let field = self.translated(language, word);
+        [
+            say!(language, "What is {node}'s “{field}”?", "Apa “{field}” pada {node}?"),
+            say!(language, "{node}'s “{field}”: {answer}", "“{field}” pada {node}: {answer}"),
+        ]
+    }
+
+    fn bug(&self, language: Language, bug: AnyBug) -> [&'static str; 2] {
+        self.explained(language, bug.name())
+    }
+
+    fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
+        self.explained(language, setting.name())
+    }
+
+    fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
+        let AnySetting::Declared(setting) = setting else { return value.to_string() };
+        self.value(language, setting.row, value)
+    }
+
+    fn is_choice(&self, setting: AnySetting) -> bool {
+        !setting.options().is_empty()
+    }
+
+    /// A gauge takes the label of the field that it samples.
+    fn metric(&self, language: Language, name: &str) -> &'static str {
+        let gauge = manifest(self.lab).gauges.iter().find(|(metric, _)| metric.name == name);
+        gauge.map_or("", |(_, field)| self.term(language, field))
+    }
+
+    fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {
+        let Own::Declared(event) = note else { return String::new() };
+        let field = |(name, value): (_, String)| {
+            format!("{} {}", self.term(language, name), plain_value(language, &value))
+        };
+        let fields: Vec<String> = event.fields.texts(names).into_iter().map(field).collect();
+        let label = self.term(language, event.name);
+        if fields.is_empty() {
+            format!("{node}: {label}.")
+        } else {
+            format!("{node}: {label} ({}).", fields.join(", "))
+        }
+    }
+
+    fn hint(&self, language: Language) -> &'static str {
+        choose!(
+            language,
+            "Select a node or a message to inspect it, or to inject a fault.",
+            "Pilih node atau pesan untuk memeriksanya, atau untuk menyuntikkan gangguan.",
+        )
+    }
+
+    fn lists_history(&self) -> bool {
+        false
+    }
+
+    fn quiz(&self, language: Language) -> &'static str {
+        choose!(
+            language,
+            "These nodes have a bug. Inject faults until a check fails, then say which bug it is.",
+            "Node-node ini punya bug. Suntikkan gangguan sampai ada uji yang gagal, lalu sebutkan \
+             bug-nya.",
+        )
+    }
+
+    fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
+        vec![(language.lab_subject(self.lab), manifest(self.lab).all_bugs().collect())]
+    }
+}
