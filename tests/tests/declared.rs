@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use lockstep_core::check::Check;
 use lockstep_core::lab::declared::{Manifest, Subject};
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Note, Session, What};
 use lockstep_core::scenario::gallery::Story;
@@ -28,6 +30,20 @@ fn looks_timers_and_blocks_are_distinct() {
         assert!(are_distinct(messages.iter().map(|it| it.look)), "{lab:?}: a shape twice");
         assert!(are_distinct(states.iter().map(|it| it.look)), "{lab:?}: a tone twice");
         assert!(are_distinct(timers.iter()), "{lab:?}: a timer role twice");
+    }
+}
+
+#[test]
+fn no_bug_setting_or_check_has_the_name_of_one_in_another_lab() {
+    for names in [
+        AnyBug::all().map(AnyBug::name).collect::<Vec<_>>(),
+        AnySetting::all().map(AnySetting::name).collect(),
+        Check::all().map(Check::name).collect(),
+        Story::ALL.map(Story::name).into(),
+    ] {
+        let mut seen = BTreeSet::new();
+        let taken: Vec<_> = names.into_iter().filter(|name| !seen.insert(*name)).collect();
+        assert_eq!(taken, [""; 0], "these names are taken");
     }
 }
 
@@ -152,8 +168,10 @@ fn a_liveness_check_waits_for_the_end_of_faults() {
         let verdict = &session.checks()[1].verdict;
         verdict.assumption().map_or(verdict.name(), |assumption| assumption.name())
     };
-    let (bug, cut) =
-        (r#""bugs": ["write_not_retried"]"#, r#", {"at": "11ms", "partition": [["c1"]]}"#);
+    let (bug, cut) = (
+        r#""bugs": ["write_not_retried"]"#,
+        r#", {"at": "11ms", "partition": [["c1"], ["n1", "n2", "n3"]]}"#,
+    );
     let healed = format!(r#"{cut}, {{"at": "1s", "heal": "all"}}"#);
     assert_eq!(verdict("", cut), "not reached");
     assert_eq!(verdict("", &healed), "holds");

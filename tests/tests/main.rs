@@ -41,6 +41,7 @@ mod paper_5_4;
 mod published;
 mod queries;
 mod queue_cases;
+mod readme;
 mod refusals;
 mod released_runs;
 mod repaired_links;

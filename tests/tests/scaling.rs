@@ -12,7 +12,12 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use serde_json::json;
 
+/// Returns a lab's scenario of `tests/scaling`. A declared lab needs none: its first story serves.
 fn benchmark(lab: Lab) -> Scenario {
+    if lab.manifest().is_some() {
+        let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
+        return story.expect("every lab has a story").scenario();
+    }
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scaling/{}.json", lab.name()));
     let text = std::fs::read_to_string(file).expect("each lab has a scenario in tests/scaling");
     Scenario::from_json(&text).expect("it is a scenario file")

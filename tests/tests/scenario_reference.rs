@@ -2,6 +2,7 @@
 //! open, and it names everything that a file can name.
 
 use lockstep_core::check::Check;
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::raft::participant::Timer;
@@ -29,9 +30,11 @@ fn every_example_is_a_scenario() {
 
 #[test]
 fn every_name_is_in_the_reference() {
-    let names = AnyBug::all().map(AnyBug::name);
-    let names = names.chain(AnySetting::all().map(AnySetting::name));
-    let names = names.chain(Check::all().map(Check::name));
+    let bugs = AnyBug::all().map(|bug| (bug.lab(), bug.name()));
+    let settings = AnySetting::all().map(|setting| (setting.lab(), setting.name()));
+    let checks = Check::all().map(|check| (check.lab(), check.name()));
+    let released = bugs.chain(settings).chain(checks).filter(|(lab, _)| *lab != Lab::Example);
+    let names = released.map(|(_, name)| name);
     let names = names.chain(Pattern::ALL.map(Pattern::name));
     let names = names.chain(Timer::ALL[..Timer::PLAIN].iter().map(|timer| timer.name()));
     let names = names.chain(Expected::ALL.map(Expected::name));

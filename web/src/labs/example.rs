@@ -28,10 +28,11 @@ pub const WORDS: Dictionary = Dictionary {
             "The servers that must acknowledge a write. With all, one crash blocks every write.",
             "Server yang harus mengonfirmasi. Jika semua, satu crash menghambat tiap penulisan.",
         ),
-        entry("ack_before_sync", "Acknowledging before the sync", "Konfirmasi sebelum sync").about(
-            "A server that crashes forgets a write that it has acknowledged.",
-            "Server yang crash melupakan penulisan yang sudah dikonfirmasinya.",
-        ),
+        entry("write_acked_early", "Acknowledging before the sync", "Konfirmasi sebelum sync")
+            .about(
+                "A server that crashes forgets a write that it has acknowledged.",
+                "Server yang crash melupakan penulisan yang sudah dikonfirmasinya.",
+            ),
         entry("write_not_retried", "No retries", "Tanpa kirim ulang").about(
             "A few lost messages block a write forever.",
             "Beberapa pesan yang hilang menghambat penulisan selamanya.",

@@ -49,11 +49,9 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
+    fn observe(&mut self, _: Stepped, world: &World<Node>) {
         let Self { checker, timing, findings, progress } = self;
-        if stepped.meddled {
-            timing.survey(world);
-        }
+        timing.observe(world);
         progress.is_settling = false;
         let (manifest, fault_free_since_us) = (P::MANIFEST, timing.fault_free_since_us);
         let mut report = Report { manifest, world, fault_free_since_us, findings, progress };

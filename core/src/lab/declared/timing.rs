@@ -20,11 +20,14 @@ pub(super) struct Timing {
     pub(super) fault_free_since_us: Option<u64>,
     /// The longest that any link has delayed messages, by its settings.
     pub(super) max_delay_us: u64,
+    /// Whether the world has been surveyed since the last intervention.
+    is_surveyed: bool,
 }
 
 impl Timing {
     /// Records an intervention that is about to be made.
     pub(super) fn foresee(&mut self, choice: &Choice) {
+        self.is_surveyed = false;
         let broken = match choice {
             Choice::Pause(_) | Choice::Cut { .. } | Choice::Partition(_) => Assumption::NodesFailed,
             Choice::Lose(_) | Choice::Duplicate(_) | Choice::Deliver(_) => {
@@ -39,8 +42,11 @@ impl Timing {
         self.asynchrony.get_or_insert(broken);
     }
 
-    /// Surveys the world at the start of the run, and after each intervention.
-    pub(super) fn survey(&mut self, world: &World<Node>) {
+    /// Surveys the world, if this is the start of the run or the step after an intervention.
+    pub(super) fn observe(&mut self, world: &World<Node>) {
+        if std::mem::replace(&mut self.is_surveyed, true) {
+            return;
+        }
         let ids = || (0..).map(NodeId).take(world.nodes().len());
         let pairs = || ids().flat_map(|from| ids().map(move |to| (from, to)));
         let links = || pairs().map(|(from, to)| world.link(from, to));

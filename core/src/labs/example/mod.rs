@@ -27,7 +27,7 @@ declare! {
     /// A bug that can be planted.
     Bug: Named {
         /// A server acknowledges a write before it is on disk.
-        AckBeforeSync = Named::new("ack_before_sync"),
+        EarlyAck = Named::new("write_acked_early"),
         /// The client sends each write only once.
         NoRetry = Named::new("write_not_retried"),
     }
@@ -63,7 +63,7 @@ declare! {
 
 stories! {
     questions: ["example-one-server-down"],
-    bugs: ["example-bug-ack-before-sync", "example-bug-write-not-retried"],
+    bugs: ["example-bug-write-acked-early", "example-bug-write-not-retried"],
 }
 
 /// The lab's table.

@@ -136,7 +136,7 @@ impl Process for Node {
                     context.persist(write);
                 }
                 let reply = Message::Stored { version: write.version };
-                if self.bugs.has(Bug::AckBeforeSync) {
+                if self.bugs.has(Bug::EarlyAck) {
                     context.send_without_sync(from, reply);
                 } else {
                     context.send(from, reply);
