@@ -13,12 +13,12 @@ const names = entries.map(({ name }) => name).sort();
 
 // Trunk writes a hash into the name of each file but the worker's and the camera's, which ask for one another by fixed names.
 // They get a folder that is named by what is in them, where the page looks for them (see web/src/browser/worker.rs).
-const worker = names.filter((name) => name.startsWith("lockstep-worker") || ["worker.js", "camera.js", "video.js"].includes(name));
+const workerFiles = names.filter((name) => /^(lockstep-worker|worker\.js|camera\.js|video\.js)/.test(name));
 const workerHash = createHash("sha256");
-for (const name of worker) workerHash.update(read(name));
+for (const name of workerFiles) workerHash.update(read(name));
 const workerName = workerHash.digest("hex").slice(0, 16);
 mkdirSync(join(folder, `worker-${workerName}`));
-for (const name of worker) renameSync(join(folder, name), join(folder, `worker-${workerName}`, name));
+for (const name of workerFiles) renameSync(join(folder, name), join(folder, `worker-${workerName}`, name));
 
 const filled = (text, place, by) => {
   if (!text.includes(place)) throw new Error(`${place} has gone`);
@@ -50,9 +50,9 @@ for (const name of names.filter((name) => name.startsWith("start-"))) {
 
 // All names change with what is in the files, so they need no more than to be listed.
 const isForOthers = (name) => ["index.html", "service-worker.js", "licenses.txt", PICTURE].includes(name);
-const others = names.filter((name) => !worker.includes(name) && !isForOthers(name));
+const others = names.filter((name) => !workerFiles.includes(name) && !isForOthers(name));
 // What makes videos is as large as the worker, and seldom wanted: without a network, there are GIFs.
-const kept = worker.filter((name) => name !== "video.js");
+const kept = workerFiles.filter((name) => name !== "video.js");
 const files = [...others, ...kept.map((name) => `worker-${workerName}/${name}`)];
 
 const worker = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
