@@ -1,18 +1,17 @@
-//! What notes and messages of one lab alone say, as the shared code hands it on.
+//! Descriptions of lab-specific messages and trace events, in a form that shared code can pass on.
 
 use crate::sim::transaction::Transaction;
 
-/// A field of a note or a message: its name and its value, in words that need no translation.
+/// A field of a trace event or a message: its name and its value. Neither needs translation.
 pub type Field = (&'static str, String);
 
-/// What a message is about that belongs to a transaction.
+/// A description of a message that belongs to a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct About {
     /// The transaction.
     pub transaction: Transaction,
-    /// Which of the things that a lane can be painted for it is about, by its number: a line of
-    /// memory, say.
+    /// The number of the lane aspect that the message concerns, such as a memory line.
     pub line: u8,
-    /// What it says, as the field calls it.
+    /// The message's name in the protocol's standard terminology.
     pub says: &'static str,
 }

@@ -1,6 +1,6 @@
-//! How scenario files and results spell what is of one lab alone.
+//! Lab-specific JSON in scenario files and results.
 //!
-//! The page's own program reads no files and prints no results, so none of this is in it.
+//! The page's main program reads no files and prints no results, so it contains none of this code.
 
 use serde_json::{Map, Value};
 
@@ -16,74 +16,74 @@ use crate::format::{Must, Problem, Wrong};
 use crate::registry;
 use crate::sim::process::NodeId;
 
-/// What each lab says. Where a configuration is given, it is one of this lab.
+/// The JSON codec of one lab. Every configuration passed to it belongs to that lab.
 pub(crate) trait JsonCodec: Sync {
-    /// Reads what a configuration has that only this lab has; what is not given stays as it is.
+    /// Reads the lab-specific fields of a configuration. Absent fields keep their values.
     fn read(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), Problem> {
         Ok(())
     }
 
-    /// Reads what names nodes: by now it is known which there are.
+    /// Reads the fields that name nodes. Called once the set of nodes is known.
     fn read_named(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), Problem> {
         Ok(())
     }
 
-    /// Writes what only this lab has, where it differs from what is usual.
+    /// Writes the lab-specific fields that differ from the default configuration.
     fn write(&self, _: &LabConfig, _usual: &LabConfig, _: &mut Map<String, Value>) {}
 
-    /// Reads what somebody is asked; nobody can be asked for anything where nothing else is said.
+    /// Reads a request to a node. The default implementation rejects every request.
     fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
         Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)))
     }
 
-    /// Writes what somebody is asked.
+    /// Writes a request to a node.
     fn write_ask(&self, _: &Ask) -> Map<String, Value> {
         Map::new()
     }
 
-    /// What a note says besides its name.
+    /// Returns the fields of a trace event, apart from its name.
     fn note(&self, _: &Own, _: Names) -> Vec<Field> {
         Vec::new()
     }
 
-    /// Where the nodes are that only this lab has, a line for each: for golden scripts.
+    /// Describes the state of the lab-specific nodes for golden scripts, one line per node.
     fn ending(&self, _: &Session) -> Vec<String> {
         Vec::new()
     }
 
-    /// What the clients of this lab saw, and what that is called in results, where it is no history
-    /// of a store.
+    /// Returns the clients' history and its key in results, unless it is the history of a key-value
+    /// store.
     fn history<'a>(&self, _: &'a Session) -> Option<(&'static str, LazyJson<'a>)> {
         None
     }
 
-    /// The line of memory that a failure is about, if it is about one.
+    /// Returns the memory line that a failure concerns, if any.
     fn line(&self, _: &Failure) -> Option<String> {
         None
     }
 
-    /// What shows a failure.
+    /// Encodes the evidence for a failure.
     fn evidence(&self, _: &Evidence, _: Names) -> Value {
         Value::Null
     }
 }
 
 impl Lab {
-    /// How files and results spell what is of this lab alone.
+    /// Returns the lab's JSON codec.
     pub(crate) fn json_codec(self) -> &'static dyn JsonCodec {
         registry::JSON_CODECS[self as usize]
     }
 }
 
-/// The node of a name that stands at a place or is the place's own.
+/// Resolves a node name that is the value or the key at the reader's position.
 pub(crate) fn named_node(reader: &Reader<'_>, name: &str, names: Names) -> Result<NodeId, Problem> {
     node_of(reader.path(), name, names)
 }
 
-/// The node that somebody means by a name.
+/// Resolves a node name that the user wrote. `place` is the name's location, for error messages.
 ///
 /// # Errors
-/// If nobody is called so: who there is instead. `place` says where the name stands.
+/// If no node has this name. The error suggests existing names.
 pub fn node_of(place: &str, name: &str, names: Names) -> Result<NodeId, Problem> {
     let (nodes, known): (Vec<NodeId>, Vec<String>) =
         names.nodes().map(|(node, name)| (node, name.to_string())).unzip();

@@ -1,12 +1,13 @@
-//! What nodes and messages are called, in scenario files, in results and on the page.
+//! The names of nodes and messages in scenario files, in results and on the page.
 //!
-//! The kernel numbers its nodes from zero; people call servers `n1`, `n2`, … and clients `c1`,
-//! `c2`, …; what the locks protect is the `vault`, and who gathers the graphs of several lock
-//! tables the `collector`. Caches and generals are called as servers are; the homes of a cache's
-//! lines are `h1`, `h2`, …, and where there are none there is the `bus`. Who puts messages into a
-//! queue is called `p1`, `p2`, …; who keeps the ring of its brokers the `keeper`; and where work
-//! has its effect is the `ledger`. [`Names`] translates, and
-//! knows which names exist.
+//! The kernel numbers its nodes from zero. [`Names`] translates between these numbers and the names
+//! that users see, and knows which names exist:
+//!
+//! - Servers, caches and generals are `n1`, `n2`, …, and clients are `c1`, `c2`, ….
+//! - Locks protect the `vault`, and the `collector` gathers the graphs of several lock tables.
+//! - The homes of memory lines are `h1`, `h2`, …. Caches without homes share the `bus`.
+//! - A queue's producers are `p1`, `p2`, …. The `keeper` manages the ring of brokers, and the
+//!   `ledger` records the effects of work.
 
 use std::fmt;
 use std::str::FromStr;
@@ -23,25 +24,25 @@ pub enum NodeName {
     Server(u8),
     /// A client, counted from 1: `c1`.
     Client(u8),
-    /// The store that the locks protect.
+    /// The fenced store that the locks protect.
     Vault,
-    /// Who gathers the graphs of several lock tables.
+    /// The node that gathers the wait-for graphs of several lock tables.
     Collector,
-    /// The home of lines of memory, counted from 1: `h1`.
+    /// A home of memory lines, counted from 1: `h1`.
     Home(u8),
     /// The bus that caches share.
     Bus,
-    /// Who puts messages into a queue, counted from 1: `p1`.
+    /// A producer of a queue, counted from 1: `p1`.
     Producer(u8),
-    /// Who keeps the ring of a queue's brokers.
+    /// The membership controller, which manages the ring of a queue's brokers.
     Keeper,
-    /// Where work has its effect.
+    /// The node that records the effects of the consumers' work.
     Ledger,
-    /// Who packs what shops have sold, counted from 1: `w1`.
+    /// A worker that packs the goods that shops have sold, counted from 1: `w1`.
     Worker(u8),
     /// The vault and the keeper on one node.
     Store,
-    /// Where workers hand parcels in: the ledger, where there are shops.
+    /// The ledger in a lab with shops. Workers hand in their parcels here.
     Post,
 }
 
@@ -70,7 +71,7 @@ impl Serialize for NodeName {
     }
 }
 
-/// A text that is no name.
+/// The error for a text that is not a valid name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotAName;
 
@@ -79,7 +80,7 @@ impl FromStr for NodeName {
 
     fn from_str(text: &str) -> Result<Self, NotAName> {
         let number = |digits: &str| match digits.parse() {
-            // One spelling for each name: `n01` is none.
+            // Each name has one spelling, so `n01` is invalid.
             Ok(number) if number > 0 && !digits.starts_with(['0', '+']) => Ok(number),
             _ => Err(NotAName),
         };
@@ -101,16 +102,16 @@ impl FromStr for NodeName {
     }
 }
 
-/// The name of a message: `n1>n3#17`, and for a copy `n1>n3#17.1`.
+/// The name of a message: `n1>n3#17`, or `n1>n3#17.1` for a duplicate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
     /// The sender.
     pub from: NodeName,
     /// The receiver.
     pub to: NodeName,
-    /// Which message on this link, from 1.
+    /// The message's sequence number on this link, from 1.
     pub count: u32,
-    /// 0 for the original.
+    /// The number of the duplicate; 0 for the original.
     pub copy: u8,
 }
 
@@ -141,27 +142,27 @@ impl FromStr for MessageName {
             count: count.parse().map_err(|_| NotAName)?,
             copy: copy.parse().map_err(|_| NotAName)?,
         };
-        // One spelling for each name.
+        // Each name has one spelling.
         if name.to_string() == text { Ok(name) } else { Err(NotAName) }
     }
 }
 
-/// The names of one world: servers or caches first, then clients, then others.
+/// The node names of one world. Servers or caches come first, then clients, then other nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Names {
-    /// How many servers, or caches, there are.
+    /// The number of servers or caches.
     pub servers: u8,
-    /// How many clients there are.
+    /// The number of clients.
     pub clients: u8,
     /// Whether there is a vault.
     pub vault: bool,
     /// Whether there is a collector.
     pub collector: bool,
-    /// How many homes there are.
+    /// The number of homes.
     pub homes: u8,
     /// Whether there is a bus.
     pub bus: bool,
-    /// How many producers there are.
+    /// The number of producers.
     pub producers: u8,
     /// Whether there is a keeper.
     pub keeper: bool,
@@ -170,15 +171,15 @@ pub struct Names {
 }
 
 impl Names {
-    /// Whether all protocols share the nodes. Then the clients are workers and, as the last
-    /// `producers` of them, shops; the store and the post follow. Homes are no nodes: they live
-    /// with the first servers, and have numbers past the last node.
+    /// Tells whether all protocols are co-located on the same nodes. If so, the last `producers`
+    /// clients are shops and the others are workers; the store and the post follow. Homes are then
+    /// not separate nodes: they run on the first servers, and are numbered after the last node.
     #[must_use]
     pub const fn is_shared(self) -> bool {
         self.vault && self.keeper
     }
 
-    /// What somebody is called who is no server, where nodes are shared. `place` counts from 0.
+    /// Names a non-server node when protocols are co-located. `place` counts from 0.
     const fn shared_name(self, place: u8) -> NodeName {
         let workers = self.clients.saturating_sub(self.producers);
         match place.checked_sub(self.clients) {
@@ -190,7 +191,7 @@ impl Names {
         }
     }
 
-    /// On which node somebody lives, where nodes are shared.
+    /// Finds the node that hosts `name` when protocols are co-located.
     fn shared_id(self, name: NodeName) -> Option<NodeId> {
         let name = match name {
             NodeName::Vault | NodeName::Keeper => NodeName::Store,
@@ -201,7 +202,7 @@ impl Names {
         self.nodes().find(|(_, known)| *known == name).map(|(node, _)| node)
     }
 
-    /// What a node is called.
+    /// Returns the name of a node.
     #[must_use]
     pub const fn name(self, node: NodeId) -> NodeName {
         let others = self.servers + self.clients;
@@ -231,7 +232,7 @@ impl Names {
         }
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     #[must_use]
     pub const fn count(self) -> u8 {
         if self.is_shared() {
@@ -242,7 +243,7 @@ impl Names {
         self.servers + self.clients + others + of_queue
     }
 
-    /// Which node is called so, if there is one.
+    /// Returns the node with this name, if it exists.
     #[must_use]
     pub fn id(self, name: NodeName) -> Option<NodeId> {
         match name {
@@ -270,14 +271,14 @@ impl Names {
         }
     }
 
-    /// What a message is called.
+    /// Returns the name of a message.
     #[must_use]
     pub const fn message(self, id: MessageId) -> MessageName {
         let MessageId { from, to, count, copy } = id;
         MessageName { from: self.name(from), to: self.name(to), count, copy }
     }
 
-    /// Every node, in order.
+    /// Lists all nodes with their names, in order.
     pub fn nodes(self) -> impl Iterator<Item = (NodeId, NodeName)> {
         (0..self.count()).map(move |node| (NodeId(node), self.name(NodeId(node))))
     }

@@ -1,4 +1,5 @@
-//! Reading a session: the events of any stretch of any branch, and the indexes of whole branches.
+//! Reading a session: the events of any range of steps on any branch, and indexes of whole
+//! branches.
 
 use super::session::{Excess, MAX_STEPS, excess};
 use super::view::{MessageKind, message_kind};
@@ -12,36 +13,36 @@ use crate::sim::reader::Reader;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::Moment;
 
-/// A replay of a branch that tells what happens: see [`crate::sim::reader`].
+/// A replay of a branch that yields its events: see [`crate::sim::reader`].
 #[derive(Clone, Debug)]
 pub struct EventReader(Reader<Participant<Machine>, LabMonitor>);
 
 impl EventReader {
-    /// The run, as far as it has been read.
+    /// Returns the run at the reader's position.
     pub(crate) const fn run(&self) -> &Run<Participant<Machine>, LabMonitor> {
         self.0.run()
     }
 
-    /// The branch that it reads.
+    /// Returns the branch being read.
     #[must_use]
     pub const fn branch(&self) -> usize {
         self.0.branch()
     }
 
-    /// Steps up to where it is.
+    /// Returns the number of steps up to the reader's position.
     #[must_use]
     pub const fn steps(&self) -> u64 {
         self.0.steps()
     }
 
-    /// The moment at which it is.
+    /// Returns the moment of the reader's position.
     #[must_use]
     pub const fn moment(&self) -> Moment {
         self.0.run().world.moment()
     }
 
-    /// The messages that are on their way where it is: identity, kind, when each left and when it
-    /// is due, in microseconds.
+    /// Lists the messages in flight at the reader's position: identifier, kind, send time and due
+    /// time. Times are in microseconds.
     pub fn under_way(&self) -> impl Iterator<Item = (MessageId, MessageKind, u64, u64)> {
         self.0
             .run()
@@ -50,18 +51,18 @@ impl EventReader {
             .map(|flight| (flight.id, message_kind(&flight.message), flight.sent_us, flight.due_us))
     }
 
-    /// The events in which the messages were sent that may still arrive.
+    /// Lists the send events of the messages that may still be delivered.
     pub(crate) fn sendings(&self) -> impl Iterator<Item = EventId> {
         self.0.run().world.sendings()
     }
 
-    /// The limit that the run has reached where it is, if it has: it goes no further.
+    /// Returns the limit that stops the run at the reader's position, if any.
     #[must_use]
     pub fn excess(&self) -> Option<Excess> {
         excess(self.0.run())
     }
 
-    /// Whether nothing more will happen on the branch.
+    /// Tells whether the branch has no more events.
     #[must_use]
     pub const fn has_ended(&self) -> bool {
         self.0.has_ended()
@@ -69,7 +70,7 @@ impl EventReader {
 }
 
 impl Session {
-    /// How much happened when on a branch, as far as it has been seen.
+    /// Returns the index of step counts over time for the explored part of a branch.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -78,7 +79,7 @@ impl Session {
         self.history.branches()[branch].density()
     }
 
-    /// The furthest moment that has been seen of a branch.
+    /// Returns the furthest explored moment of a branch.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -90,7 +91,7 @@ impl Session {
         self.history.branches()[branch].edge()
     }
 
-    /// Steps up to the furthest moment that has been seen of a branch.
+    /// Returns the number of steps up to the furthest explored moment of a branch.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -99,14 +100,14 @@ impl Session {
         self.history.branches()[branch].edge_steps()
     }
 
-    /// The events of the steps `first` to `last` of this branch, regenerated. Step 0 is the start
+    /// Regenerates the events of steps `first` to `last` of the current branch. Step 0 is the start
     /// of all nodes.
     #[must_use]
     pub fn events(&self, first: u64, last: u64) -> Vec<Event> {
         self.history.events(first, last)
     }
 
-    /// A reader of a branch whose first event is that of step `first`.
+    /// Creates a reader of a branch that starts with the events of step `first`.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -115,24 +116,24 @@ impl Session {
         EventReader(self.history.reader(branch, first))
     }
 
-    /// Reads on, up to step `last` and by at most `most` steps.
+    /// Advances a reader up to step `last`, by at most `most` steps, and returns the events.
     #[must_use]
     pub fn read(&self, reader: &mut EventReader, last: u64, most: u64) -> Vec<Event> {
         self.history.read(&mut reader.0, last.min(MAX_STEPS), most)
     }
 
-    /// When the next step of a reader is due, in microseconds; `None` if nothing more will happen.
+    /// Returns the time of a reader's next step in microseconds, or `None` if there is none.
     pub(super) fn next_time_us_of(&self, reader: &mut EventReader) -> Option<u64> {
         self.history.next_time_us_of(&mut reader.0)
     }
 
-    /// Reads on, up to a moment and by at most `most` steps.
+    /// Advances a reader up to `moment`, by at most `most` steps, and returns the events.
     #[must_use]
     pub fn read_until(&self, reader: &mut EventReader, moment: Moment, most: u64) -> Vec<Event> {
         self.history.read_to(&mut reader.0, Goal::Moment(moment), most)
     }
 
-    /// How many steps a branch takes before a moment, of those that have been seen.
+    /// Counts the explored steps of a branch that precede `moment`.
     ///
     /// # Panics
     /// If there is no such branch.

@@ -1,31 +1,31 @@
-//! How long things take: a distribution in a few figures.
+//! Percentiles of durations.
 
 use serde::Serialize;
 
 use crate::sim::order::arrange;
 
-/// A distribution of times.
+/// A summary of a distribution of durations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Times {
-    /// How many were counted.
+    /// The number of samples.
     pub count: u64,
-    /// Half of them were not longer, in microseconds.
+    /// The median, in microseconds.
     pub p50_us: u64,
-    /// 95 of 100 were not longer.
+    /// The 95th percentile, in microseconds.
     pub p95_us: u64,
-    /// 99 of 100 were not longer.
+    /// The 99th percentile, in microseconds.
     pub p99_us: u64,
-    /// The longest.
+    /// The maximum, in microseconds.
     pub longest_us: u64,
 }
 
 impl Times {
-    /// The distribution of these.
+    /// Summarises the samples.
     #[must_use]
     pub fn of(mut times_us: Vec<u64>) -> Self {
         arrange(&mut times_us, |time_us| (*time_us, 0));
         let Some(longest_us) = times_us.last().copied() else { return Self::default() };
-        // The smallest that so many of a hundred do not exceed.
+        // Nearest rank: the smallest sample that `percent` percent of the samples do not exceed.
         let percentile = |percent: usize| {
             let rank = (times_us.len() * percent).div_ceil(100).max(1);
             times_us[rank - 1]

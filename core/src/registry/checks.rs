@@ -13,7 +13,7 @@ use crate::labs::locks::checks::LockCheck;
 use crate::labs::system::checks::ShopCheck;
 use crate::sim::numbers::place;
 
-/// The number that the first check, bug and setting of each typed lab have in links.
+/// The number of each typed lab's first check, bug and setting in links.
 #[derive(Clone, Copy, Debug)]
 pub struct First;
 
@@ -37,25 +37,25 @@ impl First {
 of_all_protocols! {
     /// A property of a run.
     Check, declared as Property by all_checks {
-        /// One of Raft.
+        /// A check of Raft.
         Raft(RaftCheck) in First::RAFT,
-        /// One of the lock manager.
+        /// A check of the lock manager.
         Lock(LockCheck) in First::LOCK,
-        /// One of the cache.
+        /// A check of the cache.
         Cache(CacheCheck) in First::CACHE,
-        /// One of the two generals.
+        /// A check of the two generals.
         Generals(GeneralsCheck) in First::GENERALS,
-        /// One of the queue.
+        /// A check of the queue.
         Broker(BrokerCheck) in First::BROKER,
-        /// One of failure detectors.
+        /// A check of the failure detectors.
         Detector(DetectorCheck) in First::DETECTOR,
-        /// One of the shop, across all layers.
+        /// A check of the shop, across all layers.
         Shop(ShopCheck) in First::SHOP,
     }
 }
 
 impl Check {
-    /// What kind of promise it is.
+    /// Returns the kind of property.
     #[must_use]
     pub const fn kind(self) -> Kind {
         match self {
@@ -71,7 +71,7 @@ impl Check {
     }
 }
 
-/// How many checks there were of each protocol when a file could first say what it expects of them.
+/// The number of checks that each protocol had when scenario files first supported expectations.
 const FIRST_CHECKS: [(u16, usize); 5] = [
     (First::RAFT, 14),
     (First::LOCK, 13),
@@ -81,8 +81,9 @@ const FIRST_CHECKS: [(u16, usize); 5] = [
 ];
 
 impl Check {
-    /// Whether a file that says nothing of this check expects that it does not fail. Files are
-    /// kept: what was checked later is reported, but decides only if the file names it.
+    /// Tells whether a scenario file that does not mention this check expects it not to fail. To
+    /// keep existing files valid, a check that was added later is reported, but affects the outcome
+    /// only if the file names it.
     #[must_use]
     pub fn is_expected_of_all(self) -> bool {
         let own = FIRST_CHECKS.into_iter().find_map(|(first, count)| {
@@ -111,7 +112,7 @@ impl PartialEq<CacheCheck> for Check {
     }
 }
 
-/// What contradicts what, as a check of one lab alone tells it.
+/// Lab-specific evidence for a failed check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Evidence {
     /// Values or states of a cache.

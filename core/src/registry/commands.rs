@@ -1,4 +1,4 @@
-//! What machines can be asked, what they answer, and what people ask of clients.
+//! The commands and answers of all state machines, and the requests that users make to nodes.
 
 use std::fmt;
 
@@ -15,20 +15,20 @@ use crate::raft::state_machine::StateMachine;
 use crate::raft::store::{self, Operation, Store, Text};
 use crate::sim::digest::{Digest, Encode};
 
-/// What a machine can be asked to do.
+/// A command for any state machine.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
-    /// A store.
+    /// A command for the key-value store.
     Store(Operation),
-    /// A lock table.
+    /// A command for a lock table.
     Lock(lock::command::Command),
 }
 
 impl Command {
-    /// What is asked of a store.
+    /// Returns the store operation.
     ///
     /// # Panics
-    /// If it is not for a store: our mistake, a cluster carries one kind of machine.
+    /// If the command is not for a store. That is a bug: a cluster runs one kind of machine.
     #[must_use]
     pub fn operation(&self) -> &Operation {
         match self {
@@ -37,7 +37,7 @@ impl Command {
         }
     }
 
-    /// The lab whose machine it is for.
+    /// Returns the lab whose machine executes the command.
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self {
@@ -46,7 +46,7 @@ impl Command {
         }
     }
 
-    /// What results call such a command, where it is not for a store.
+    /// Returns the name that results use for this kind of command, if it is not for a store.
     #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {
@@ -55,7 +55,7 @@ impl Command {
         }
     }
 
-    /// Whether it only reads.
+    /// Tells whether the command is read-only.
     #[must_use]
     pub fn is_read(&self) -> bool {
         match self {
@@ -64,7 +64,7 @@ impl Command {
         }
     }
 
-    /// Whether its machine knows by itself a command that comes twice.
+    /// Tells whether the machine detects duplicates of this command by itself.
     #[must_use]
     pub fn is_remembered(&self) -> bool {
         match self {
@@ -92,13 +92,13 @@ impl Encode for Command {
     }
 }
 
-/// What a machine says in return.
+/// An answer of any state machine.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(untagged)]
 pub enum Answer {
-    /// A store.
+    /// An answer of the key-value store.
     Store(store::Answer),
-    /// A lock table, in words.
+    /// An answer of a lock table, serialised as text.
     #[serde(serialize_with = "in_words")]
     Lock(lock::command::Answer),
 }
@@ -111,10 +111,10 @@ fn in_words<S: Serializer>(
 }
 
 impl Answer {
-    /// What a store says.
+    /// Returns the store's answer.
     ///
     /// # Panics
-    /// If it comes from another machine: our mistake, a cluster carries one kind.
+    /// If the answer is from another machine. That is a bug: a cluster runs one kind of machine.
     #[must_use]
     pub fn of_store(&self) -> &store::Answer {
         match self {
@@ -142,26 +142,26 @@ impl Encode for Answer {
     }
 }
 
-/// What a person or a script can ask of a client.
+/// A request that the user or a script makes to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(from = "Wire", into = "Wire")]
 pub enum Ask {
     /// An operation of the store.
     Store(Operation),
-    /// Something of a client of the lock manager.
+    /// A request to a client of the lock manager.
     Lock(lock::payload::Order),
     /// An operation of a processor.
     Cache(cache::operation::Operation),
-    /// Something of a node of the queue.
+    /// A request to a node of the queue.
     Broker(broker::message::Order),
-    /// Something of a node with failure detectors.
+    /// A request to a node with failure detectors.
     Detector(detector::message::Order),
     /// A request to a node of a declared lab.
     Declared(Request),
 }
 
 impl Ask {
-    /// The lab in which somebody can be asked for it.
+    /// Returns the lab that the request belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self {
@@ -232,8 +232,8 @@ impl Encode for Ask {
     }
 }
 
-/// An [`Ask`] as links hold it: the operations of the store were there first. **Never reordered:
-/// new variants come last.**
+/// The encoding of an [`Ask`] in links, where store operations are top-level variants. **Never
+/// reordered: new variants come last.**
 #[derive(Serialize, Deserialize)]
 enum Wire {
     Put(Text, Text),

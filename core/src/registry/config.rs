@@ -1,7 +1,8 @@
-//! What only one lab's configuration has.
+//! The lab-specific part of a configuration.
 //!
-//! All labs share a [`LabConfig`]: the network, the disks, the servers if there are any. The rest
-//! is here, a variant for each lab. A lab gets at its own by functions in its own folder.
+//! All labs share a [`LabConfig`], which covers the network, the disks and any servers. The rest is
+//! here, with a variant per typed lab and one for all declared labs. Each lab's accessors for its
+//! variant are in its own folder.
 
 use super::Lab;
 use crate::lab::LabConfig;
@@ -13,31 +14,31 @@ use crate::labs::generals::GeneralsConfig;
 use crate::labs::locks::LockConfig;
 use crate::labs::system::SystemConfig;
 
-/// What is of one lab alone.
+/// The lab-specific part of a configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum OwnConfig {
-    /// The Raft lab has nothing more.
+    /// The Raft lab, which needs nothing more.
     #[default]
     Raft,
     /// The lock lab.
     Locks(LockConfig),
-    /// The cache lab. There are no servers and no clients in it, and what is said of them has no
-    /// meaning: it stays as it is where nothing is said.
+    /// The cache lab. It has no servers or clients, so the shared fields for them are unused and
+    /// keep their defaults.
     Cache(CacheConfig),
-    /// The lab of the two generals, without servers and clients too.
+    /// The two generals lab, also without servers or clients.
     Generals(GeneralsConfig),
-    /// The queue lab, without servers and clients too.
+    /// The queue lab, also without servers or clients.
     Brokers(BrokerConfig),
-    /// The lab of failure detectors, without servers and clients too.
+    /// The failure detector lab, also without servers or clients.
     Detectors(DetectorConfig),
-    /// The whole system: what each of its layers has, and the shop.
+    /// The whole system: the configurations of its layers and of the shop.
     System(Box<SystemConfig>),
     /// A declared lab.
     Declared(declared::Config),
 }
 
 impl LabConfig {
-    /// Which lab it is.
+    /// Returns the lab that the configuration belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self.own {

@@ -1,7 +1,7 @@
-//! What links say, fact by fact.
+//! Facts: the items that a share link consists of.
 //!
-//! How a list of facts becomes a link is the business of [`scenario::link`](crate::scenario::link).
-//! What is of one lab alone is said by facts of its own, which that lab makes and reads.
+//! [`scenario::link`](crate::scenario::link) encodes a list of facts as a link. Lab-specific
+//! configuration has its own facts, which that lab writes and reads.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,7 @@ use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::numbers::compact;
 use crate::sim::process::NodeId;
 
-/// One thing that differs from the default. **Never reordered, never removed: new ones come last.**
+/// One difference from the default. **Never reordered, never removed: new ones come last.**
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) enum Fact {
     Engine(u32),
@@ -40,17 +40,17 @@ pub(crate) enum Fact {
     Caption(u64, u32, String, String),
     Expect(#[serde(with = "compact")] u16, u8),
     Name(u16, String),
-    /// The second text is empty where it is the same.
+    /// A bookmark. The second text is empty if it equals the first.
     Bookmark(u16, u64, u32, String, String),
-    /// The kind of a breakpoint, and what it names: see `breakpoint`.
+    /// A breakpoint's kind and its argument: see `breakpoint`.
     Breakpoint(u8, #[serde(with = "compact")] u16),
-    /// What is switched on: the setting's number, and what it is set to.
+    /// A setting's number and value.
     Setting(#[serde(with = "compact")] u16, u64),
     Voters(u8),
-    /// The planted bugs are to be guessed.
+    /// A quiz: the user has to guess the planted bugs.
     Quiz,
-    /// Which lab it is, where it is not the first: its place after that. Defaults are that lab's
-    /// from here on.
+    /// The lab's index minus one; omitted for the first lab. Later facts are relative to this lab's
+    /// defaults.
     Lab(u8),
     Resources(Vec<String>),
     Script(u8, Script),
@@ -65,16 +65,16 @@ pub(crate) enum Fact {
     ReliableLinks,
     Workload(Workload),
     Transport(Transport),
-    /// Which of a branch's choices a person made who played: how many, how many after them are of
-    /// the script, and so on in turn. The last of these numbers is left out: it is what remains.
+    /// The choices of a branch that the user made interactively, as alternating run lengths: the
+    /// user's, the script's, and so on. The last length is implied and omitted.
     ByHand(u16, Vec<u16>),
-    /// On this branch its parent's later script goes on, but for the choices at these moments:
-    /// microseconds since the one before, and steps taken at its time.
+    /// A branch on which the rest of its parent's script applies, except for the choices at these
+    /// moments. Each is the microseconds since the previous one, and the steps taken at its time.
     Follows(u16, Vec<(u64, u32)>),
     Hour(u64),
-    /// What the caption of this place asks.
+    /// The query that the caption at this index asks.
     Ask(u16, String),
-    /// What it takes for granted: a query, and its answer.
+    /// An assertion of the caption at this index: a query and its expected answer.
     Granted(u16, String, String),
     Brokers(u8),
     Members(u8),
@@ -83,36 +83,37 @@ pub(crate) enum Fact {
     Ledger,
     Work(u64, u64),
     Nodes(u8),
-    /// The caption of this place is told on another branch than the first.
+    /// The branch of the caption at this index, unless it is the first branch.
     ToldOn(u16, u16),
-    /// What has happened: year, month and day, and where the report is.
+    /// The real incident behind the scenario: year, month, day and the report's URL.
     Source(u16, u8, u8, String),
-    /// The second text is empty where it is the same, here and below.
+    /// The title. Here and below, the second text is empty if it equals the first.
     Title(String, String),
-    /// Answers to what the caption of this place asks, and the place of the right one.
+    /// The answers offered by the caption at this index, and the index of the correct one.
     Answers(u16, u8, Vec<(String, String)>),
-    /// The question of this caption, in a line of its own; without a text the page words it.
+    /// The caption's question, on a separate line. If the text is empty, the page words it.
     Question(u16, String, String),
-    /// What playing stops at, where it is more than something that happens: its place among the
+    /// A breakpoint that is a condition rather than a single event: its index among the
     /// breakpoints, and its text.
     Condition(u16, String),
-    /// The cursor's branch is compared with this one.
+    /// The branch that the cursor's branch is compared with.
     Compare(u16),
-    /// The caption of this place asks from when on it was to end so.
+    /// A question of the caption at this index: from when on was this outcome inevitable?
     Decided(u16, String),
-    /// It asks what this query can answer.
+    /// A question of the caption at this index: which answers can this query still give?
     Possible(u16, String),
-    /// The item of this place: how many pieces there are, and its first price.
+    /// The shop's item at this index: its stock and its initial price.
     Item(u8, u32, u32),
     /// The parameter at this index of a declared lab's manifest.
     Parameter(u8, u64),
 }
 
-/// A choice: microseconds since the one before, steps taken at its time, and what is done.
+/// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and
+/// the choice itself.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Deed(pub(crate) u64, pub(crate) u32, pub(crate) Choice);
 
-/// What differs in what is of one lab alone.
+/// Returns the facts for the lab-specific configuration that differs from the default, `usual`.
 pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
     match (&config.own, &usual.own) {
         (OwnConfig::Locks(locks), OwnConfig::Locks(usual)) => locks.facts(usual),
@@ -126,7 +127,7 @@ pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
     }
 }
 
-/// Sets what a fact says of one lab alone. `false`: this lab knows no such fact.
+/// Applies a lab-specific fact. Returns `false` if the lab does not know the fact.
 pub(crate) fn set_own(config: &mut LabConfig, fact: Fact) -> bool {
     match &mut config.own {
         OwnConfig::Raft => false,

@@ -11,7 +11,7 @@ macro_rules! lab_enum {
         }
 
         impl Lab {
-            /// Every lab.
+            /// All labs.
             pub const ALL: [Self; [$($($name,)*)+].len()] = [$($(Self::$lab,)*)+];
 
             /// Returns its name in scenario files.
@@ -43,19 +43,20 @@ impl Default for Lab {
 }
 
 impl Lab {
-    /// Whether it has servers that run Raft.
+    /// Tells whether the lab has servers that run Raft.
     #[must_use]
     pub const fn has_raft(self) -> bool {
         matches!(self, Self::Raft | Self::Locks | Self::System)
     }
 
-    /// Whether these servers carry a key-value store, which has clients of its own.
+    /// Tells whether the lab's servers replicate a key-value store, which has its own clients.
     #[must_use]
     pub const fn has_store(self) -> bool {
         matches!(self, Self::Raft)
     }
 
-    /// The other labs whose protocols run in it, besides Raft. Their parts must be loaded with it.
+    /// Returns the other labs whose protocols run in this one, besides Raft. Their parts must be
+    /// loaded with it.
     #[must_use]
     pub const fn layers(self) -> &'static [Self] {
         match self {
@@ -64,7 +65,7 @@ impl Lab {
         }
     }
 
-    /// The lab of a name.
+    /// Returns the lab with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|lab| lab.name() == name)

@@ -1,27 +1,27 @@
-//! What of one lab alone is worth going to, or to stop at.
+//! Lab-specific landmarks: events to jump to or to stop at.
 
 use super::Lab;
 use super::messages::Own;
 use crate::labs::cache::protocol::event::CellLandmark;
 use crate::labs::locks::landmarks::LockLandmark;
 
-/// Something that only one lab has.
+/// A lab-specific landmark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OwnLandmark {
-    /// Something about locks.
+    /// An event of the lock manager.
     Lock(LockLandmark),
-    /// A cell of a table of the cache is carried out, or lets something wait. Only to go there: no
-    /// scenario stops at it.
+    /// A cell of a cache's transition table executes or stalls. The user can jump to it, but a
+    /// scenario cannot stop at it.
     Cell(CellLandmark),
 }
 
 impl OwnLandmark {
-    /// Everything that a scenario can stop at.
+    /// Lists the landmarks that a scenario can stop at.
     pub fn all() -> impl Iterator<Item = Self> {
         LockLandmark::ALL.into_iter().map(Self::Lock)
     }
 
-    /// The lab that has it.
+    /// Returns the lab that the landmark belongs to.
     #[must_use]
     pub const fn lab(self) -> Lab {
         match self {
@@ -30,8 +30,8 @@ impl OwnLandmark {
         }
     }
 
-    /// Its numbers in links: that of its list, from 7 on, and its place there. `None` if no
-    /// scenario stops at it. Numbers are never used again.
+    /// Returns the landmark's numbers in links: that of its list, from 7 on, and its index in the
+    /// list. Returns `None` if a scenario cannot stop at it. Numbers are never reused.
     #[must_use]
     pub const fn numbers(self) -> Option<(u8, u16)> {
         match self {
@@ -40,7 +40,7 @@ impl OwnLandmark {
         }
     }
 
-    /// Its name in scenario files, after that of its lab.
+    /// Returns the landmark's name in scenario files, where it follows the lab's name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -49,7 +49,7 @@ impl OwnLandmark {
         }
     }
 
-    /// Whether a note tells of it.
+    /// Tells whether a trace event matches the landmark.
     #[must_use]
     pub fn is_told_by(self, note: &Own) -> bool {
         match (self, note) {

@@ -1,7 +1,7 @@
-//! What parties say to each other past the servers, and what they say of themselves.
+//! The lab-specific messages and trace events of all labs.
 //!
-//! Sums, as commands and answers are. A note of a part is a note of the whole; the rest of the
-//! laboratory asks for the part that it understands.
+//! Like commands and answers, they are enums with a variant per lab. Each lab wraps its own values,
+//! and other code matches the variants that it understands.
 
 use serde::Serialize;
 
@@ -23,29 +23,29 @@ use crate::labs::system::protocol as shop;
 use crate::raft::state_machine::OwnNote;
 use crate::sim::digest::{Digest, Encode};
 
-/// A message that is for no server, or from a server to a party.
+/// A lab-specific message to a party (non-server node), from another party or from a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload {
-    /// Of the lock manager.
+    /// A message of the lock manager.
     Lock(lock::payload::Payload),
-    /// Of the cache.
+    /// A message of the cache.
     Cache(cache::node::Packet),
-    /// Of the two generals.
+    /// A message of the two generals.
     Generals(generals::Message),
-    /// Of the queue.
+    /// A message of the queue.
     Broker(broker::message::Packet),
-    /// Of nodes with failure detectors.
+    /// A message between nodes with failure detectors.
     Detector(detector::message::Packet),
-    /// Of the cache, from or to a home that shares its node with a cache.
+    /// A cache message from or to a home that is co-located with a cache.
     Seated(Box<Seated>),
-    /// The leader's machine tells the store whom it takes for failed.
+    /// A report from the leader's node to the store, naming the nodes that it considers failed.
     Shop(shop::report::Report),
     /// A message of a declared lab.
     Declared(Packet),
 }
 
 impl Payload {
-    /// The lab that it belongs to.
+    /// Returns the lab that the message belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self {
@@ -59,7 +59,7 @@ impl Payload {
         }
     }
 
-    /// Which kind of message it is.
+    /// Returns the kind of the message.
     #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {
@@ -74,7 +74,7 @@ impl Payload {
         }
     }
 
-    /// Whether it travels beside the others, where messages travel on streams.
+    /// Tells whether the message bypasses the others on the stream transport.
     #[must_use]
     pub const fn is_apart(&self) -> bool {
         match self {
@@ -100,8 +100,7 @@ impl Encode for Payload {
     }
 }
 
-/// What a message is about, as there is to see in one lab alone. Results call it by the variant's
-/// name.
+/// The lab-specific part of a message's view. Its key in results is the variant's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OwnMessageView {
@@ -117,7 +116,7 @@ pub enum OwnMessageView {
     Fields(Fields),
 }
 
-/// What a machine or a party says of itself.
+/// A lab-specific trace event, emitted by a state machine or a party.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Own {
     /// The lock manager.
@@ -137,7 +136,7 @@ pub enum Own {
 }
 
 impl Own {
-    /// The lab that it belongs to.
+    /// Returns the lab that the trace event belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self {

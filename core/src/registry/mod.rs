@@ -1,18 +1,23 @@
-//! The register: every list in which each lab stands once.
+//! The registry: the enums and tables that have an entry for each lab.
 //!
-//! Shared code never asks which lab it is. It asks the lab itself ([`parts`](crate::lab::parts)), or
-//! hands on what is of one lab alone, as one of the sums here. Whoever adds a lab adds a line to
-//! each list for which the lab has something.
+//! Shared code never branches on the lab. It calls the lab through a trait
+//! ([`parts`](crate::lab::parts)), or passes lab-specific values along in one of these enums. To
+//! name the labs' types, the registry imports from the layers above it; only `compat` does so too.
 //!
-//! - [`commands`]: what machines can be asked, what they answer, and what people ask of nodes.
-//! - [`config`]: what only one lab's configuration has.
-//! - `facts`: what links say.
-//! - `lab`: the labs themselves.
-//! - [`landmarks`]: what of one lab alone is worth going to.
-//! - [`messages`]: what nodes say to each other and of themselves.
-//! - [`numbered`]: bugs and settings of all protocols.
-//! - `releases`: what each released version had, and which checks have changed since.
-//! - [`view`]: what there is to see of one lab alone.
+//! A typed lab has its own variant in each enum that it needs. All declared labs share one variant,
+//! so a new lab needs only a line in [the list of labs](crate::each_lab).
+//!
+//! - [`checks`]: the checks of all labs, and each protocol's block of numbers.
+//! - [`commands`]: the commands and answers of state machines, and requests to nodes.
+//! - [`config`]: the lab-specific part of a configuration.
+//! - `facts`: the items that a share link consists of.
+//! - `lab`: the enum of all labs.
+//! - [`landmarks`]: lab-specific events to jump to or to stop at.
+//! - [`messages`]: lab-specific messages and trace events.
+//! - [`numbered`]: the bugs and settings of all protocols.
+//! - [`numbering`]: the unique numbers and names of checks, bugs and settings.
+//! - `releases`: the contents of each released version, and the checks that have changed since.
+//! - [`view`]: the lab-specific part of a view.
 
 pub mod checks;
 pub mod commands;

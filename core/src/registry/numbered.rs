@@ -1,4 +1,4 @@
-//! Bugs and settings of all protocols, by one number and one name each.
+//! The bugs and settings of all protocols, each with a unique number and name.
 
 use crate::check::{Check, First};
 use crate::labs::brokers::protocol as broker;
@@ -17,19 +17,19 @@ use crate::lab::declared::{Named, Number};
 of_all_protocols! {
     /// A bug of any protocol.
     AnyBug, declared as Named by all_bugs {
-        /// One of Raft.
+        /// A bug of Raft.
         Raft(raft::bug::Bug) in First::RAFT,
-        /// One of the lock manager.
+        /// A bug of the lock manager.
         Lock(lock::bug::Bug) in First::LOCK,
-        /// One of the cache.
+        /// A bug of the cache.
         Cache(cache::bug::Bug) in First::CACHE,
-        /// One of the two generals.
+        /// A bug of the two generals.
         Generals(generals::rules::Bug) in First::GENERALS,
-        /// One of the queue.
+        /// A bug of the queue.
         Broker(broker::bug::Bug) in First::BROKER,
-        /// One of failure detectors.
+        /// A bug of the failure detectors.
         Detector(detector::bug::Bug) in First::DETECTOR,
-        /// One of the shop.
+        /// A bug of the shop.
         Shop(shop::rules::Bug) in First::SHOP,
     }
 }
@@ -37,28 +37,28 @@ of_all_protocols! {
 of_all_protocols! {
     /// A setting of any protocol.
     AnySetting, declared as Number by all_settings {
-        /// One of Raft.
+        /// A setting of Raft.
         Raft(raft::setting::Setting) in First::RAFT,
-        /// One of the lock manager.
+        /// A setting of the lock manager.
         Lock(lock::setting::Setting) in First::LOCK,
-        /// One of the cache.
+        /// A setting of the cache.
         Cache(cache::setting::Setting) in First::CACHE,
-        /// One of the two generals.
+        /// A setting of the two generals.
         Generals(generals::rules::Setting) in First::GENERALS,
-        /// One of the queue.
+        /// A setting of the queue.
         Broker(broker::setting::Setting) in First::BROKER,
-        /// One of failure detectors.
+        /// A setting of the failure detectors.
         Detector(detector::setting::Setting) in First::DETECTOR,
-        /// One of the shop.
+        /// A setting of the shop.
         Shop(shop::rules::Setting) in First::SHOP,
     }
 }
 
-/// Says which lab each belongs to: the one that is about the protocol.
+/// Implements `lab` for enums that have a variant per protocol.
 macro_rules! of_labs {
     ($($sum:ident)+) => { $(
         impl $sum {
-            /// The lab that it belongs to: the one that is about its protocol.
+            /// Returns the lab that defines its protocol.
             #[must_use]
             pub const fn lab(self) -> Lab {
                 match self {
@@ -79,7 +79,8 @@ macro_rules! of_labs {
 of_labs! { AnyBug AnySetting Check }
 
 impl AnyBug {
-    /// Whether it can be planted in a lab: whatever stands on Raft has Raft's too.
+    /// Tells whether the bug can be planted in `lab`. A lab also has the bugs of its layers, and
+    /// Raft's if it runs Raft.
     #[must_use]
     pub fn is_of(self, lab: Lab) -> bool {
         is_in(self.lab(), lab)
@@ -106,7 +107,7 @@ impl AnyBug {
 }
 
 impl AnySetting {
-    /// The least and the greatest that it may be.
+    /// Returns the setting's minimum and maximum.
     #[must_use]
     pub const fn bounds(self) -> Bounds {
         match self {
@@ -121,7 +122,7 @@ impl AnySetting {
         }
     }
 
-    /// Whether it is a time, whose number counts milliseconds.
+    /// Tells whether the setting is a duration, in milliseconds.
     #[must_use]
     pub const fn is_time(self) -> bool {
         match self {
@@ -134,7 +135,7 @@ impl AnySetting {
         }
     }
 
-    /// The names of what it can be, in the order of their numbers, if they have names.
+    /// Returns the names of the setting's values in numeric order; empty if they have no names.
     #[must_use]
     pub fn options(self) -> Vec<&'static str> {
         match self {
@@ -148,14 +149,15 @@ impl AnySetting {
         }
     }
 
-    /// Whether it is a setting in a lab: whatever stands on Raft has Raft's too.
+    /// Tells whether `lab` has the setting. A lab also has the settings of its layers, and Raft's
+    /// if it runs Raft.
     #[must_use]
     pub fn is_of(self, lab: Lab) -> bool {
         is_in(self.lab(), lab)
     }
 
-    /// The settings that make a difference in a lab, the lab's own first: only clients of a store
-    /// lack sessions, do not always ask again, and read past the log.
+    /// Lists the settings that have an effect in `lab`, the lab's own first. Raft's settings for
+    /// sessions, retries and reads affect only the clients of the key-value store.
     pub fn of_lab(lab: Lab) -> impl Iterator<Item = Self> {
         use raft::setting::Setting::{Reads, Retries, Sessions};
         let is_of_store =

@@ -1,7 +1,8 @@
-//! One number and one name for each check, bug and setting, whichever protocol it belongs to.
+//! A unique number and name for each check, bug and setting, across all protocols.
 //!
-//! A link names them by number, a scenario file by name. Checks, bugs and settings are
-//! [numbered](crate::sim::numbers) apart, each protocol's own from its [`First`](crate::check::First) on.
+//! Links refer to them by number, and scenario files by name. Checks, bugs and settings are
+//! [numbered](crate::sim::numbers) separately, and each protocol's numbers start at its
+//! [`First`](crate::check::First).
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
@@ -59,8 +60,9 @@ impl<Row> Hash for Listed<Row> {
     }
 }
 
-/// Makes one kind out of those of all protocols: `Variant(type) in block`. Each type has its `ALL`,
-/// in the order of its numbers, and a `name`.
+/// Defines an enum that combines the checks, bugs or settings of all protocols. A variant is
+/// written `Variant(type) in block`. Each type must have a `name` method and an `ALL` array in
+/// numeric order.
 macro_rules! of_all_protocols {
     ($(#[$meta:meta])* $sum:ident, declared as $row:ident by $list:ident {
         $($(#[$about:meta])* $one:ident($type:ty) in $first:expr,)+
@@ -69,19 +71,19 @@ macro_rules! of_all_protocols {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum $sum {
             $($(#[$about])* $one($type),)+
-            /// One of a declared lab.
+            /// An entry of a declared lab's manifest.
             Declared($crate::registry::numbering::Listed<$row>),
         }
 
         impl $sum {
-            /// Every one, in the order of its number.
+            /// Lists all values in numeric order.
             pub fn all() -> impl Iterator<Item = Self> {
                 std::iter::empty()
                     $(.chain(<$type>::ALL.into_iter().map(Self::$one)))+
                     .chain($crate::lab::Lab::manifests().flat_map(|manifest| manifest.$list()))
             }
 
-            /// Its number in links. Numbers are never used again.
+            /// Returns its number in links. Numbers are never reused.
             #[must_use]
             pub const fn number(self) -> u16 {
                 match self {
@@ -90,19 +92,19 @@ macro_rules! of_all_protocols {
                 }
             }
 
-            /// The one of a number.
+            /// Returns the value with this number.
             #[must_use]
             pub fn numbered(number: u16) -> Option<Self> {
                 Self::all().find(|one| one.number() == number)
             }
 
-            /// The one of a name.
+            /// Returns the value with this name.
             #[must_use]
             pub fn named(name: &str) -> Option<Self> {
                 Self::all().find(|one| one.name() == name)
             }
 
-            /// Its name in scenario files and results.
+            /// Returns its name in scenario files and results.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self {

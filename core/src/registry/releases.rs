@@ -1,6 +1,6 @@
-//! The released versions of Lockstep: what each one had, and which checks have changed since.
+//! The released versions of Lockstep: their contents, and the checks that have changed since.
 //!
-//! A saved run is judged as its release judged it: see
+//! A saved run is checked by the standards of its release: see
 //! [`Expectations`](crate::scenario::Expectations). New checks, bugs and assumptions need no entry
 //! here, because their lists only grow. A change to an existing check needs a line in the `changed`
 //! list of the latest release.
@@ -35,9 +35,9 @@ type Changed = (Check, Change, Option<Lab>);
 pub(crate) struct Release {
     /// The version of its engine. Two releases can share one.
     pub(crate) engine: u32,
-    /// How many labs it had.
+    /// The number of labs that it had.
     labs: usize,
-    /// How many assumptions it had.
+    /// The number of assumptions that it had.
     assumptions: usize,
     /// For each protocol: its first number, and how many checks and bugs it had.
     protocols: &'static [(u16, usize, usize)],
@@ -72,7 +72,8 @@ pub(crate) static RELEASES: [Release; 3] = [
             (First::DETECTOR, 13, 16),
         ],
         changed: &[
-            // A datagram that a choice loses, holds or copies breaks the cache's assumption too.
+            // Losing, holding or duplicating a datagram by a choice also breaks the cache's
+            // assumption.
             (Check::Cache(CacheCheck::SingleWriter), VoidMoreOften, None),
             (Check::Cache(CacheCheck::DataValue), VoidMoreOften, None),
             (Check::Cache(CacheCheck::DirectoryAgrees), VoidMoreOften, None),
@@ -97,7 +98,7 @@ pub(crate) static RELEASES: [Release; 3] = [
             (Check::Detector(DetectorCheck::TimeToObject), Relaxed, None),
             (Check::Detector(DetectorCheck::NewerRevives), Relaxed, None),
             (Check::Detector(DetectorCheck::AllProbed), Relaxed, None),
-            // These work out what they expect from the delivered messages, or look at more runs.
+            // These compute expected values from the delivered messages, or cover more runs.
             (Check::Raft(RaftCheck::StateMachineSafety), Stricter, None),
             (Check::Raft(RaftCheck::SessionExactness), Stricter, None),
             (Check::Raft(RaftCheck::ConfigurationSafety), Stricter, None),
@@ -135,11 +136,11 @@ pub(crate) static RELEASES: [Release; 3] = [
             (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
             (Check::Detector(DetectorCheck::OneView), Relaxed, None),
             (Check::Detector(DetectorCheck::DetourFound), Relaxed, None),
-            // It lost count of deliveries that were made before the message was on a disk.
+            // The check missed deliveries that were made before the message was on disk.
             (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
-            // It went by the later turn of a put that two owners had taken.
+            // The check used the later turn of a put that two owners had accepted.
             (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
-            // It also counts an incarnation that was sent and never written.
+            // The check also counts an incarnation that was sent and never written.
             (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
         ],
     },

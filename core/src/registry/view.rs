@@ -1,6 +1,6 @@
-//! What there is to see of one lab alone.
+//! The lab-specific part of a view.
 //!
-//! The views of labs import no sum over labs, so that this one can hold them all.
+//! The labs' views import none of the registry's enums, so that this enum can hold them all.
 
 use serde::Serialize;
 
@@ -14,12 +14,12 @@ use crate::labs::locks::LocksView;
 use crate::labs::system::SystemView;
 use crate::sim::process::NodeId;
 
-/// What there is to see of one lab alone. Results call it by the variant's name.
+/// The lab-specific part of a view. Its key in results is the variant's name.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(clippy::large_enum_variant, reason = "there is one for each view")]
 pub enum OwnView {
-    /// The lock manager that the cluster carries.
+    /// The lock manager that the cluster replicates.
     Locks(LocksView),
     /// The cache.
     Cache(CacheView),
@@ -36,7 +36,7 @@ pub enum OwnView {
 }
 
 impl OwnView {
-    /// Who leads the cluster that a server belongs to, where there are several.
+    /// Returns the leader of a server's cluster, if the lab has several clusters.
     #[must_use]
     pub fn leader_of(&self, server: NodeName) -> Option<Option<NodeName>> {
         match self {
@@ -46,7 +46,7 @@ impl OwnView {
         }
     }
 
-    /// The nodes that only this lab has: each with whether it is up, and whether it is paused.
+    /// Returns the lab-specific nodes as (node, is up, is paused).
     #[must_use]
     pub fn nodes(&self) -> Vec<(NodeId, bool, bool)> {
         match self {
@@ -55,7 +55,7 @@ impl OwnView {
             Self::Generals(generals) => generals.iter().map(GeneralView::condition).collect(),
             Self::Queue(queue) => queue.nodes().collect(),
             Self::Detectors(detectors) => detectors.nodes().collect(),
-            // Every node has a part in the queue.
+            // Every node takes part in the queue.
             Self::System(system) => system.queue.nodes().collect(),
             Self::Nodes(nodes) => nodes.iter().map(|it| (it.node, it.up, it.paused)).collect(),
         }

@@ -1,4 +1,4 @@
-//! Whether a choice is within bounds. What comes from outside is looked at before it is made.
+//! Bounds checks for choices. External input is validated before it is applied.
 
 use super::{ConfigProblem, LONGEST_TEXT, Must, check_network};
 use crate::lab::Choice;
@@ -13,7 +13,7 @@ use crate::sim::bounds::Bounds;
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::time::LONGEST_RUN_US;
 
-/// Whether what is asked of the store is short enough.
+/// Checks the lengths of the keys and values in a store operation.
 pub(super) fn check_texts(operation: &Operation) -> Result<(), Must> {
     let short = |text: &Text| text.len() as u64 <= LONGEST_TEXT;
     match operation.texts().into_iter().flatten().all(short) {
@@ -22,11 +22,11 @@ pub(super) fn check_texts(operation: &Operation) -> Result<(), Must> {
     }
 }
 
-/// Whether a choice is within bounds; [`allows`](crate::lab::LabConfig::allows) says whether its names
-/// exist.
+/// Checks that a choice is within bounds. [`allows`](crate::lab::LabConfig::allows) checks that
+/// everything it names exists.
 ///
 /// # Errors
-/// The part of it that is out of bounds.
+/// The field that is out of bounds.
 pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
     let bounded = |field, value: u64, low, high, must: fn(u64, u64) -> Must| {
         let problem = ConfigProblem { field, must: must(low, high) };
@@ -96,12 +96,13 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
     }
 }
 
-/// No node has a link to itself.
+/// Checks that the two nodes differ: no node has a link to itself.
 fn apart(field: &'static str, from: NodeId, to: NodeId) -> Result<(), ConfigProblem> {
     if from == to { Err(ConfigProblem { field, must: Must::NameTwoNodes }) } else { Ok(()) }
 }
 
-/// A node is in one group at most, so there are few groups and each is short.
+/// Checks that no group is empty and that each node is in at most one, which bounds the number and
+/// size of the groups.
 fn check_groups(groups: &[Vec<NodeId>]) -> Result<(), ConfigProblem> {
     let mut seen = 0_u64;
     for node in groups.iter().flatten() {

@@ -1,8 +1,7 @@
-//! The numbers that can be set in the Raft lab, one by one: what each is called, what it counts and
-//! its bounds.
+//! The numeric fields of the shared configuration, with their names, units and bounds.
 //!
-//! Whoever checks a configuration, reads it from a file or draws a form of it asks the same table,
-//! so that they agree about what may be set.
+//! Validation, the file reader and the page's forms all use this table, so they agree on the valid
+//! values.
 
 use super::{ConfigProblem, MAX_CLIENTS, MAX_ENTRIES, Must, SHORTEST_TIMER_US};
 use crate::lab::LabConfig;
@@ -14,12 +13,12 @@ use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
 /// The longest delay of a message, in microseconds: a minute each way is enough.
 pub const LONGEST_DELAY_US: u64 = 60 * SECOND_US;
 
-/// A number of a configuration.
+/// A numeric field of a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
-    /// How many servers.
+    /// The number of servers.
     Servers,
-    /// How many clients.
+    /// The number of clients.
     Clients,
     /// The shortest election timeout.
     ElectionMin,
@@ -27,34 +26,34 @@ pub enum Field {
     ElectionMax,
     /// The time between heartbeats.
     Heartbeat,
-    /// How many entries one message carries at most.
+    /// The maximum number of entries per message.
     MostEntries,
     /// The shortest delay of a message.
     DelayMin,
-    /// The longest delay of a message that nothing holds up.
+    /// The longest delay of a message that is not reordered.
     DelayMax,
-    /// How likely a message is lost.
+    /// The probability that a message is lost.
     Loss,
-    /// How likely a message arrives twice.
+    /// The probability that a message is duplicated.
     Duplicate,
-    /// How likely a message is held up, so that others overtake it.
+    /// The probability that a message gets an extra delay, which reorders it.
     Reorder,
-    /// The shortest sync of a disk.
+    /// The shortest duration of a disk sync.
     SyncMin,
-    /// The longest sync of a disk.
+    /// The longest duration of a disk sync.
     SyncMax,
-    /// How long a client waits for an answer.
+    /// The time that a client waits for an answer.
     RequestTimeout,
-    /// How long a client waits after a refusal that names no leader.
+    /// The time that a client waits after a refusal that names no leader.
     Retry,
     /// Under load, the mean time from an answer to the client's next operation.
     Load,
 }
 
-/// What a number counts.
+/// The unit of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Things.
+    /// A plain count.
     Count,
     /// Microseconds.
     Time,
@@ -63,7 +62,7 @@ pub enum Unit {
 }
 
 impl Field {
-    /// Every number.
+    /// All fields.
     pub const ALL: [Self; 16] = [
         Self::Servers,
         Self::Clients,
@@ -83,7 +82,7 @@ impl Field {
         Self::Load,
     ];
 
-    /// What a scenario file calls it. The two ends of a range have one name.
+    /// Returns the field's name in scenario files. Both ends of a range have the same name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -103,7 +102,7 @@ impl Field {
         }
     }
 
-    /// What it counts.
+    /// Returns the field's unit.
     #[must_use]
     pub const fn unit(self) -> Unit {
         match self {
@@ -113,14 +112,14 @@ impl Field {
         }
     }
 
-    /// The least and the greatest that it may be.
+    /// Returns the field's minimum and maximum.
     #[must_use]
     pub const fn bounds(self) -> Bounds {
         match self {
             Self::Servers => Bounds::new(1, MAX_SERVERS as u64),
             Self::Clients => Bounds::new(0, MAX_CLIENTS as u64),
             Self::MostEntries => Bounds::new(1, MAX_ENTRIES as u64),
-            // A delay of nothing could keep a run at one moment for ever.
+            // A zero delay could keep a run at the same time forever.
             Self::DelayMin | Self::DelayMax => Bounds::new(1, LONGEST_DELAY_US),
             Self::Loss | Self::Duplicate | Self::Reorder => {
                 Bounds::new(0, Probability::ALWAYS.parts())
@@ -130,10 +129,10 @@ impl Field {
         }
     }
 
-    /// Whether it may be so.
+    /// Checks that `value` is within the field's bounds.
     ///
     /// # Errors
-    /// What it must be.
+    /// The bounds that it violates.
     pub fn check(self, value: u64) -> Result<(), ConfigProblem> {
         let Bounds { low, high } = self.bounds();
         let must = match self.unit() {
@@ -144,7 +143,7 @@ impl Field {
         if self.bounds().contains(value) { Ok(()) } else { Err(problem) }
     }
 
-    /// What it is. `None`: there is no load.
+    /// Returns the field's value, or `None` for `Load` if there is no load.
     #[must_use]
     pub fn get(self, config: &LabConfig) -> Option<u64> {
         let network = &config.network;
@@ -168,7 +167,7 @@ impl Field {
         })
     }
 
-    /// Sets it. Where it is out of bounds, it is brought within them.
+    /// Sets the field to `value`, clamped to its bounds.
     pub fn set(self, config: &mut LabConfig, value: u64) {
         let value = self.bounds().clamp(value);
         let small = || u8::try_from(value).unwrap_or(u8::MAX);

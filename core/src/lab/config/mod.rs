@@ -1,5 +1,7 @@
-//! What can be set in a lab, with its defaults and bounds: Raft's part of it, to which the lock lab
-//! adds its own, and in whose place the cache lab puts its own.
+//! The configuration that all labs share, with its defaults and bounds.
+//!
+//! It covers the network, the disks, and Raft's servers and clients. Each lab keeps its other
+//! settings in the field `own`.
 
 pub mod bounds;
 pub mod fields;
@@ -31,35 +33,35 @@ use crate::sim::run::Run;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 use crate::sim::world::{Surroundings, World};
 
-/// The most clients.
+/// The maximum number of clients, unless the lab sets another.
 pub const MAX_CLIENTS: u8 = 4;
-/// The longest log that a server can be given to begin with.
+/// The maximum length of a server's initial log.
 pub const MAX_PRESET_ENTRIES: usize = 100;
-/// The most entries that one message can be set to carry.
+/// The upper bound for the number of entries per message.
 pub const MAX_ENTRIES: u32 = 100;
-/// The longest key or value, in bytes.
+/// The maximum length of a key or value, in bytes.
 pub const LONGEST_TEXT: u64 = 100;
-/// The shortest timer that repeats by itself, in microseconds: shorter ones would only burn steps.
+/// The shortest period of a repeating timer, in microseconds. Shorter ones would only waste steps.
 pub const SHORTEST_TIMER_US: u64 = MILLISECOND_US;
 
-/// What a server has on its disk when the run begins.
+/// The contents of a server's disk at the start of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Preset {
-    /// Its current term; at least the term of its last entry.
+    /// The current term; at least the term of the last entry.
     pub term: Term,
-    /// Whom it voted for in that term.
+    /// The candidate that the server voted for in that term.
     pub voted_for: Option<NodeId>,
-    /// Its log: the term of each entry, and what it asks for. Where nothing is said it is a put
-    /// that names its place, so that the same place of two logs holds the same entry.
+    /// The log: each entry's term and operation. `None` stands for a put of the entry's index and
+    /// term, so that entries with the same index and term are equal in all logs.
     pub log: Vec<(Term, Option<Operation>)>,
 }
 
-/// The configuration of the Raft lab.
+/// The configuration of a run in any lab.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LabConfig {
-    /// How many servers: 1 to 9.
+    /// The number of servers: 1 to 9.
     pub servers: u8,
-    /// How many clients: 0 to 4; 0 to 8 of a lock lab.
+    /// The number of clients: 0 to 4, or 0 to 8 in a lab with locks.
     pub clients: u8,
     /// The shortest election timeout, in microseconds.
     pub election_min_us: u64,
@@ -67,39 +69,40 @@ pub struct LabConfig {
     pub election_max_us: u64,
     /// The time between heartbeats, in microseconds.
     pub heartbeat_us: u64,
-    /// How many entries one message carries at most: 1 to 100.
+    /// The maximum number of entries per message: 1 to 100.
     pub most_entries: u32,
-    /// What carries messages.
+    /// The transport for messages.
     pub transport: Transport,
-    /// How every link behaves.
+    /// The settings of every link.
     pub network: LinkSettings,
-    /// The shortest sync of a disk, in microseconds.
+    /// The shortest duration of a disk sync, in microseconds.
     pub sync_min_us: u64,
-    /// The longest sync of a disk, in microseconds.
+    /// The longest duration of a disk sync, in microseconds.
     pub sync_max_us: u64,
-    /// How long a client waits for an answer, in microseconds.
+    /// The time that a client waits for an answer, in microseconds.
     pub request_timeout_us: u64,
-    /// How long a client waits after a refusal that names no leader, in microseconds.
+    /// The time that a client waits after a refusal that names no leader, in microseconds.
     pub retry_us: u64,
     /// Under load, the mean time from an answer to the client's next operation, in microseconds.
     pub load_us: Option<u64>,
-    /// Servers that begin with something on their disk, by number.
+    /// The initial disk contents of servers, sorted by server number.
     pub presets: Vec<(NodeId, Preset)>,
-    /// Bugs that are planted from the beginning.
+    /// The Raft bugs that are planted from the start.
     pub bugs: Vec<Bug>,
-    /// What is switched on.
+    /// Raft's optional features.
     pub features: Features,
-    /// How many of the servers, from the first on, are members at first; 0 for all. The others run,
-    /// know who the members are, and wait to be added.
+    /// The number of initial members, counted from the first server; 0 means all. The other servers
+    /// run, know the membership, and wait to be added.
     pub voters: u8,
-    /// By which rules it goes: those of the engine that the run was made with.
+    /// The rules of the engine version that the run was recorded with.
     pub rules: Rules,
-    /// What is of this lab alone.
+    /// The lab-specific configuration.
     pub own: OwnConfig,
 }
 
 impl Default for LabConfig {
-    /// Never changes, but for the rules: links leave out what is as here.
+    /// Returns the Raft lab's defaults. Apart from `rules`, they must never change, because links
+    /// omit default values.
     fn default() -> Self {
         Self {
             servers: 5,
@@ -126,13 +129,13 @@ impl Default for LabConfig {
 }
 
 impl LabConfig {
-    /// What its nodes are called.
+    /// Returns the names of the nodes.
     #[must_use]
     pub fn names(&self) -> Names {
         self.lab().setup().names(self)
     }
 
-    /// Whether a run can be made of it.
+    /// Validates the configuration.
     ///
     /// # Errors
     /// The first field that is out of bounds.
@@ -174,7 +177,7 @@ impl LabConfig {
         if field != Field::Clients {
             return field.check(value);
         }
-        // How many clients there is room for depends on the lab.
+        // The maximum number of clients depends on the lab.
         let most = u64::from(self.lab().setup().most_clients());
         let problem = ConfigProblem { field: field.name(), must: Must::LieBetween(0, most) };
         if value <= most { Ok(()) } else { Err(problem) }
@@ -209,7 +212,7 @@ impl LabConfig {
         {
             return Err(problem(Must::NameServers));
         }
-        // What a log can be given to begin with are operations of a store.
+        // An initial log can hold only operations of the key-value store.
         let has_log = |(_, preset): &(_, Preset)| !preset.log.is_empty();
         let lab = self.lab();
         if lab.has_raft() && !lab.has_store() && self.presets.iter().any(has_log) {
@@ -218,7 +221,7 @@ impl LabConfig {
         self.presets.iter().try_for_each(|(_, preset)| preset.check(self.servers)).map_err(problem)
     }
 
-    /// A run of this configuration at its beginning. The configuration was checked.
+    /// Creates a run at its start. The caller must have validated the configuration.
     #[must_use]
     pub fn begin(&self, seed: u64, narrates: bool) -> Run<Participant<Machine>, LabMonitor> {
         assert_eq!(self.check(), Ok(()), "a configuration is checked before it runs");
@@ -238,13 +241,13 @@ impl LabConfig {
         Run::new(world, LabMonitor::new(self))
     }
 
-    /// Over how many clusters the servers are dealt out.
+    /// Returns the number of clusters that the servers are divided into.
     #[must_use]
     pub fn groups(&self) -> u8 {
         self.lab().setup().groups(self)
     }
 
-    /// The servers of each cluster; nobody where there is no Raft.
+    /// Lists the servers of each cluster; empty in a lab without Raft.
     pub(crate) fn clusters(&self) -> impl Iterator<Item = NodeSet> + use<> {
         let groups = if self.lab().has_raft() { self.groups() } else { 0 };
         let share = self.servers / groups.max(1);
@@ -285,7 +288,8 @@ impl LabConfig {
         }
     }
 
-    /// Whether a choice names only what exists here; and an instruction, servers only.
+    /// Tells whether everything that a choice names exists in this lab. An instruction must name
+    /// only servers.
     #[must_use]
     pub fn allows(&self, choice: &Choice) -> bool {
         let nodes = self.names().count();
@@ -298,7 +302,7 @@ impl LabConfig {
     }
 }
 
-/// Whether a link can behave so.
+/// Validates the settings of a link.
 ///
 /// # Errors
 /// The first field that is out of bounds.
@@ -308,10 +312,10 @@ pub fn check_network(network: &LinkSettings) -> Result<(), ConfigProblem> {
 }
 
 impl Preset {
-    /// Whether a server of a cluster of so many can begin with it.
+    /// Validates the preset for a cluster of `servers` servers.
     ///
     /// # Errors
-    /// What it must be.
+    /// The requirement that it violates.
     pub fn check(&self, servers: u8) -> Result<(), Must> {
         if self.voted_for.is_some_and(|to| to.0 >= servers) {
             return Err(Must::NameServers);
@@ -329,7 +333,7 @@ impl Preset {
         self.log.iter().filter_map(|(_, said)| said.as_ref()).try_for_each(check_texts)
     }
 
-    /// The term of each entry of its log, and what it asks for.
+    /// Lists the term and operation of each log entry.
     pub(crate) fn operations(&self) -> impl Iterator<Item = (Term, Operation)> {
         (1..).zip(&self.log).map(|(index, (term, operation)): (u64, _)| {
             let named = || Operation::Put("x".into(), format!("{index}@{term}").into());

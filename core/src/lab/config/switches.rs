@@ -1,4 +1,4 @@
-//! What is switched on and what is broken in a configuration, of any protocol.
+//! Access to the settings and planted bugs of a configuration, for any protocol.
 
 use crate::format::Must;
 use crate::lab::LabConfig;
@@ -6,13 +6,13 @@ use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, Lab};
 
 impl LabConfig {
-    /// What a lab is where nothing else is said.
+    /// Returns a lab's default configuration.
     #[must_use]
     pub fn usual(lab: Lab) -> Self {
         lab.setup().usual()
     }
 
-    /// Whether what a choice is about is part of this lab.
+    /// Tells whether this lab has the operation, bug, setting or instruction that a choice uses.
     #[must_use]
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();
@@ -27,7 +27,7 @@ impl LabConfig {
         }
     }
 
-    /// The number that a setting is set to; `None` if this lab has no such setting.
+    /// Returns the value of a setting, or `None` if this lab has no such setting.
     #[must_use]
     pub fn setting(&self, setting: AnySetting) -> Option<u64> {
         match setting {
@@ -45,23 +45,22 @@ impl LabConfig {
         }
     }
 
-    /// The bugs that are planted from the beginning, in order.
+    /// Lists the bugs that are planted from the start, in order.
     pub fn all_bugs(&self) -> impl Iterator<Item = AnyBug> {
         let raft = self.bugs.iter().copied().map(AnyBug::Raft);
         raft.chain(self.lab().setup().bugs(self))
     }
 
-    /// Puts the bugs in order.
+    /// Sorts the planted bugs.
     pub fn sort_bugs(&mut self) {
         self.bugs.sort_unstable();
         self.lab().setup().sort_bugs(self);
     }
 
-    /// Plants a bug from the beginning, after those that are there; [`Self::sort_bugs`] puts them
-    /// in order.
+    /// Appends a bug to those planted from the start. [`Self::sort_bugs`] restores their order.
     ///
     /// # Errors
-    /// If it is no bug of this lab.
+    /// If the bug does not belong to this lab.
     pub fn plant(&mut self, bug: AnyBug) -> Result<(), Must> {
         match bug {
             AnyBug::Raft(_) if !self.lab().has_raft() => Err(Must::BelongToLab),

@@ -1,8 +1,9 @@
-//! Guests: nodes that know no Raft, and were written for a world that holds nobody else.
+//! Protocol adapters, for nodes that do not use Raft and are written as if their protocol were the
+//! only one in the world.
 //!
-//! A lab of such nodes says here what theirs is called in the world of the laboratory, and what is
-//! to be seen of them. All else is the same for each: what the kernel tells a party is handed on,
-//! and what the node asks of the kernel in return is translated.
+//! The lab maps its node's types to the shared ones, and says how the node is displayed. The rest
+//! is the same for all such labs: the adapter forwards the kernel's calls to the node, and
+//! translates the node's outputs.
 
 use super::{Ask, Context, Kept, Machine, Own, OwnParty, Payload};
 use crate::check::LaneState;
@@ -12,36 +13,36 @@ use crate::raft::note::Note;
 use crate::raft::participant::{Stored, Timer};
 use crate::sim::process::{NodeId, Output, OutputOf, Process, TimerKind};
 
-/// A node of such a lab.
+/// A process that runs as a party, with the mapping of its types to the shared ones.
 pub trait ProtocolAdapter: Process<Durable: 'static> {
-    /// What each of its timers is called among those of all participants, by number.
+    /// The shared timer for each of the process's timers, indexed by timer number.
     const TIMERS: &'static [Timer];
-    /// The number that its first setting and its first bug have in links.
+    /// The number of its first setting and its first bug in links.
     const FIRST: u16;
 
-    /// A message, as it travels here.
+    /// Wraps a message in the shared payload type.
     fn parcel(message: Self::Message) -> Payload;
 
-    /// What a parcel says, if it is one of its own.
+    /// Unwraps a payload, if it belongs to this protocol.
     fn message(payload: Payload) -> Option<Self::Message>;
 
-    /// What it says about itself.
+    /// Wraps a trace event in the shared type.
     fn own_note(note: Self::Note) -> Own;
 
-    /// What somebody asks of it, if that is something that it can be asked.
+    /// Unwraps a request, if this process accepts it.
     fn operation(_ask: Ask) -> Option<Self::Operation> {
         None
     }
 
-    /// The number that one of its settings is set to; numbered from 0.
+    /// Returns the value of one of its settings, which are numbered from 0.
     fn feature(&self, setting: u16) -> Option<u64>;
 
-    /// How many operations it has begun.
+    /// Counts the operations that it has begun.
     fn begun(&self) -> u64 {
         0
     }
 
-    /// How many of them are done, or were given up.
+    /// Counts the operations that have completed or were abandoned.
     fn completed(&self) -> u64 {
         0
     }
@@ -60,7 +61,7 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     fn lane(&self, aspect: u8) -> LaneState;
 }
 
-/// What a guest asks of the kernel.
+/// Translates an output of the adapted process to the shared types.
 #[inline]
 fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<Machine>> {
     let shared = |timer: G::Timer| G::TIMERS[usize::from(timer.number())];

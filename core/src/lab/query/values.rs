@@ -1,4 +1,4 @@
-//! The answers that a run can give to a query, so that a condition on any other can be refused.
+//! The answers that a run can give to a query. Conditions that expect any other are rejected.
 
 /// The answer that stands for any count above two.
 pub const MORE: &str = "more";

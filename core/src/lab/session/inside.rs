@@ -1,4 +1,4 @@
-//! What there is to see inside a run only where somebody looks: timers, clocks, the network.
+//! Details of a run that are read only on demand: timers, clocks and the network.
 
 use super::Session;
 use crate::lab::machine::Party;
@@ -9,7 +9,7 @@ use crate::sim::network::LinkSettings;
 use crate::sim::process::{NodeId, TimerKind};
 
 impl Session {
-    /// The timers that run on a node. A paused node's stand still.
+    /// Returns the running timers of a node. They stand still while the node is paused.
     #[must_use]
     pub fn timers(&self, node: NodeId) -> Vec<(Timer, Countdown)> {
         let world = &self.history.run().world;
@@ -17,32 +17,32 @@ impl Session {
         Timer::ALL.iter().filter_map(running).collect()
     }
 
-    /// How many operations the clients have completed, or given up.
+    /// Counts the operations that the clients have completed or abandoned.
     #[must_use]
     pub fn completed_operations(&self) -> u64 {
         let parties = self.history.run().world.nodes().iter().filter_map(|it| it.process.party());
         parties.map(Party::completed).sum()
     }
 
-    /// How fast a node's clock runs, in parts per million of true time.
+    /// Returns the rate of a node's clock, in parts per million of true time.
     #[must_use]
     pub fn clock_rate_ppm(&self, node: NodeId) -> u64 {
         self.history.run().world.node(node).clock.rate_ppm()
     }
 
-    /// How links behave at the cursor: every one of them the same.
+    /// Returns the network-wide link settings at the cursor.
     #[must_use]
     pub fn network(&self) -> LinkSettings {
         self.history.run().world.network()
     }
-    /// How one link behaves at the cursor.
+    /// Returns the settings of one link at the cursor.
     #[must_use]
     pub fn link(&self, from: NodeId, to: NodeId) -> LinkSettings {
         self.history.run().world.link(from, to).settings
     }
 
-    /// Who belongs to the cluster, by the latest configuration in a server's log. Nobody, by a
-    /// client.
+    /// Returns the cluster membership according to the latest configuration in a server's log. It
+    /// is empty for a client.
     #[must_use]
     pub fn configuration(&self, node: NodeId) -> Configuration {
         let server = self.history.run().world.node(node).process.server();

@@ -1,4 +1,4 @@
-//! Makes the view of a cluster.
+//! Construction of the view of a run.
 
 use super::messages::message_view;
 use super::{ClientView, operation_view};
@@ -14,8 +14,8 @@ use crate::sim::connection::Phase;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
-/// Makes a view. Logs show at most the last `most_entries` indexes, the same for every server.
-/// What only those knew who have crashed since, the run's monitor remembers.
+/// Builds a view. It shows at most the last `most_entries` log indexes, the same for every server.
+/// The monitor supplies facts that only servers that have since crashed knew.
 #[must_use]
 pub(crate) fn view(
     world: &World<Participant<Machine>>,
@@ -29,7 +29,7 @@ pub(crate) fn view(
     view_of_servers(world, names, (server_views(world, names, first_index), first_index), monitor)
 }
 
-/// Makes the views of all servers, with their logs from `first_index` on.
+/// Builds the views of all servers, with their logs from `first_index` on.
 pub(super) fn server_views(
     world: &World<Participant<Machine>>,
     names: Names,
@@ -87,7 +87,7 @@ pub(super) fn view_of_servers(
     view
 }
 
-/// The links of which something is so.
+/// Lists the directed links that satisfy a predicate.
 fn links(names: Names, is_so: impl Fn(NodeId, NodeId) -> bool) -> Vec<(NodeName, NodeName)> {
     let pairs = names.nodes().flat_map(|from| names.nodes().map(move |to| (from, to)));
     pairs

@@ -1,14 +1,14 @@
-//! The kinds of messages of all labs, as they are drawn.
+//! The message kinds of all labs, which determine how messages are drawn.
 
 use serde::Serialize;
 
-/// The kinds of messages, as they are drawn.
+/// The kind of a message, which determines how it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MessageKind {
     /// `RequestVote`.
     VoteRequest,
-    /// A vote.
+    /// A granted vote.
     VoteGranted,
     /// A refused vote.
     VoteRefused,
@@ -16,82 +16,82 @@ pub enum MessageKind {
     Heartbeat,
     /// `AppendEntries` with entries.
     Entries,
-    /// A follower stored them, or agrees.
+    /// A follower's reply that it has stored the entries, or that its log matches.
     Accepted,
-    /// A follower did not.
+    /// A follower's rejection.
     Refused,
-    /// A client asks.
+    /// A client's request.
     Request,
-    /// A client is answered.
+    /// An answer to a client.
     Answer,
-    /// A client is sent elsewhere.
+    /// A redirection of a client to another server.
     Redirect,
     /// `PreVote`.
     PreVoteRequest,
-    /// Its answer: there would be a vote.
+    /// A granted pre-vote.
     PreVoteGranted,
-    /// Its answer: there would be none.
+    /// A refused pre-vote.
     PreVoteRefused,
     /// `InstallSnapshot`.
     Snapshot,
     /// `TimeoutNow`.
     TimeoutNow,
-    /// A client comes to the vault.
+    /// A client's request to the vault.
     Access,
-    /// The vault has done what was asked.
+    /// The vault's reply that it has executed a request.
     Allowed,
-    /// The vault has refused it.
+    /// The vault's refusal of a request.
     Barred,
-    /// The vault is told that a token was issued.
+    /// A notice to the vault that a token was issued.
     Issued,
-    /// A cache asks for a line.
+    /// A cache's request for a line.
     LineRequest,
-    /// A cache gives a line up.
+    /// A cache's release of a line.
     LinePut,
-    /// What was given up is given up.
+    /// An acknowledgement of a line's release.
     PutAck,
-    /// A home forwards a request to the owner.
+    /// A request that a home forwards to the line's owner.
     Forward,
-    /// A copy is to go.
+    /// An invalidation of a cached copy.
     Invalidate,
-    /// A copy has gone.
+    /// An acknowledgement of an invalidation.
     InvalidateAck,
-    /// What a line holds.
+    /// The contents of a line.
     Data,
-    /// The bus shows a request.
+    /// A request that the bus broadcasts.
     Snoop,
-    /// A cache has seen it.
+    /// A cache's acknowledgement of a broadcast request.
     Snooped,
-    /// What a home does about nodes that are gone, and what it must know for it.
+    /// A message of a home's recovery from node failures, or information that it needs for that.
     Recovery,
-    /// A lease is renewed.
+    /// A lease renewal.
     Lease,
-    /// A reliable link acknowledges what has come.
+    /// An acknowledgement of a reliable link.
     LinkAck,
-    /// A consumer takes messages of a queue, or leaves.
+    /// A consumer's request to take messages from a queue, or to leave it.
     Want,
-    /// A consumer is given a message.
+    /// A delivery of a message to a consumer.
     Delivery,
-    /// A consumer says what became of it.
+    /// A consumer's report of the outcome of a delivery.
     Receipt,
-    /// A broker is given what it is to store.
+    /// A replica for a broker to store.
     Copy,
-    /// It has stored it.
+    /// A broker's acknowledgement that it has stored a replica.
     Copied,
-    /// Who belongs to a ring, and what has moved because of it.
+    /// A ring's membership, or data that has moved because of it.
     Ring,
-    /// A member asks whether another one is there.
+    /// A member's probe of another member.
     Ping,
-    /// It is; or a helper has heard nothing.
+    /// An acknowledgement of a probe, or a helper's report that it got none.
     PingAck,
-    /// A member asks a helper to ping another one.
+    /// A member's request that a helper probe another member.
     PingRequest,
-    /// A member tells another one all that it knows.
+    /// A member's full state, sent to another member.
     FullSync,
 }
 
 impl MessageKind {
-    /// Its name in results.
+    /// Returns the kind's name in results.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! What there is to see of a message on its way.
+//! Views of messages in flight.
 
 use serde::Serialize;
 
@@ -12,44 +12,44 @@ use crate::registry::messages::OwnMessageView;
 use crate::sim::network::MessageId;
 use crate::sim::world::Flight;
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageView {
-    /// Its identity in the kernel.
+    /// Its identifier in the kernel.
     #[serde(skip)]
     pub id: MessageId,
     /// Its name.
     pub name: MessageName,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeName,
-    /// Whom to.
+    /// The receiver.
     pub to: NodeName,
-    /// What kind it is.
+    /// Its kind.
     #[serde(skip)]
     pub kind: MessageKind,
     /// The name of that kind in the message's lab.
     #[serde(rename = "kind")]
     pub kind_name: &'static str,
-    /// How many entries it carries.
+    /// The number of log entries that it carries.
     pub entries: u64,
     /// Its term, if it carries one.
     pub term: Option<Term>,
-    /// When it left, in microseconds.
+    /// The send time, in microseconds.
     pub sent_us: u64,
-    /// When it arrives, in microseconds, if it does.
+    /// The arrival time, in microseconds, unless it is lost.
     pub due_us: u64,
-    /// When it breaks on its way, in microseconds, if it does.
+    /// The time of its loss, in microseconds, if it will be lost.
     pub breaks_us: Option<u64>,
     /// Whether it is held.
     pub held: bool,
-    /// Since when, in microseconds, if it is.
+    /// The time since which it has been held, in microseconds.
     pub held_us: Option<u64>,
-    /// What it is about, if it is of one lab alone.
+    /// The lab-specific details, if any.
     #[serde(flatten)]
     pub own: Option<OwnMessageView>,
 }
 
-/// Which kind a message is.
+/// Returns the kind of a message.
 #[must_use]
 pub fn message_kind(message: &Message<Machine>) -> MessageKind {
     match message {
@@ -112,7 +112,7 @@ fn round_field(round: u64) -> Option<(&'static str, String)> {
     (round > 0).then(|| ("round", round.to_string()))
 }
 
-/// What a message says, field by field, with the names of figures 2 and 13.
+/// Returns the fields of a message, named as in figures 2 and 13 of the Raft paper.
 #[must_use]
 pub fn message_fields(message: &Message<Machine>, names: Names) -> Vec<(&'static str, String)> {
     let text = |value: &dyn std::fmt::Display| value.to_string();

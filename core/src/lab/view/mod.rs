@@ -1,7 +1,7 @@
-//! What there is to see of a cluster: plain values, made from the state of the run.
+//! The visible state of a run, as plain values.
 //!
-//! The page draws these, the command line prints them, and neither can reach past them. Making a
-//! view changes nothing.
+//! The page draws these views and the command line prints them; neither can access the state behind
+//! them. Building a view has no side effects.
 
 pub(crate) mod build;
 pub mod kind;
@@ -26,16 +26,16 @@ use crate::raft::store::{Answer, Operation};
 pub use crate::registry::view::OwnView;
 use crate::sim::process::NodeId;
 
-/// The whole visible state.
+/// The visible state of a run in any lab.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LabView {
     /// True time, in microseconds.
     pub time_us: u64,
-    /// Steps since the beginning.
+    /// The number of steps since the start.
     pub steps: u64,
-    /// What is going on.
+    /// A summary of the current situation.
     pub situation: Situation,
-    /// The first index of the window of the logs that is shown.
+    /// The first log index that is shown.
     pub first_index: Index,
     /// The last index of the longest log.
     pub last_index: Index,
@@ -43,20 +43,21 @@ pub struct LabView {
     pub servers: Vec<ServerView>,
     /// The clients, in order.
     pub clients: Vec<ClientView>,
-    /// The messages on their way.
+    /// The messages in flight.
     pub messages: Vec<MessageView>,
-    /// Links that are cut: from, to.
+    /// The links that are cut, as (from, to).
     pub cuts: Vec<(NodeName, NodeName)>,
-    /// Links that behave otherwise than the network at large: from, to.
+    /// The links whose settings differ from those of the network, as (from, to).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub clogged: Vec<(NodeName, NodeName)>,
-    /// Pairs of running nodes whose connection is broken, where there are connections: from, to.
+    /// The pairs of running nodes whose connection is broken, as (from, to). Empty if the transport
+    /// has no connections.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub broken: Vec<(NodeName, NodeName)>,
-    /// Those whose connection is being opened anew: from, to.
+    /// The pairs of running nodes whose connection is being reopened, as (from, to).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub opening: Vec<(NodeName, NodeName)>,
-    /// What is of this lab alone, if there is something.
+    /// The lab-specific view, if any.
     #[serde(flatten)]
     pub own: Option<OwnView>,
 }
@@ -69,13 +70,13 @@ pub struct ClientView {
     pub node: NodeId,
     /// Its name.
     pub name: NodeName,
-    /// Whether it runs.
+    /// Whether it is running.
     pub up: bool,
-    /// Whether it is frozen.
+    /// Whether it is paused.
     pub paused: bool,
-    /// The server it believes to lead.
+    /// The server that it believes to be the leader.
     pub target: NodeName,
-    /// How many operations wait for the one under way.
+    /// The number of operations queued behind the current one.
     pub waiting: u64,
     /// Its newest operation.
     pub last: Option<OperationView>,
@@ -84,35 +85,35 @@ pub struct ClientView {
 /// An operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct OperationView {
-    /// Whose.
+    /// The client.
     pub client: NodeName,
-    /// The client's number for it.
+    /// The client's request number.
     pub request: u64,
-    /// What was asked.
+    /// The requested operation.
     pub operation: Operation,
-    /// When it began, in microseconds.
+    /// The invocation time, in microseconds.
     pub invoked_us: u64,
-    /// When its outcome was known or given up, in microseconds.
+    /// The time at which it completed or was abandoned, in microseconds.
     pub completed_us: Option<u64>,
-    /// What became of it.
+    /// The outcome.
     pub outcome: OutcomeView,
     /// The answer, if there was one.
     pub answer: Option<Answer>,
 }
 
-/// What became of an operation.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OutcomeView {
     /// Not answered yet.
     Pending,
-    /// Carried out.
+    /// Completed.
     Ok,
-    /// Given up: it may have been carried out.
+    /// Abandoned: it may or may not have taken effect.
     Unknown,
 }
 
-/// What a client has on record of one operation.
+/// Builds the view of an operation from a client's record.
 #[must_use]
 pub fn operation_view(client: NodeName, operated: &Operated<Machine>) -> OperationView {
     let (outcome, answer) = match &operated.outcome {
