@@ -1,4 +1,4 @@
-//! What can be asked about a cluster, and about clients of its store.
+//! Queries about a Raft cluster and the clients of its key-value store.
 
 use crate::lab::LabView;
 use crate::lab::NodeName;
@@ -6,7 +6,7 @@ use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness};
 use crate::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
 use crate::raft::client::Outcome;
 
-/// What can be asked about servers, whatever they carry.
+/// The query topics for Raft servers, whatever their state machine.
 pub(crate) static OF_SERVERS: [Topic; 9] = [
     Topic::new("leader", &[], Answers::Server),
     Topic::new(
@@ -27,7 +27,7 @@ pub(crate) static OF_SERVERS: [Topic; 9] = [
 const TOLD: Values = Values::Text(&["ok", "true", "false", "—", "unknown", "nothing yet"]);
 const OUTCOMES: Values = Values::Text(&["ok", "true", "false", "—", "committed", "uncommitted"]);
 
-/// What can be asked about the store and its clients.
+/// The query topics for the key-value store and its clients.
 pub(crate) static OF_STORE: [Topic; 6] = [
     Topic::new("kept", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
     Topic::open("copies", &[Subject::Client], Values::Count),
@@ -37,13 +37,14 @@ pub(crate) static OF_STORE: [Topic; 6] = [
     Topic::open("outcome", &[Subject::Client, Subject::Request], OUTCOMES).optional(),
 ];
 
-/// The keys that the store has where most has been applied.
+/// Returns the store's keys on the server that has applied the most entries.
 pub(crate) fn named(view: &LabView) -> Vec<String> {
     let furthest = view.servers.iter().max_by_key(|server| server.last_applied);
     furthest.map_or_else(Vec::new, |it| it.store.iter().map(|(key, _)| key.clone()).collect())
 }
 
-/// What there is to see says to this.
+/// Evaluates the query `word`, with arguments `about`, against `view`. Returns `None` if the view
+/// has no answer.
 pub(crate) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let named = || {
         let name = about.first()?.parse().ok()?;
@@ -81,7 +82,7 @@ pub(crate) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<Strin
     })
 }
 
-/// Several nodes, with a space between them.
+/// Joins node names with spaces. Returns `NOBODY` if there are none.
 pub(crate) fn listed(names: impl Iterator<Item = NodeName>) -> String {
     let names: Vec<String> = names.map(|name| name.to_string()).collect();
     if names.is_empty() { NOBODY.to_owned() } else { names.join(" ") }
@@ -97,7 +98,8 @@ const fn role(server: &ServerView) -> &'static str {
     }
 }
 
-/// The servers that store what a client asked for last, and whether each knows it to be committed.
+/// Returns the servers whose log holds a client's last request, and whether each knows it to be
+/// committed.
 pub fn stored_by<'a>(
     view: &'a LabView,
     client: &'a ClientView,
@@ -109,7 +111,7 @@ pub fn stored_by<'a>(
     })
 }
 
-/// What a client was told last.
+/// Returns the answer to a client's last request, as text.
 fn told(client: &ClientView) -> Option<String> {
     let last = client.last.as_ref()?;
     Some(match (last.outcome, &last.answer) {
@@ -148,7 +150,7 @@ pub(crate) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
     })
 }
 
-/// What a key holds where most has been applied.
+/// Returns a key's value on the server that has applied the most entries.
 fn value(view: &LabView, key: &str) -> Option<String> {
     let furthest = view.servers.iter().max_by_key(|server| server.last_applied)?;
     let mut pairs = furthest.store.iter();

@@ -6,7 +6,7 @@ use crate::lab::{Names, NodeName};
 use crate::raft::Participant;
 use crate::sim::world::World;
 
-/// The last `most` operations of all clients together, in the order in which they were begun.
+/// Returns the last `most` operations across all clients, in invocation order.
 pub(crate) fn operations(
     world: &World<Participant<Machine>>,
     names: Names,
@@ -17,7 +17,7 @@ pub(crate) fn operations(
     all
 }
 
-/// Merges the last `most` operations of each client, in the order in which they were begun.
+/// Merges the last `most` operations of each client, in invocation order.
 pub(crate) fn merged_records(
     world: &World<Participant<Machine>>,
     names: Names,

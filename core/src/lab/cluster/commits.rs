@@ -82,7 +82,7 @@ impl Commits {
         place.and_then(|place| self.committed.get(place)) == Some(&prefix_hash)
     }
 
-    /// Returns up to which index, `limit` at most, a log has the committed entries.
+    /// Returns the last index, at most `limit`, up to which a log matches the committed entries.
     fn common_prefix(&self, log: &Log<Command>, limit: Index) -> Index {
         let (base, last) = (log.base().index, limit.min(self.last_index()).min(log.last_index()));
         let agrees =

@@ -1,5 +1,5 @@
-//! What there is to see of a server beyond the paper's figure 2: its snapshot, the sessions of its
-//! clients, and the reads that a leader holds.
+//! Views of a server's state beyond figure 2 of the Raft paper: its snapshot, its client sessions,
+//! and a leader's pending reads.
 
 use serde::Serialize;
 
@@ -10,40 +10,40 @@ use crate::raft::log::{Index, Term};
 use crate::raft::server::Server;
 use crate::raft::snapshot::Snapshot;
 
-/// A read that a leader holds.
+/// A read that is pending at a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ReadView {
-    /// Whose.
+    /// The client that sent the read.
     pub client: NodeName,
-    /// The client's number for it.
+    /// The client's request number.
     pub request: u64,
-    /// What the state must have come to, once that is known.
+    /// The read index, once known: the leader must apply up to it before answering.
     pub index: Option<Index>,
-    /// Whether a majority has answered since it came.
+    /// Whether a majority has confirmed the leadership since the read arrived.
     pub confirmed: bool,
 }
 
 /// The last command of a client that a server remembers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SessionView {
-    /// Whose.
+    /// The client that owns the session.
     pub client: NodeName,
-    /// The client's number for it.
+    /// The client's request number.
     pub request: u64,
-    /// The answer to it.
+    /// The cached answer.
     pub answer: Answer,
 }
 
 /// A snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SnapshotView {
-    /// The index of the last entry that it stands for.
+    /// The index of the last entry that the snapshot covers.
     pub last_index: Index,
     /// That entry's term.
     pub last_term: Term,
-    /// The members there.
+    /// The membership at that index.
     pub members: MembersView,
-    /// How many sessions it holds.
+    /// The number of client sessions in the snapshot.
     pub sessions: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Who belongs to a cluster, and what entries ask for, as there is to see.
+//! Views of a cluster's membership and of the contents of log entries.
 
 use std::fmt;
 
@@ -11,36 +11,36 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::store::Operation;
 use crate::sim::node_set::NodeSet;
 
-/// Who the members of a cluster are.
+/// The members of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct MembersView {
-    /// Who votes; in a joint configuration, the new voters.
+    /// The voters; in a joint configuration, the new voters.
     pub voters: Vec<NodeName>,
-    /// The old voters of a joint configuration, whose majority is needed too; else nobody.
+    /// The old voters of a joint configuration, whose majority is needed too. Otherwise empty.
     pub outgoing: Vec<NodeName>,
-    /// Who receives the log and does not vote.
+    /// The servers that receive the log but do not vote.
     pub learners: Vec<NodeName>,
-    /// Who will be a learner once the joint configuration is left.
+    /// The servers that become learners when the joint configuration ends.
     pub learners_next: Vec<NodeName>,
 }
 
-/// What a server is in a cluster.
+/// A server's membership status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It votes.
+    /// A voter.
     Voter,
-    /// It votes among the new members of a joint configuration, but not among the old ones.
+    /// A voter in only the new half of a joint configuration.
     Joining,
-    /// It votes among the old ones only.
+    /// A voter in only the old half of a joint configuration.
     Leaving,
-    /// It receives the log and does not vote.
+    /// A server that receives the log but does not vote.
     Learner,
-    /// It does not belong to the cluster.
+    /// A server that is not a member.
     Outside,
 }
 
 impl MembersView {
-    /// What a server is, by this configuration.
+    /// Returns a server's status in this configuration.
     #[must_use]
     pub fn standing(&self, server: NodeName) -> Standing {
         let has = |list: &[NodeName]| list.contains(&server);
@@ -54,8 +54,8 @@ impl MembersView {
         }
     }
 
-    /// How many of the voters are counted, and how many it takes; of old and new voters, while they
-    /// are joint, of those that lack more.
+    /// Returns the number of voters for which `counts` holds, and the size of a majority. In a
+    /// joint configuration, reports the half that is further from its majority.
     pub(crate) fn tally(&self, counts: impl Fn(NodeName) -> bool) -> (u8, u8) {
         let lists = [&self.voters, &self.outgoing].into_iter().filter(|list| !list.is_empty());
         let tallies = lists.map(|list| {
@@ -86,28 +86,28 @@ impl fmt::Display for MembersView {
     }
 }
 
-/// What an entry asks for.
+/// The content of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EntryContent {
-    /// Nothing: it opens a term.
+    /// The no-op with which a leader starts its term.
     Blank,
-    /// From here on the members are these.
+    /// The membership from this entry on.
     Configuration(MembersView),
     /// A command for the store.
     #[serde(untagged)]
     Operation(Operation),
-    /// A command for a machine that only its lab knows.
+    /// A command for a lab-specific state machine.
     #[serde(untagged)]
     Own(CommandWords),
 }
 
-/// A command in words. Results have them by its kind: `{ "lock": "c1 lock orders x" }`.
+/// A command as text. JSON results key it by its kind: `{ "lock": "c1 lock orders x" }`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandWords {
-    /// What kind of command it is.
+    /// The kind of command.
     pub kind: &'static str,
-    /// What it asks for, and who.
+    /// A description of the command and its sender.
     pub words: String,
 }
 
@@ -128,7 +128,7 @@ impl fmt::Display for EntryContent {
     }
 }
 
-/// What an entry asks for, with the names of servers.
+/// Returns an entry's content, with nodes identified by name.
 pub(crate) fn content(entry: &Entry<Command>, names: Names) -> EntryContent {
     match &entry.proposal.payload {
         Payload::Command(command) => match command.as_ref() {
@@ -146,7 +146,7 @@ pub(crate) fn content(entry: &Entry<Command>, names: Names) -> EntryContent {
     }
 }
 
-/// The members of a configuration, by name.
+/// Returns the members of a configuration, by name.
 #[must_use]
 pub fn members_view(configuration: &Configuration) -> MembersView {
     let list = |nodes: NodeSet| nodes.iter().map(|node| NodeName::Server(node.0 + 1)).collect();

@@ -1,4 +1,4 @@
-//! What is measured of clusters that run Raft, whatever they carry, and of the store's clients.
+//! Metrics of Raft clusters, whatever their state machine, and of the key-value store's clients.
 
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, Note, What};
@@ -18,17 +18,18 @@ static REQUEST: Metric =
 static REQUESTS: Metric = Metric::rate("requests", "Requests that a client has done with.")
     .by("outcome", &["answered", "unknown"]);
 
-/// What a server is doing that takes time.
+/// The start times of a server's unfinished election and commits.
 #[derive(Clone, Debug, Default)]
 struct Server {
-    /// Since when it has been a candidate without a break, in microseconds: through split votes,
-    /// too.
+    /// The time, in microseconds, since which the server has been a candidate. A split vote does
+    /// not reset it.
     candidate_us: Option<u64>,
-    /// The entries that it has appended as a leader and not committed, and when.
+    /// The index and append time of each entry that it has appended as leader and not yet
+    /// committed.
     proposed: Vec<(Index, u64)>,
 }
 
-/// Measures clusters.
+/// The meter for Raft clusters.
 #[derive(Debug, Default)]
 pub struct ClusterMeter {
     servers: Vec<Server>,
@@ -85,10 +86,10 @@ impl Meter for ClusterMeter {
     }
 }
 
-/// Measures the clients of the store.
+/// The meter for the key-value store's clients.
 #[derive(Debug, Default)]
 pub struct ClientMeter {
-    /// For each node, when it began what it is waiting for, in microseconds.
+    /// The start time of each node's pending request, in microseconds.
     began_us: Vec<Option<u64>>,
 }
 

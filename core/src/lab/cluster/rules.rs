@@ -1,9 +1,9 @@
-//! The rules of Raft's figure 2 and of what lies beyond it, one by one: when each fires, and which
-//! code carries it out.
+//! Raft's rules, from figure 2 of the paper and beyond: when each fires, and which code implements
+//! it.
 //!
-//! A rule fires in an event: a note says what a server decided, a message that leaves says what it
-//! asks for. Which rules an event belongs to, and the section of the paper that asks for each, is
-//! decided here; the words for them are the page's.
+//! A rule fires in an event: a trace event reports a server's decision, and a sent message shows
+//! its request. This module maps events to rules, and rules to sections of the paper. The page
+//! holds the text that describes them.
 
 use crate::lab::Note;
 use crate::lab::view::{MessageKind, message_kind};
@@ -12,101 +12,100 @@ use crate::raft::message::{AppendResult, Message, Reply};
 use crate::raft::note::VoteRefusal;
 use crate::raft::participant::Timer;
 
-/// A rule. Links name rules by their place in the list: **never reordered, new ones come at the
-/// end.**
+/// A rule of Raft. Links store rules by their index: **never reordered, new ones come at the end.**
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Rule {
     /// Commands up to the commit index are applied.
     Apply,
-    /// A higher term makes a follower.
+    /// A server that sees a higher term becomes a follower.
     HigherTerm,
-    /// What is promised is on disk before it is said.
+    /// A server persists its state before it sends a message that depends on it.
     Persist,
     /// A follower or candidate that hears nothing begins an election.
     StandForElection,
     /// A candidate asks all others for their votes.
     AskForVotes,
-    /// A majority makes a leader.
+    /// A candidate with a majority of votes becomes leader.
     WinElection,
-    /// The leader of the term is followed.
+    /// A server follows the leader of its term.
     FollowLeader,
-    /// A leader shows that it is there.
+    /// A leader sends heartbeats.
     Heartbeat,
-    /// A leader takes a command into its log.
+    /// A leader appends a command to its log.
     TakeCommand,
-    /// A leader sends what a follower lacks.
+    /// A leader sends the entries that a follower lacks.
     SendEntries,
-    /// A leader remembers what a follower stores.
+    /// A leader records how far a follower's log matches its own.
     Advance,
-    /// A leader goes back where a follower's log differs.
+    /// A leader retries from an earlier index when a follower's log differs.
     BackUp,
-    /// A majority stores an entry of the leader's term.
+    /// A leader commits an entry of its own term once a majority stores it.
     Commit,
-    /// Copies of an old term's entry are not counted.
+    /// A leader does not commit an entry of an earlier term by counting replicas.
     DoNotCountOldTerm,
-    /// No vote for a term that has passed.
+    /// A server refuses to vote for a candidate with a stale term.
     RefuseOldCandidate,
-    /// No second vote in a term.
+    /// A server votes for at most one candidate per term.
     RefuseSecondVote,
-    /// No vote for a log that is behind.
+    /// A server refuses to vote for a candidate whose log is less up to date.
     RefuseStaleLog,
-    /// A vote.
+    /// A server grants its vote.
     Vote,
-    /// Nothing is taken from a leader whose term has passed.
+    /// A server rejects a leader with a stale term.
     RefuseOldLeader,
-    /// Nothing is taken that does not join the log.
+    /// A follower rejects entries if its log does not match at the preceding entry.
     RefuseGap,
-    /// What conflicts with the leader's log goes.
+    /// A follower removes entries that conflict with the leader's log.
     RemoveConflict,
     /// New entries are stored.
     Store,
-    /// Who does not lead sends a client on.
+    /// A server that is not the leader redirects the client.
     Redirect,
-    /// Who would stand for election first asks whether it would win.
+    /// A server asks for pre-votes before it starts an election.
     AskBeforehand,
-    /// A server says that it would vote.
+    /// A server grants a pre-vote.
     WouldVote,
-    /// Who hears from a leader votes for nobody else.
+    /// A server that hears from a leader votes for no other server.
     StickToLeader,
-    /// A leader out of touch with a majority steps down.
+    /// A leader that loses contact with a majority steps down.
     StepDown,
-    /// A leader is told to hand over: it takes no more commands meanwhile.
+    /// A leader starts a leadership transfer, and accepts no commands during it.
     HandOver,
-    /// The successor has every entry: it is to campaign at once.
+    /// A leader sends `TimeoutNow` once the transfer's target has every entry.
     CampaignNow,
-    /// The successor was not elected in time: the old leader leads on.
+    /// A leader abandons a transfer whose target was not elected in time, and keeps leading.
     LeadOn,
-    /// A change of members is an entry of the log, and holds as soon as it is stored.
+    /// A membership change is a log entry, and takes effect as soon as it is stored.
     ChangeMembers,
-    /// A change of members is committed.
+    /// A membership change is committed.
     CommitMembers,
-    /// A newcomer votes once it has caught up, or is left out.
+    /// A new server becomes a voter once it has caught up, or else is not added.
     CatchUp,
-    /// A leader that is no member steps down once that is committed.
+    /// A leader that is removed from the cluster steps down once the change is committed.
     LeaveCluster,
-    /// What must not be done now is refused.
+    /// A server refuses an administrator's instruction that is not allowed now.
     RefuseInstruction,
-    /// A long log becomes a snapshot.
+    /// A server compacts a long log into a snapshot.
     TakeSnapshot,
-    /// Who lacks what the leader dropped gets its snapshot.
+    /// A leader sends its snapshot to a follower that needs compacted entries.
     SendSnapshot,
-    /// A snapshot takes the place of the log up to its end, unless it comes late.
+    /// A follower replaces its log up to a snapshot's last index, unless the snapshot is stale.
     InstallSnapshot,
-    /// A follower missed a batch: one at a time until logs agree.
+    /// After a follower misses a batch, the leader stops pipelining until their logs match.
     StopStreaming,
     /// A read waits until the leader knows that it still leads.
     HoldRead,
-    /// A majority has answered: a read is answered from the state.
+    /// A leader answers a read from its state machine once a majority has confirmed its leadership.
     ServeRead,
-    /// While a lease lasts, a read is answered without asking.
+    /// A leader with a valid lease answers a read without contacting the others.
     ServeOnLease,
-    /// A command that was carried out is not carried out again.
+    /// A server does not apply the same command twice.
     SkipRepeated,
-    /// A client without an answer asks again.
+    /// A client retries a request that got no answer.
     AskAgain,
 }
 
-/// Whom a rule is for: the boxes of figure 2.
+/// A group of rules: a box of figure 2, or a topic beyond it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// Every server.
@@ -115,17 +114,17 @@ pub enum Part {
     Candidates,
     /// Leaders.
     Leaders,
-    /// Who receives `RequestVote`.
+    /// Receivers of `RequestVote`.
     RequestVote,
-    /// Who receives `AppendEntries`.
+    /// Receivers of `AppendEntries`.
     AppendEntries,
-    /// Beyond figure 2: asking beforehand, stepping down, handing over.
+    /// Beyond figure 2: pre-vote, check quorum and leadership transfer.
     Elections,
-    /// Beyond figure 2: who belongs to the cluster.
+    /// Beyond figure 2: membership changes.
     Membership,
-    /// Beyond figure 2: keeping logs short, and sending them fast.
+    /// Beyond figure 2: log compaction and pipelining.
     Snapshots,
-    /// Beyond figure 2: reads, and commands that are repeated.
+    /// Beyond figure 2: reads and retried commands.
     Clients,
 }
 
@@ -193,7 +192,8 @@ impl Rule {
         Self::AskAgain,
     ];
 
-    /// Whether it fires in an event. What a planted bug does in its place is no firing.
+    /// Tells whether the rule fires in `event`. An action that a planted bug takes in its place
+    /// does not count.
     #[must_use]
     pub const fn fires(self, event: &Event) -> bool {
         match &event.what {
@@ -230,7 +230,7 @@ impl Rule {
         }
     }
 
-    /// The rule that a note is about.
+    /// Returns the rule that a trace event is about.
     const fn of_note(note: &Note) -> Option<Self> {
         Some(match note {
             Note::BecameCandidate { .. } => Self::StandForElection,
@@ -283,13 +283,13 @@ impl Rule {
         })
     }
 
-    /// The rule that fires in an event, if one does.
+    /// Returns the rule that fires in `event`, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
         Self::ALL.into_iter().find(|rule| rule.fires(event))
     }
 
-    /// Whom it is for.
+    /// Returns the group that the rule belongs to.
     #[must_use]
     pub const fn part(self) -> Part {
         match self {
@@ -335,8 +335,8 @@ impl Rule {
         }
     }
 
-    /// The section that asks for it: of the paper, or, beyond figure 2, mostly of the dissertation
-    /// (`diss.`).
+    /// Returns the section of the paper that specifies the rule. Most rules beyond figure 2 cite
+    /// the dissertation instead (`diss.`).
     #[must_use]
     pub const fn section(self) -> &'static str {
         match self {
@@ -375,7 +375,7 @@ impl Rule {
         }
     }
 
-    /// The file of `core/src/raft` and the function that carry it out.
+    /// Returns the file in `core/src/raft` and the function that implement the rule.
     #[must_use]
     pub const fn source(self) -> (&'static str, &'static str) {
         const SERVER: &str = "server.rs";
@@ -433,8 +433,8 @@ impl Rule {
     }
 }
 
-/// The section of the paper that an event belongs to, if it belongs to one: that of its rule, or
-/// else of what the message or the timer is for. A choice belongs to none.
+/// Returns the section of the paper that an event belongs to, if any: that of its rule, or else the
+/// one that covers its message or timer. A choice has no section.
 #[must_use]
 pub fn section_of(event: &Event) -> Option<&'static str> {
     if let Some(rule) = Rule::of(event) {
@@ -459,12 +459,12 @@ pub fn section_of(event: &Event) -> Option<&'static str> {
             MessageKind::Request | MessageKind::Answer | MessageKind::Redirect => {
                 Rule::Redirect.section()
             }
-            // What is not Raft's is in no section of its paper.
+            // Messages of other protocols have no section in the Raft paper.
             _ => return None,
         }),
         What::TimedOut(Timer::Election | Timer::Heartbeat) => Some(Rule::Heartbeat.section()),
         What::Noted(note) => Some(Rule::of_note(note).unwrap_or(Rule::Redirect).section()),
-        // What Raft has no timer for is in no section of its paper.
+        // Timers of other protocols have no section in the Raft paper.
         What::TimedOut(Timer::Silence | Timer::Probe | Timer::OtherProbe | Timer::Lodged(_)) => {
             None
         }

@@ -1,4 +1,4 @@
-//! What there is to see of a server: the state of the paper's figure 2, and more.
+//! The view of a Raft server: the state in figure 2 of the paper, and its extensions.
 
 use serde::Serialize;
 
@@ -17,63 +17,63 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::{Node, World};
 
-/// Follower, candidate or leader.
+/// A server's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RoleView {
-    /// Follows.
+    /// A follower.
     Follower,
-    /// Asks for votes.
+    /// A candidate, which asks for votes.
     Candidate,
-    /// Leads.
+    /// A leader.
     Leader,
-    /// Asks whether it would be elected.
+    /// A pre-candidate, which asks for pre-votes.
     PreCandidate,
 }
 
-/// A timer that runs.
+/// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Countdown {
-    /// When it was set, in microseconds.
+    /// The time at which it was set, in microseconds.
     pub set_us: u64,
-    /// When it runs out, in microseconds.
+    /// The time at which it expires, in microseconds.
     pub due_us: u64,
 }
 
 /// A log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct EntryView {
-    /// Its place.
+    /// The entry's index in the log.
     pub index: Index,
-    /// When a leader received it.
+    /// The term in which a leader created the entry.
     pub term: Term,
-    /// What it asks for.
+    /// The entry's content.
     pub operation: EntryContent,
-    /// Who has asked for it, with the client's number for it.
+    /// The client that requested the entry, and its request number.
     #[serde(skip)]
     pub asked: Option<(NodeName, u64)>,
     /// Whether this server knows it to be committed.
     pub committed: bool,
 }
 
-/// What a leader knows about another server.
+/// A leader's replication state for another server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PeerView {
-    /// Which server.
+    /// The server's name.
     pub name: NodeName,
     /// The next entry to send to it.
     pub next_index: Index,
     /// The highest entry known to be replicated on it.
     pub match_index: Index,
-    /// Whether entries are on their way to it, or their answer back.
+    /// Whether entries to it, or its reply, are in flight.
     pub awaiting: bool,
-    /// When it last answered, on the leader's clock, in microseconds.
+    /// The time of its last reply, on the leader's clock, in microseconds.
     pub heard_us: Option<u64>,
     /// Whether batches are sent to it without waiting for answers.
     pub streaming: bool,
-    /// How many batches are on their way then.
+    /// The number of batches in flight while streaming.
     pub in_flight: u64,
-    /// Whether it lacks what the leader's log no longer has, and is sent a snapshot.
+    /// Whether it needs entries that the leader has compacted, and so is sent a snapshot.
     pub needs_snapshot: bool,
 }
 
@@ -85,27 +85,27 @@ pub struct ServerView {
     pub node: NodeId,
     /// Its name.
     pub name: NodeName,
-    /// Whether it runs.
+    /// Whether it is up.
     pub up: bool,
-    /// Whether it is frozen.
+    /// Whether it is paused.
     pub paused: bool,
-    /// Whether it keeps to the rules: no bug is planted in it.
+    /// Whether it follows the protocol, that is, has no planted bug.
     #[serde(skip)]
     pub sound: bool,
     /// Its role.
     pub role: RoleView,
-    /// Since when, on its own clock, in microseconds.
+    /// The time at which it took this role, on its own clock, in microseconds.
     pub role_since_us: u64,
     /// Its term.
     pub current_term: Term,
-    /// Whom it voted for in that term.
+    /// The candidate that it voted for in that term.
     pub voted_for: Option<NodeName>,
-    /// Whom it follows.
+    /// The leader that it follows.
     pub leader: Option<NodeName>,
-    /// For a candidate: how many votes it has; of old and new voters, while they are joint, those
-    /// of the half that lacks more. Else 0.
+    /// A candidate's number of votes; 0 for a follower or leader. In a joint configuration, the
+    /// votes in the half that is further from its majority.
     pub votes: u8,
-    /// How many make a majority of them.
+    /// The size of a majority of the same voters.
     pub majority: u8,
     /// The highest index it knows to be committed.
     pub commit_index: Index,
@@ -115,43 +115,43 @@ pub struct ServerView {
     pub last_index: Index,
     /// The term of its last entry.
     pub last_term: Term,
-    /// Its log, within the window.
+    /// The entries of its log that are within the view's window.
     pub log: Vec<EntryView>,
-    /// Who votes in its cluster, by the latest configuration in its log.
+    /// The voters in the latest configuration in its log.
     pub configuration: Vec<NodeName>,
-    /// The same with those who leave and those who learn.
+    /// All members of that configuration, including outgoing voters and learners.
     pub members: MembersView,
     /// Whether that configuration is known to be committed.
     pub members_committed: bool,
-    /// The index of the first entry that it keeps, or would keep.
+    /// The index of the first entry in its log, or of the next entry if the log is empty.
     pub first_index: Index,
-    /// What it has in place of the entries before.
+    /// The snapshot that replaces the entries before `first_index`.
     pub snapshot: Option<SnapshotView>,
-    /// What it remembers of its clients.
+    /// Its client sessions.
     pub sessions: Vec<SessionView>,
-    /// How many commands its state machine has carried out.
+    /// The number of commands that its state machine has executed.
     pub effects: u64,
-    /// For a leader: whom it hands leadership over to.
+    /// For a leader: the target of its leadership transfer.
     pub transfer: Option<NodeName>,
-    /// For a leader: the members that wait for newcomers to catch up.
+    /// For a leader: the requested membership, while new servers are catching up.
     pub target: Option<MembersView>,
-    /// For a leader with a lease: for how long it lasts, in microseconds of its own clock.
+    /// For a leader with a lease: the remaining time, in microseconds of its own clock.
     pub lease_left_us: Option<u64>,
-    /// How long a lease lasts from its beginning, in microseconds.
+    /// The full duration of a lease, in microseconds.
     pub lease_us: u64,
-    /// For a leader: the reads that it holds.
+    /// For a leader: its pending reads.
     pub reads: Vec<ReadView>,
-    /// For a leader: the others.
+    /// For a leader: the replication state of each other member.
     pub peers: Vec<PeerView>,
     /// Its election timer.
     pub election: Option<Countdown>,
     /// Its heartbeat timer.
     pub heartbeat: Option<Countdown>,
-    /// Whether something persisted is not on its disk yet.
+    /// Whether it has writes that are not synced to disk yet.
     pub syncing: bool,
     /// Its clock's rate, in parts per million of true time.
     pub clock_rate_ppm: u64,
-    /// What its state machine holds.
+    /// The key-value pairs in its state machine.
     pub store: Vec<(String, String)>,
 }
 
@@ -218,7 +218,7 @@ pub(crate) fn server_view(
     }
 }
 
-/// A timer of a node, if it runs.
+/// Returns a node's timer, if it is running.
 #[must_use]
 pub fn countdown(
     world: &World<Participant<Machine>>,

@@ -1,9 +1,9 @@
-//! What is going on in a cluster, in one headline and one remark.
+//! Summarizes the state of a cluster in one headline and one remark.
 //!
-//! A student who opens the page in the middle of a run should be told first what matters most:
-//! that nobody can win, that two servers believe to lead, that a log conflicts. This module decides
-//! what that is, from the state alone; the page's catalogue puts it into words. What must follow
-//! from it by the rules it may add only where every server keeps to them.
+//! A student who opens the page in the middle of a run should see the most important fact first: no
+//! candidate can win, two servers both claim to lead, or a log conflicts. This module picks that
+//! fact from the state alone, and the page's catalogue supplies the text. The page may add the
+//! consequences that Raft's rules guarantee only if no server has a planted bug.
 
 use serde::Serialize;
 
@@ -12,49 +12,49 @@ use super::server::{PeerView, RoleView, ServerView};
 use crate::lab::NodeName;
 use crate::raft::log::{Index, Term};
 
-/// What is going on.
+/// A summary of a cluster's state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Situation {
-    /// The term that counts: the leader's, or else the highest of any server that is up.
+    /// The leader's term or, without a leader, the highest term of any server that is up.
     pub term: Term,
-    /// Who leads: of the servers that lead and reach a majority, the one of the highest term; if
-    /// none does, whoever leads the highest term.
+    /// The leader with the highest term among those that reach a majority. If none reaches one, the
+    /// leader of the cluster's highest term, if there is one.
     pub leader: Option<NodeName>,
     /// The highest index that any server has known to be committed. A leader may crash before
     /// another server learns of it: it stays committed.
     pub committed: Index,
-    /// What matters most.
+    /// The most important fact.
     pub remark: Remark,
-    /// Whether all servers keep to the rules: no bug is planted.
+    /// Whether all servers follow the protocol, that is, no bug is planted.
     #[serde(skip)]
     pub sound: bool,
 }
 
-/// What matters most.
+/// The most important fact about a cluster's state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "kind")]
 pub enum Remark {
-    /// Fewer servers run than make a majority: nothing can be committed, nobody elected.
+    /// Fewer than a majority of servers are up, so no entry can commit and no leader be elected.
     NoMajority {
-        /// How many run.
+        /// The number of voters that are up.
         up: u8,
-        /// How many it takes.
+        /// The size of a majority.
         majority: u8,
     },
-    /// Two servers believe to lead; the one of the older term cannot commit anything.
+    /// Two servers both claim to lead; the one with the older term cannot commit anything.
     TwoLeaders {
         /// The leader of the older term.
         old: NodeName,
         /// The leader of the newer term.
         new: NodeName,
     },
-    /// The leader reaches fewer servers than make a majority: it cannot commit.
+    /// The leader reaches fewer than a majority of servers, so it cannot commit.
     MinorityLeader {
         /// The leader.
         leader: NodeName,
-        /// How many servers it reaches, itself included.
+        /// The number of voters that it reaches, itself included.
         reaches: u8,
-        /// How many it takes.
+        /// The size of a majority.
         majority: u8,
     },
     /// Several candidates in the newest term: the vote may be split.
@@ -62,13 +62,13 @@ pub enum Remark {
         /// The candidates.
         candidates: Vec<NodeName>,
     },
-    /// A candidate reaches fewer servers than make a majority: it cannot win.
+    /// A candidate reaches fewer than a majority of servers, so it cannot win.
     CutOffCandidate {
         /// The candidate.
         candidate: NodeName,
-        /// How many servers it reaches, itself included.
+        /// The number of voters that it reaches, itself included.
         reaches: u8,
-        /// How many it takes.
+        /// The size of a majority.
         majority: u8,
     },
     /// One candidate in the newest term.
@@ -77,10 +77,10 @@ pub enum Remark {
         candidate: NodeName,
         /// Its votes.
         votes: u8,
-        /// How many it takes.
+        /// The size of a majority.
         majority: u8,
     },
-    /// Nobody leads; this server's election timer runs out first.
+    /// There is no leader, and this server's election timer expires first.
     Waiting {
         /// The server.
         next: NodeName,
@@ -103,38 +103,38 @@ pub enum Remark {
     Replicating {
         /// The entry's index.
         index: Index,
-        /// How many servers store it, as far as the leader knows.
+        /// The number of voters that store it, as far as the leader knows.
         copies: u8,
-        /// How many it takes.
+        /// The size of a majority.
         majority: u8,
     },
-    /// A follower that runs lacks entries that are committed.
+    /// A follower that is up lacks committed entries.
     Behind {
         /// The follower.
         follower: NodeName,
-        /// How many entries it lacks.
+        /// The number of committed entries that it lacks.
         lacks: u64,
     },
-    /// Two servers lead one term, which election safety (§5.2) forbids: a rule is broken.
+    /// Two servers lead the same term, which violates election safety (§5.2).
     SameTerm {
-        /// One of them.
+        /// One leader.
         one: NodeName,
-        /// Another.
+        /// The other leader.
         other: NodeName,
         /// The term.
         term: Term,
     },
-    /// Every member that runs has all of the leader's log, and it is committed.
+    /// Every member that is up has the leader's whole log, and all of it is committed.
     Steady,
-    /// Nothing runs that could lead, and nothing will.
+    /// There is no leader, and no running server will start an election.
     Idle,
 }
 
-/// Decides what matters most. `committed` is the highest index that is on record as committed;
-/// where nobody keeps a record, what the servers that are up know must do.
+/// Summarizes a cluster's state. `committed` is the highest index recorded as committed; without
+/// such a record, the commit indexes of the servers that are up stand in for it.
 ///
-/// Reads only those log entries that [`outline`](crate::lab::view::outline) keeps: a leader's uncommitted
-/// ones, and the first at which another log conflicts with a leader's.
+/// Reads only the log entries that [`outline`](crate::lab::view::outline) keeps: a leader's
+/// uncommitted ones, and the first at which another log conflicts with a leader's.
 pub(crate) fn situation(
     servers: &[ServerView],
     cuts: &[(NodeName, NodeName)],
@@ -171,7 +171,7 @@ struct Scene<'a> {
     cuts: &'a [(NodeName, NodeName)],
     /// The highest term of any server that is up.
     highest: Term,
-    /// What is committed. Where a rule is broken, or the leader is new, it may know less.
+    /// The highest committed index. The leader's own may be lower if it is new or a rule is broken.
     committed: Index,
     leader: Option<&'a ServerView>,
 }
@@ -191,7 +191,7 @@ impl Scene<'_> {
     }
 
     fn without_majority(&self) -> Option<Remark> {
-        // Whose word counts on who the members are: the leader's, or that of the longest log.
+        // Take the membership from the leader, or else from the most up-to-date log.
         let knows = |server: &&ServerView| (server.last_term, server.last_index);
         let knows_best = self.leader.or_else(|| self.up().max_by_key(knows));
         let members = &knows_best.or(self.servers.first())?.members;
@@ -213,8 +213,8 @@ impl Scene<'_> {
         }
     }
 
-    /// How many of the members that it knows a server can talk with, both ways, itself included;
-    /// and how many it takes.
+    /// Returns the number of voters in a server's configuration that it reaches in both directions,
+    /// itself included, and the size of a majority.
     fn reaches(&self, server: &ServerView) -> (u8, u8) {
         let cut = |from, to| self.cuts.contains(&(from, to));
         server.members.tally(|name| {
@@ -245,14 +245,14 @@ impl Scene<'_> {
         })
     }
 
-    /// The servers that run and are sent the leader's log, and the leader.
+    /// Returns the members of the leader's configuration that are up.
     fn members(&self, leader: &ServerView) -> impl Iterator<Item = &ServerView> {
         self.up().filter(|server| leader.members.standing(server.name) != Standing::Outside)
     }
 
     fn conflict(&self, leader: &ServerView) -> Option<Remark> {
         self.members(leader).find_map(|follower| {
-            // Not pair by pair: where a log was compacted, it begins later than the other.
+            // Compare by index, not by position: a compacted log starts later than the other.
             let differs = follower.log.iter().find(|entry| {
                 let same = leader.log.binary_search_by_key(&entry.index, |other| other.index);
                 same.is_ok_and(|place| leader.log[place].term != entry.term)
@@ -269,7 +269,7 @@ impl Scene<'_> {
             })
         };
         let uncommitted = || leader.log.iter().filter(|entry| entry.index > self.committed);
-        // What a majority stores and is not committed can only be of an earlier term.
+        // An uncommitted entry that a majority stores can only be from an earlier term.
         let waits = uncommitted().rev().find(|entry| {
             let (copies, majority) = copies_of(entry.index);
             copies >= majority

@@ -1,9 +1,9 @@
-//! Profiles: what weather each planted bug needs.
+//! Biases a fault profile towards exposing one of Raft's planted bugs.
 //!
-//! A bug that shows only after a crash in the right millisecond, in a cluster with the right switch
-//! on, would hide from even weather for days. Its profile says which switches its rule belongs to
-//! and which faults come near it, and makes those frequent; the rest stays as it was drawn. Where
-//! and when anything happens is left to chance: a profile is a climate, not a script.
+//! Uniformly random faults could take days to expose a bug that needs a crash in the right
+//! millisecond, in a cluster with the right feature enabled. A bug's bias enables the features that
+//! its rule belongs to and makes the relevant faults frequent; the rest of the profile stays as
+//! drawn. A bias is not a script: the time and target of each fault remain random.
 
 use super::fault::Fault;
 use super::profile::{FaultProfile, USUAL_STEPS};
@@ -13,12 +13,12 @@ use crate::raft::setting::{Reads, Setting};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
 
-/// Within so many seeds a planted bug is convicted, whatever seed is the first: most take fewer
-/// than twenty, the three that need a leader's whole career some five hundred on average, so that
-/// one run of this many in a hundred million shows none.
+/// The number of consecutive seeds within which any planted bug is detected, from any first seed.
+/// Most bugs take fewer than 20. The three that need a leader's whole tenure take about 500 on
+/// average, so one search of this length in a hundred million finds nothing.
 pub const MAX_SEEDS: u64 = 10_000;
 
-/// Makes a climate one in which this bug is likely to show.
+/// Biases `profile` towards exposing `bug`.
 pub(crate) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     match bug {
         Bug::VoteTwice | Bug::VoteNotPersisted | Bug::VoteForStaleLog | Bug::VoteDespiteLeader => {
@@ -33,7 +33,7 @@ pub(crate) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
         | Bug::CommitGoesBack => lean_to_logs(bug, profile, rng),
         Bug::CountWhenSent => profile.favour(&[Fault::CrashLeader, Fault::Isolate]),
         Bug::HeartbeatsIgnored | Bug::CommitNeedsEntries => {
-            // Nobody asks for anything, so that nothing but heartbeats is sent for a while.
+            // Turn the background load off, so that only heartbeats are sent for a while.
             let features = &mut profile.config.features;
             (features.check_quorum, features.pre_vote) = (false, false);
             profile.config.load_us = None;
@@ -96,7 +96,7 @@ fn lean_to_logs(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     match bug {
         Bug::CommitUnmatched => profile.favour(&[Fault::Isolate, Fault::Campaign]),
         Bug::CommitOldTerm => {
-            // Figure 8: leaders that come and go, take an entry each, and never get far.
+            // Figure 8: short-lived leaders that each append an entry and barely replicate it.
             let config = &mut profile.config;
             config.features.blank_entry = false;
             config.features.pipeline = 1;
@@ -134,8 +134,7 @@ fn lean_to_reads(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     config.features.reads = reads;
     match bug {
         Bug::LeaseAfterTransfer => {
-            // What tells the other to campaign must come late, and who hears of it must not be the
-            // leader.
+            // `TimeoutNow` must arrive late, and the old leader must not hear of the election.
             config.features.check_quorum = true;
             config.features.blank_entry = true;
             config.heartbeat_us = config.election_min_us / 3;
@@ -160,7 +159,7 @@ fn lean_to_reads(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     profile.keep(Setting::Reads);
 }
 
-/// Changes of membership, one after the other, under leaders that come and go.
+/// Biases `profile` towards repeated membership changes under short-lived leaders.
 fn lean_to_changes(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     let features = &mut profile.config.features;
     features.catch_up = rng.once_in(4);
@@ -171,7 +170,7 @@ fn lean_to_changes(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     profile.keep(Setting::JointConsensus);
     let faults = [Fault::Reconfigure, Fault::Isolate, Fault::Partition, Fault::Campaign];
     if bug == Bug::ChangeBeforeCommit {
-        // Leaders that begin a change and get nowhere, and no clients that would help them.
+        // Leaders start a change that stalls, with few client requests to help them commit.
         let features = &mut profile.config.features;
         (features.blank_entry, features.joint_consensus) = (false, false);
         profile.config.voters = rng.small(4, 5).min(profile.config.servers);
@@ -211,25 +210,25 @@ fn lean_to_snapshots(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
 }
 
 impl FaultProfile {
-    /// What is down comes back soon: while what was promised before still matters.
+    /// Shortens faults, so that a crashed node restarts while its earlier promises still matter.
     fn be_quick(&mut self, rng: &mut Rng) {
         let election_us = self.config.election_min_us;
         self.lasts_us = Bounds::new(election_us / 64, rng.scale(election_us / 4, election_us * 2));
     }
 
-    /// What shows only when all is left in peace gets the chance to, soon.
+    /// Ends the faults early and adds a fault-free period, for bugs that show only then.
     pub(crate) fn settle(&mut self) {
         self.fault_free = true;
         self.steps = self.steps.min(USUAL_STEPS / 4);
     }
 
-    /// Nothing else happens.
+    /// Disables every kind of fault except `faults`.
     pub(crate) fn only(&mut self, faults: &[Fault]) {
         self.weights = [0; Fault::MAX];
         self.favour(faults);
     }
 
-    /// A setting stays as it is.
+    /// Keeps a setting from changing during the run.
     fn keep(&mut self, kept: Setting) {
         self.settable.retain(|(setting, _)| *setting != kept);
     }

@@ -1,10 +1,9 @@
-//! Coverage: how often the rare branches of the protocol and the kernel were taken.
+//! Coverage: counts how often runs take the rare branches of the protocol and the kernel.
 //!
-//! Random runs prove little about code that they never reach. A compiler can count lines; but which
-//! line was reached says less than which *case* was: that a snapshot came late, that a change was
-//! refused because another is under way, that a lost message was lost at a cut. The cases are named
-//! by the events of a run, so a run is counted by playing it again with its events on, and nothing
-//! is counted in the hot path.
+//! Random runs prove little about code that they never reach. Line coverage says less than which
+//! *case* occurred: a snapshot arrived late, a membership change was refused because another was in
+//! progress, a message was lost on a cut link. A run's events identify these cases, so a run is
+//! counted by replaying it with events enabled, and the hot path counts nothing.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +15,7 @@ use crate::lab::{Event, Note, What};
 use crate::raft::message::Message;
 use crate::sim::run::Goal;
 
-/// How often each branch was taken, by name.
+/// The number of times each branch was taken, by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coverage {
     lab: Lab,
@@ -24,15 +23,15 @@ pub struct Coverage {
 }
 
 impl Default for Coverage {
-    /// Nothing was taken yet, in the Raft lab.
+    /// Returns zero counts for the Raft lab.
     fn default() -> Self {
         Self::of(Lab::Raft)
     }
 }
 
 impl Coverage {
-    /// Nothing was taken yet of what is counted in a lab: in the Raft lab the branches of Raft and
-    /// of the kernel, in each other lab its own.
+    /// Returns zero counts for a lab's branches. The Raft lab counts those of Raft and the kernel;
+    /// every other lab counts its own.
     #[must_use]
     pub fn of(lab: Lab) -> Self {
         let counts = lab.fault_model().branches().iter().map(|branch| (*branch, 0)).collect();
@@ -60,25 +59,25 @@ impl Coverage {
         }
     }
 
-    /// Adds what was counted elsewhere.
+    /// Adds the counts of `other`.
     pub fn add(&mut self, other: &Self) {
         for (branch, count) in other.iter() {
             *self.counts.entry(branch).or_default() += count;
         }
     }
 
-    /// Each branch and how often it was taken, by name.
+    /// Returns each branch with its count, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&'static str, u64)> {
         self.counts.iter().map(|(branch, count)| (*branch, *count))
     }
 
-    /// The branches that were never taken.
+    /// Returns the branches that were never taken.
     pub fn missing(&self) -> impl Iterator<Item = &'static str> {
         self.iter().filter(|(_, count)| *count == 0).map(|(branch, _)| branch)
     }
 }
 
-/// Every branch that is counted: those of this list, and no others.
+/// The branches of Raft and the kernel that are counted.
 pub(crate) const BRANCHES: [&str; 72] = [
     "became_candidate",
     "became_follower",
@@ -154,7 +153,7 @@ pub(crate) const BRANCHES: [&str; 72] = [
     "voted",
 ];
 
-/// The branch that an event tells of.
+/// Returns the branch that an event belongs to.
 fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
     match &event.what {
         What::Noted(Note::Own(note)) => own.note(note),
@@ -172,14 +171,14 @@ fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
     }
 }
 
-/// That of a note is its name, and the case where there are several.
+/// Returns a trace event's branch: its name, followed by its case if it has several.
 fn note_branch(note: &Note, own: &dyn FaultModel) -> Option<&'static str> {
     let case = match note {
         Note::RefusedVote { reason, .. } | Note::RefusedPreVote { reason, .. } => reason.name(),
         Note::Unwilling { reason } => reason.name(),
         Note::SnapshotInstalled { kept, .. } => ["whole", "kept"][usize::from(*kept)],
         Note::ReadServed { lease, .. } => ["round", "lease"][usize::from(*lease)],
-        // What nearly every run does all the time.
+        // These occur constantly in nearly every run.
         Note::Proposed { .. } | Note::Applied { .. } => return None,
         Note::Invoked { .. } | Note::Completed { .. } => return None,
         _ => return Some(note.name()),
@@ -187,7 +186,7 @@ fn note_branch(note: &Note, own: &dyn FaultModel) -> Option<&'static str> {
     own.branch(note.name(), case)
 }
 
-/// The branch of a group with this name, if it is among these.
+/// Finds `group:name` in `branches`.
 pub(crate) fn prefixed(branches: &[&'static str], group: &str, name: &str) -> Option<&'static str> {
     let mut all = branches.iter().copied();
     all.find(|branch| branch.split_once(':') == Some((group, name)))

@@ -1,26 +1,26 @@
-//! Families of faults: what a person allows to happen to a run of their own.
+//! Fault families: the groups of faults that the user can allow in their own run.
 
 use serde::{Deserialize, Serialize};
 
 use super::fault::Fault;
 use crate::lab::Lab;
 
-/// Some kinds of faults that are allowed or forbidden together.
+/// A group of fault kinds that are allowed or forbidden together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Family {
     /// Nodes crash, and restart.
     Crashes,
-    /// Nodes freeze for a while.
+    /// Nodes pause for a while.
     Pauses,
     /// Links are cut.
     Cuts,
-    /// Messages are lost, doubled or late.
+    /// Messages are lost, duplicated, delayed or reordered.
     Messages,
-    /// Clocks drift and jump, and timers run out early.
+    /// Clocks drift and jump, and timers expire early.
     Clocks,
-    /// Members come and go, and leaders hand over.
+    /// Membership changes, and leaders transfer leadership.
     Members,
-    /// Clients ask for more.
+    /// Clients make extra requests.
     Requests,
     /// Disks are destroyed.
     Disks,
@@ -39,7 +39,7 @@ impl Family {
         Self::Disks,
     ];
 
-    /// Its name on the command line.
+    /// Returns the family's name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -60,24 +60,25 @@ impl Family {
 pub struct Families(u8);
 
 impl Families {
-    /// Whether a family is among them.
+    /// Tells whether the set contains `family`.
     #[must_use]
     pub const fn has(self, family: Family) -> bool {
         self.0 & 1 << family as u8 != 0
     }
 
-    /// The same with a family that was not among them, or without one that was.
+    /// Returns the set with `family` added if it was absent, or removed if it was present.
     #[must_use]
     pub const fn toggled(self, family: Family) -> Self {
         Self(self.0 ^ 1 << family as u8)
     }
 
-    /// Each of them, in order.
+    /// Returns the families in the set, in order.
     pub fn iter(self) -> impl Iterator<Item = Family> {
         Family::ALL.into_iter().filter(move |family| self.has(*family))
     }
 
-    /// Whether all is allowed that a kind of fault comes to. No setting is ever changed.
+    /// Tells whether the set contains every family that `fault` needs. Changing a setting is never
+    /// allowed.
     pub(super) fn allow(self, lab: Lab, fault: Fault) -> bool {
         let needs: &[Family] = match fault {
             Fault::Crash | Fault::CrashUnsynced | Fault::CrashLeader | Fault::PowerFailure => {

@@ -1,77 +1,77 @@
-//! Faults: the kinds of things that random weather does to a cluster.
+//! The kinds of faults that can be injected into a cluster.
 //!
-//! A kind is as fine as a switch should be: the swarm turns whole kinds off, so that a run may be
-//! all crashes and no loss, or all loss and no crashes. What a kind comes to in [`Choice`]s, the
-//! [director](super::nemesis) decides when it looks at the run.
+//! A kind is the unit that swarm testing turns on or off, so one run may have crashes and no loss,
+//! and another loss and no crashes. The [nemesis](super::nemesis) turns a kind into [`Choice`]s,
+//! based on the current state of the run.
 //!
 //! [`Choice`]: crate::lab::Choice
 
-/// A kind of fault, or of anything else that comes from outside.
+/// A kind of fault or other intervention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
-    /// A server crashes, and mostly comes back.
+    /// A server crashes, and usually restarts.
     Crash,
-    /// A server crashes whose disk is behind: what it had not synced is lost.
+    /// A server with unsynced writes crashes, and loses them.
     CrashUnsynced,
-    /// The server that leads crashes.
+    /// The leader crashes.
     CrashLeader,
-    /// Several servers crash at the same moment, and come back.
+    /// Several servers crash at the same moment, and restart.
     PowerFailure,
-    /// A node freezes for a while.
+    /// A node pauses for a while.
     Pause,
     /// One link is cut, one way or both.
     Cut,
-    /// The nodes fall apart into two groups.
+    /// The network splits into two groups of nodes.
     Partition,
-    /// Servers stand in a ring, and each sees another majority.
+    /// Servers form a ring in which each reaches a different majority.
     Ring,
-    /// The server that leads is cut off, from all or from all but a few, one way or both.
+    /// The leader is cut off from all or most nodes, one way or both.
     Isolate,
-    /// One link becomes very slow, or loses much.
+    /// One link becomes very slow or lossy.
     Clog,
-    /// All links change for a while: they are lossy, say, or slow.
+    /// All links degrade for a while, for example by becoming lossy or slow.
     Storm,
     /// A message is lost.
     Lose,
-    /// A message comes twice.
+    /// A message is duplicated.
     Duplicate,
-    /// A message takes much longer.
+    /// A message is delayed.
     Delay,
     /// A message arrives before those that were sent earlier.
     Deliver,
-    /// A server's election timeout runs out.
+    /// A server's election timer expires early.
     Campaign,
-    /// Another timer runs out.
+    /// Any running timer expires early.
     Fire,
     /// A clock runs fast or slow.
     Drift,
     /// A clock jumps.
     Jump,
-    /// A client asks for something more.
+    /// A client makes extra requests.
     Operate,
-    /// The leader is told to hand over to another.
+    /// The leader is told to transfer leadership.
     Transfer,
-    /// The leader is told to change the members.
+    /// The leader is told to change the membership.
     Reconfigure,
-    /// A setting changes for all.
+    /// A setting changes on all nodes.
     Set,
-    /// The leader is told to hand over, and its word to the other takes long.
+    /// The leader is told to transfer leadership, and its `TimeoutNow` is delayed.
     SlowTransfer,
-    /// The leader is cut off with some of the others, and told to change the members.
+    /// The leader is cut off with some other nodes, and told to change the membership.
     SplitChange,
     /// The leader is cut off, and all other servers restart.
     ForgetLeader,
     /// A disk is destroyed.
     DestroyDisk,
-    /// Something that only happens in one lab: the lab numbers them from 0.
+    /// A lab-specific fault. Each lab numbers its own from 0.
     Own(u8),
 }
 
-/// The most kinds of faults that only one lab has.
+/// The maximum number of lab-specific fault kinds.
 const MAX_OWN: u8 = 40;
 
 impl Fault {
-    /// Those that may happen in every lab with servers, in sound weather too.
+    /// The kinds that apply to every lab with servers, even under sound fault injection.
     pub(crate) const OF_RAFT: [Self; 26] = [
         Self::Crash,
         Self::CrashUnsynced,
@@ -101,16 +101,16 @@ impl Fault {
         Self::ForgetLeader,
     ];
 
-    /// How many kinds there are, at most.
+    /// The maximum number of kinds.
     pub(crate) const MAX: usize = Self::OF_RAFT.len() + 1 + MAX_OWN as usize;
 
-    /// Every kind: each at its place.
+    /// Returns every kind, in index order.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
         Self::OF_RAFT.into_iter().chain([Self::DestroyDisk]).chain(own)
     }
 
-    /// Its place among all.
+    /// Returns this kind's index among all kinds.
     #[must_use]
     pub(crate) fn place(self) -> usize {
         match self {

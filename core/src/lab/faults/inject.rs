@@ -1,4 +1,4 @@
-//! Strikes: what each kind of fault comes to in choices, given the run as it is now.
+//! Turns each kind of fault into choices, based on the current state of the run.
 
 use super::fault::Fault;
 use super::nemesis::{Nemesis, Run};
@@ -17,8 +17,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
 
 impl Nemesis {
-    /// Does what a kind of fault comes to now. Where there is nothing that it could be done to,
-    /// nothing is done.
+    /// Injects a fault of this kind now. Does nothing if the fault has no possible target.
     pub(crate) fn inject(&mut self, run: &mut Run, fault: Fault) {
         match fault {
             Fault::Crash => {
@@ -85,7 +84,7 @@ impl Nemesis {
         }
     }
 
-    /// How many servers there are, or what else is called so.
+    /// Returns the number of servers, or of the nodes that take their place in this lab.
     fn count(&self) -> u8 {
         self.profile.config.names().servers
     }
@@ -105,20 +104,20 @@ impl Nemesis {
         if let Some(prey) = self.prey.take() {
             return prey;
         }
-        // Mostly servers: a client that is down does little harm. Other nodes do.
+        // Prefer servers: a failed Raft client does little harm, unlike the nodes of other labs.
         let rarely = if self.profile.config.lab().has_raft() { 8 } else { 2 };
         let last = if self.rng.once_in(rarely) { self.nodes() } else { self.count() };
         NodeId(self.rng.small(0, last - 1))
     }
 
-    /// Two nodes, at least one of them a server; `None` where there are no two.
+    /// Draws two nodes, at least one of them a server. Returns `None` if both draws are equal.
     fn pair(&mut self) -> Option<(NodeId, NodeId)> {
         let (one, other) = (self.server(), self.node());
         let (from, to) = if self.rng.once_in(2) { (one, other) } else { (other, one) };
         (from != to).then_some((from, to))
     }
 
-    /// The server that leads the highest term, of those that run.
+    /// Returns the leader with the highest term among the servers that are up.
     pub(crate) fn leader(&self, run: &Run) -> Option<NodeId> {
         let nodes = run.world.nodes().iter().filter(|node| node.up);
         let leads = |server: &&Server<Machine>| server.is_leader();
@@ -135,7 +134,7 @@ impl Nemesis {
         }
     }
 
-    /// Somebody else than a server crashes, and mostly comes back.
+    /// Crashes a non-server node, and usually schedules its restart.
     pub(crate) fn crash_for_a_while(&mut self, run: &mut Run, node: NodeId) {
         self.act(run, Choice::Crash(node));
         if !self.profile.leaves_dead || self.keeps_script || self.rng.once_in(2) {
@@ -143,8 +142,8 @@ impl Nemesis {
         }
     }
 
-    /// The leader is cut off, and all others restart at once: they may elect another sooner than
-    /// it thinks, if they have forgotten that they heard from it.
+    /// Cuts the leader off and restarts all other servers at once. If they forget that they heard
+    /// from the leader, they may elect a new one sooner than it expects.
     fn forget_leader(&mut self, run: &mut Run) {
         let Some(leader) = self.leader(run) else { return };
         let (with, without): (Vec<NodeId>, Vec<NodeId>) = (0..self.nodes())
@@ -164,7 +163,7 @@ impl Nemesis {
         }
     }
 
-    /// Several servers at the same moment.
+    /// Crashes several servers at the same moment.
     fn fail_power(&mut self, run: &mut Run) {
         let share = self.rng.between(1, 3);
         let together_us = self.lasts_us();
@@ -191,7 +190,8 @@ impl Nemesis {
         }
     }
 
-    /// Each server talks to its neighbours in a ring only: as few as still make a majority with it.
+    /// Cuts links so that each server reaches only its neighbours in a ring: as few as still form a
+    /// majority with it.
     fn ring(&mut self, run: &mut Run) {
         let mut ring: Vec<NodeId> = self.servers().collect();
         for last in (1..ring.len()).rev() {
@@ -210,7 +210,7 @@ impl Nemesis {
         self.passes(run, Choice::HealAll);
     }
 
-    /// The leader and who goes with it, on one side: or the leader alone, and only one way.
+    /// Partitions the leader off with some random nodes, or cuts its links in one direction only.
     fn isolate(&mut self, run: &mut Run) {
         let Some(leader) = self.leader(run) else { return };
         if self.rng.once_in(3) {
@@ -241,7 +241,7 @@ impl Nemesis {
         self.passes(run, Choice::Link { from, to, both_ways, settings });
     }
 
-    /// A network as it should not be.
+    /// Draws degraded link settings.
     fn rough(&mut self) -> LinkSettings {
         let usual = self.profile.config.network;
         let slowest_us = self.profile.slowest_us;
@@ -262,10 +262,10 @@ impl Nemesis {
         settings
     }
 
-    /// A message that is on its way: any, or any of a kind that is on its way, so that the rare
-    /// kinds are not drowned by heartbeats.
+    /// Picks a message in flight. Half the time it picks a message kind first, so that heartbeats
+    /// do not drown out the rare kinds.
     fn message(&mut self, run: &Run) -> Option<MessageId> {
-        // What stays within a machine is out of reach.
+        // Messages within one machine are not subject to faults.
         let is_aimed =
             |id: MessageId| self.prey.is_none_or(|prey| id.from == prey || id.to == prey);
         let flights = run
@@ -289,7 +289,7 @@ impl Nemesis {
         if messages.is_empty() { None } else { Some(self.rng.pick(&messages)) }
     }
 
-    /// Does something to one message.
+    /// Drops, duplicates, delivers or delays one message.
     fn meddle(&mut self, run: &mut Run, fault: Fault) {
         let Some(message) = self.message(run) else { return };
         let is_request = || {
@@ -313,7 +313,7 @@ impl Nemesis {
         }
     }
 
-    /// One server campaigns, or two at the same moment.
+    /// Fires the election timer of one server, or of two at the same moment.
     fn campaign(&mut self, run: &mut Run) {
         for _ in 0..self.rng.pick(&[1, 1, 2]) {
             let node = self.server();
@@ -345,7 +345,7 @@ impl Nemesis {
     }
 
     fn jump(&mut self, run: &mut Run) {
-        // A node that is down comes back with its clock as far off as it may be.
+        // Prefer a node that is down, so that it restarts with a large clock offset.
         let down =
             self.servers().find(|node| self.profile.aim.ambushes && !run.world.node(*node).up);
         let node = down.unwrap_or_else(|| self.node());
@@ -377,7 +377,7 @@ impl Nemesis {
         }
     }
 
-    /// Whom an administrator tells something: mostly the server that leads.
+    /// Picks the server that receives an administrator's instruction: usually the leader.
     fn told(&mut self, run: &Run) -> NodeId {
         match self.leader(run) {
             Some(leader) if !self.rng.once_in(8) => leader,
@@ -395,7 +395,8 @@ impl Nemesis {
         self.instruct(run, node, Instruction::Transfer(to));
     }
 
-    /// The word to campaign comes when the leader has long given up, and leads on.
+    /// Starts a leadership transfer and delays its `TimeoutNow`, so that it can arrive after the
+    /// leader has abandoned the transfer and resumed leading.
     fn transfer_slowly(&mut self, run: &mut Run) {
         self.transfer(run);
         let word = MessageKind::TimeoutNow;
@@ -408,7 +409,8 @@ impl Nemesis {
         }
     }
 
-    /// Two sides with a leader on one, which begins a change that the other does not hear of.
+    /// Partitions the network and starts a membership change that the side without the leader does
+    /// not see.
     fn split_and_change(&mut self, run: &mut Run) {
         let Some(leader) = self.leader(run) else { return };
         let (one, other): (Vec<NodeId>, Vec<NodeId>) =
@@ -417,13 +419,13 @@ impl Nemesis {
         self.reconfigure(run);
     }
 
-    /// A server that shall come or go: mostly any, but administrators also pick what is down.
+    /// Picks a server to add or remove. Sometimes prefers one that is down, as administrators do.
     fn newcomer(&mut self, run: &Run) -> NodeId {
         let down: Vec<NodeId> = self.servers().filter(|at| !run.world.node(*at).up).collect();
         if down.is_empty() || !self.rng.once_in(4) { self.server() } else { self.rng.pick(&down) }
     }
 
-    /// One member more or less, or any other members.
+    /// Requests a membership change: of a single server, or to a random set of members.
     fn reconfigure(&mut self, run: &mut Run) {
         let node = self.told(run);
         let Some(server) = run.world.node(node).process.server() else { return };
@@ -452,7 +454,7 @@ impl Nemesis {
         }
     }
 
-    /// Changes one of the settings that only this lab has.
+    /// Changes a random lab-specific setting.
     pub(crate) fn set_own(&mut self, run: &mut Run) {
         if self.profile.own_settable.is_empty() {
             return;

@@ -1,23 +1,22 @@
-//! Random weather: a whole run from one seed.
+//! Random fault injection: generates a whole run from one seed.
 //!
-//! People break a cluster where they expect it to break. Chance has no such prejudice, is not
-//! tired after the tenth run, and finds what nobody thought of; but only if it is drawn with some
-//! care. A run begins with its `profile`: the cluster, what is switched on, and which
-//! kinds of faults come how often. Then a `nemesis` takes the run forward and now and
-//! then looks at it and does something to it: it crashes the server that leads, loses a message
-//! that is on its way, cuts a cluster into a ring of majorities. What it did is a list of choices
-//! like any other: a run that shows something is written down as a link, opened in the page and
-//! played again, and nothing of this module is needed for that.
+//! Hand-written tests break a cluster where their author expects it to break. Random faults find
+//! the other cases, provided that they are drawn with care. A run starts by drawing its fault
+//! profile (`profile`): the cluster, the enabled features, and the frequency of each kind of fault.
+//! A nemesis (`nemesis`) then advances the run and, at random intervals, inspects it and injects a
+//! fault: it may crash the leader, drop a message in flight, or cut the cluster into a ring of
+//! majorities. The result is an ordinary list of choices, so a run can be saved as a link and
+//! replayed in the page without this module.
 //!
-//! A run that convicts a check is [shrunk](shrink) before it is shown: whatever can be left out
-//! without losing the conviction is left out (Zeller and Hildebrandt, "Simplifying and isolating
-//! failure-inducing input", TSE 2002). That works because luck is addressed: what is left out does
-//! not reshuffle the rest.
+//! A run in which a check fails is [shrunk](shrink) before it is shown: everything that the
+//! violation does not need is removed (Zeller and Hildebrandt, "Simplifying and isolating
+//! failure-inducing input", TSE 2002). This works because the kernel's random draws are addressed
+//! by key, not taken in sequence: removing a choice does not reshuffle the other draws.
 //!
-//! What only happens in one lab, that lab says itself (`FaultModel`).
+//! Each lab adds its own faults by implementing `FaultModel` in its folder, `labs/<lab>/`.
 //!
-//! *Sound* weather takes away nothing that a check rests on: in it no check may ever fail, unless a
-//! bug is planted. *Wild* weather knows no such bounds.
+//! *Sound* fault injection respects the assumptions of every check, so no check may fail unless a
+//! bug is planted. *Wild* fault injection may violate them.
 
 mod bias;
 mod coverage;
@@ -56,41 +55,41 @@ pub(crate) use shrink::Shrinker;
 pub(crate) use trouble::Sequel;
 
 impl Lab {
-    /// What random weather does in this lab alone.
+    /// Returns this lab's fault model.
     pub(crate) fn fault_model(self) -> &'static dyn FaultModel {
         registry::FAULT_MODELS[self as usize]
     }
 }
 
-/// What kind of weather is asked for.
+/// The options for generating a random run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Demand {
-    /// In which lab.
+    /// The lab to run.
     pub lab: Lab,
-    /// Whether what checks rest on may be taken away.
+    /// Whether faults and settings may violate the assumptions of checks.
     pub wild: bool,
-    /// A bug to plant, in weather in which it is likely to show.
+    /// A bug to plant. The fault profile is biased towards exposing it.
     pub bug: Option<AnyBug>,
 }
 
 impl Demand {
-    /// Sound weather in which this bug is likely to show, in the lab that it belongs to.
+    /// Returns the options for sound fault injection that is likely to expose `bug` in its lab.
     #[must_use]
     pub const fn of(bug: AnyBug) -> Self {
         Self { lab: bug.lab(), wild: false, bug: Some(bug) }
     }
 }
 
-/// A run that was drawn, at its end.
+/// A generated run that has reached its end.
 #[derive(Clone, Debug)]
 pub struct Drawn {
-    /// What it follows from.
+    /// The inputs that reproduce the run.
     pub trial: Trial,
-    /// The run itself.
+    /// The run's final state.
     pub run: Run<Participant<Machine>, LabMonitor>,
 }
 
-/// Draws the run of a seed. It ends early where a check fails.
+/// Generates the run for `seed`. The run ends early if a check fails.
 #[must_use]
 pub fn draw(seed: u64, demand: Demand) -> Drawn {
     let mut rng = Rng::new(seed);
@@ -105,7 +104,7 @@ pub fn draw(seed: u64, demand: Demand) -> Drawn {
 }
 
 impl Drawn {
-    /// What the run is convicted of, if anything: the check that failed first.
+    /// Returns the run's first violation, if any.
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {
         trial::first_failure(&self.run).or_else(|| judge_history(&self.trial.config, &self.run))

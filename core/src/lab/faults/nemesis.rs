@@ -1,15 +1,15 @@
-//! The director: takes a run forward and, now and then, does something to it.
+//! The nemesis: advances a run and injects faults at random intervals.
 //!
-//! It sees the whole world, as somebody does who means ill: it can crash the server that leads, or
-//! one whose disk is behind, and lose the very message that is on its way. Faults come between any
-//! two steps, also in the middle of a microsecond. What passes by itself (a server comes back, a
-//! link heals) is put down for later when it begins.
+//! The nemesis sees the whole world, like an adversary: it can crash the leader or a server with
+//! unsynced writes, and drop a particular message in flight. It can inject a fault between any two
+//! steps, even within one microsecond. When it injects a temporary fault, it also schedules the
+//! fault's end (a server restarts, a link heals).
 //!
-//! Some states last for a few steps only: a change of members, a line on its way, a handover. In
-//! some climates a fault lies in wait until a node is in one, and then is aimed at that node.
+//! Some states last only a few steps: a membership change, a cache line in flight, a leadership
+//! transfer. In some profiles the nemesis waits until a node is in such a state, and then targets
+//! that node (an *ambush*).
 //!
-//! What it did is all that it leaves behind: choices in the order of their moments, from which the
-//! same run follows again.
+//! The only output is a list of choices, in the order of their moments, that reproduces the run.
 
 use super::fault::Fault;
 use super::profile::FaultProfile;
@@ -29,33 +29,33 @@ use crate::sim::random::Probability;
 use crate::sim::run::{Goal, Run as AnyRun};
 use crate::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
-/// The most choices of a run, while the weather lasts.
+/// The number of choices after which the nemesis injects no more faults.
 const MAX_CHOICES: usize = 600;
-/// How many troubles in a row may come to nothing in a run in which nothing else is left to happen.
+/// The maximum number of consecutive injections without effect in a run that is otherwise idle.
 const MAX_IN_VAIN: u32 = 100;
-/// The most steps of a calm stretch: more than a cluster may take to settle.
+/// The maximum number of steps in a fault-free period: more than a cluster may need to settle.
 const MAX_FAULT_FREE_STEPS: u64 = 100_000;
 
 pub(crate) type Run = AnyRun<Participant<Machine>, LabMonitor>;
 
-/// Why a run stopped for the director.
+/// The reason why the nemesis stopped advancing a run.
 enum Stop {
-    /// It has taken the steps it was to take, or nothing is left to happen.
+    /// The run has reached the requested step, or has nothing left to do.
     Steps,
-    /// Something that was put down for later is due.
+    /// A scheduled choice is due.
     Due,
     /// A check failed.
     Failed,
 }
 
-/// Which failures end a run before its time.
+/// The check failures that end a run early.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Ending {
-    /// The first of any check.
+    /// The first failure of any check.
     AnyFailure,
-    /// That of this check.
+    /// The failure of this check.
     Failure(Check),
-    /// None.
+    /// No failure ends the run.
     None,
 }
 
@@ -69,14 +69,14 @@ impl Ending {
     }
 }
 
-/// Why a choice is made.
+/// The reason for a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// The run's author has set it down.
+    /// The run's author scripted the choice.
     Script,
-    /// Chance has drawn it.
+    /// The choice is a random fault.
     Fault,
-    /// It undoes what chance has drawn.
+    /// The choice ends a random fault.
     End,
 }
 
@@ -84,18 +84,18 @@ pub(crate) struct Nemesis {
     pub(crate) profile: FaultProfile,
     pub(crate) rng: Rng,
     choices: Vec<Timed>,
-    /// Why it made each of the last of them: all but those that the run came with.
+    /// The purposes of the last entries of `choices`: all but those that the run started with.
     purposes: Vec<Purpose>,
-    /// What is to be done later, and when, in microseconds.
+    /// The scheduled choices, each with its due time in microseconds.
     later: Vec<(u64, Choice, Purpose)>,
-    /// When the first of that is due; `u64::MAX` for never.
+    /// The earliest due time in `later`; `u64::MAX` if there is none.
     due_us: u64,
-    /// Which failures end the run.
+    /// The failures that end the run.
     ending: Ending,
-    /// Whether what an author has done stays so. Then nothing is mended in the end, and every fault
-    /// has to pass by itself.
+    /// Whether the author's interventions stay in effect. If so, there is no final healing, so
+    /// every injected fault must schedule its own end.
     pub(super) keeps_script: bool,
-    /// The node that the next fault is aimed at, if it has lain in wait for one.
+    /// The target of the next fault, if an ambush has found one.
     pub(super) prey: Option<NodeId>,
 }
 
@@ -114,7 +114,7 @@ impl Nemesis {
         }
     }
 
-    /// One that goes on with somebody else's run.
+    /// Creates a nemesis that continues an existing run.
     pub(super) fn going_on(profile: FaultProfile, rng: Rng, sequel: Sequel<'_>) -> Self {
         let ahead = sequel.ahead.unwrap_or_default();
         let put_down = |(at, choice): &Timed| (at.time_us, choice.clone(), Purpose::Script);
@@ -128,12 +128,12 @@ impl Nemesis {
         }
     }
 
-    /// Every choice of the run.
+    /// Returns all choices of the run.
     pub(super) fn into_choices(self) -> Vec<Timed> {
         self.choices
     }
 
-    /// The choices that it made itself, and those that were still to come where the run ended.
+    /// Returns the choices that the nemesis made, and those still scheduled when the run ended.
     pub(super) fn into_new_choices(mut self) -> Vec<(Timed, Purpose)> {
         let made = self.choices.split_off(self.choices.len() - self.purposes.len());
         self.later.retain(|(_, choice, _)| self.profile.config.allows(choice));
@@ -142,7 +142,7 @@ impl Nemesis {
         made.into_iter().zip(self.purposes).chain(self.later.into_iter().map(timed)).collect()
     }
 
-    /// Takes a run to its end.
+    /// Advances a run to its end, injecting faults.
     pub(super) fn direct(&mut self, run: &mut Run) {
         let faults = self.profile.steps;
         let mut next = self.gap();
@@ -176,13 +176,13 @@ impl Nemesis {
         if self.keeps_script { self.let_pass(run) } else { self.end_faults(run) }
     }
 
-    /// How many steps pass until the next fault. Troubles do not come singly.
+    /// Draws the number of steps until the next fault. Faults tend to come in bursts.
     fn gap(&mut self) -> u64 {
         let mean = if self.rng.once_in(3) { 4 } else { self.profile.gap };
         self.rng.between(1, 2 * mean)
     }
 
-    /// Takes the run forward to this many steps.
+    /// Advances the run until it has taken `steps` steps in total.
     fn go(&self, run: &mut Run, steps: u64) -> Stop {
         let goal = Goal::Moment(Moment::before(self.due_us));
         while run.world.steps() < steps {
@@ -196,7 +196,8 @@ impl Nemesis {
         Stop::Steps
     }
 
-    /// Takes the run forward until a step leaves a node exposed, or as far as to the next fault.
+    /// Advances the run until a step leaves a node exposed, and returns that node. Gives up after
+    /// the mean gap between faults.
     fn lie_in_wait(&self, run: &mut Run) -> Option<NodeId> {
         let (goal, faults) =
             (Goal::Moment(Moment::before(self.due_us)), self.profile.config.lab().fault_model());
@@ -220,8 +221,7 @@ impl Nemesis {
 
     fn act_at(&mut self, run: &mut Run, moment: Moment, choice: Choice, purpose: Purpose) {
         if !self.profile.config.allows(&choice) {
-            // Somebody has set up a run without anybody of whom weather takes for granted that they
-            // are there: clients, say.
+            // The user's configuration may lack nodes that a fault assumes, such as clients.
             return;
         }
         let moment = moment.max(run.world.moment());
@@ -231,7 +231,7 @@ impl Nemesis {
         assert!(stepped.is_some() && run.applied() == self.choices.len(), "a choice is made now");
     }
 
-    /// Puts a choice down for later, if the run will come so far.
+    /// Schedules a choice for `after_us` from now, unless that exceeds the longest possible run.
     pub(crate) fn later(&mut self, run: &Run, after_us: u64, choice: Choice) {
         let due_us = run.world.now_us() + after_us;
         if due_us > LONGEST_RUN_US {
@@ -242,7 +242,7 @@ impl Nemesis {
         self.later.push((due_us, choice, if fires { Purpose::Fault } else { Purpose::End }));
     }
 
-    /// Puts a choice down for when something that begins now has passed.
+    /// Schedules the choice that ends a fault which starts now, after a random duration.
     pub(crate) fn passes(&mut self, run: &Run, choice: Choice) {
         let after_us = self.lasts_us();
         self.later(run, after_us, choice);
@@ -263,7 +263,7 @@ impl Nemesis {
         self.due_us = self.later.iter().map(|(at_us, ..)| *at_us).min().unwrap_or(u64::MAX);
     }
 
-    /// Something happens to the run, if what was drawn can happen now.
+    /// Draws a kind of fault by weight, and injects it if it is possible now.
     fn trouble(&mut self, run: &mut Run) {
         let Some(place) = self.rng.weighted(&self.profile.weights) else { return };
         if let Some(fault) = Fault::all().nth(place) {
@@ -271,7 +271,7 @@ impl Nemesis {
         }
     }
 
-    /// Lets all happen that was put down for later, and the run settle.
+    /// Makes all scheduled choices as they fall due, then lets the run settle.
     fn let_pass(&mut self, run: &mut Run) {
         while !self.later.is_empty() {
             let Stop::Due = self.go(run, MAX_STEPS) else { return };
@@ -280,8 +280,8 @@ impl Nemesis {
         self.settle(run);
     }
 
-    /// Undoes all that was done to the run, and lets it go on: whether the cluster comes to itself
-    /// is judged by how it does then.
+    /// Heals all faults and continues the run, so that the checks can see whether the cluster
+    /// recovers.
     fn end_faults(&mut self, run: &mut Run) {
         self.later.clear();
         self.due_us = u64::MAX;
@@ -291,7 +291,7 @@ impl Nemesis {
             .filter(|flight| flight.held_us.is_some())
             .map(|flight| flight.id)
             .collect();
-        // A connection would break.
+        // With streams, dropping a held message would break its connection.
         let streams = self.profile.config.transport == Transport::Streams;
         for id in held {
             self.act(run, if streams { Choice::Deliver(id) } else { Choice::Lose(id) });
@@ -323,7 +323,7 @@ impl Nemesis {
         self.settle(run);
     }
 
-    /// Takes the run forward until the cluster has settled, or was found not to, and some more.
+    /// Advances the run until the cluster has settled or failed to, and then for `rests_us` more.
     fn settle(&self, run: &mut Run) {
         let most = run.world.steps() + MAX_FAULT_FREE_STEPS;
         let longer_us = self.profile.rests_us;
@@ -349,7 +349,7 @@ impl Nemesis {
         }
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub(crate) fn nodes(&self) -> u8 {
         self.profile.config.names().count()
     }

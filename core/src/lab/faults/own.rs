@@ -1,4 +1,4 @@
-//! What random weather does in one lab alone.
+//! The lab-specific part of fault injection.
 
 use super::coverage::prefixed;
 use super::nemesis::{Nemesis, Run};
@@ -11,72 +11,74 @@ use crate::lab::machine::{Machine, Own, Payload};
 use crate::raft::Participant;
 use crate::sim::process::NodeId;
 
-/// What each lab adds to the weather that befalls every cluster.
+/// A lab's additions to the fault injection that all labs share.
 pub(crate) trait FaultModel: Sync {
-    /// Draws a whole climate, where there is no cluster.
+    /// Draws the whole fault profile, for a lab without a Raft cluster. Other labs return `None`.
     fn draw(&self, _: &mut Rng, _: Demand) -> Option<FaultProfile> {
         None
     }
 
-    /// Makes a cluster's climate one of this lab.
+    /// Adapts a Raft cluster's fault profile to this lab.
     fn add(&self, _: &mut FaultProfile, _: &mut Rng) {}
 
-    /// Makes a climate one in which a bug of this lab alone is likely to show.
+    /// Biases a fault profile towards exposing one of this lab's bugs.
     fn lean(&self, _: AnyBug, _: &mut FaultProfile, _: &mut Rng) {}
 
-    /// Takes out whatever would take away what a check of this lab alone rests on.
+    /// Disables the faults and settings that would violate the assumptions of this lab's checks.
     fn be_sound(&self, _: &mut FaultProfile) {}
 
-    /// Whether a node may stay down when all else is left in peace: clients, who come after all
-    /// others that have names.
+    /// Tells whether a node may stay down during the fault-free period. By default only clients
+    /// may, which are numbered after all other named nodes.
     fn spares(&self, config: &LabConfig, node: NodeId) -> bool {
         node.0 >= config.names().servers
     }
 
-    /// Whether a node is in the middle of something that is soon over, so that chance would seldom
-    /// find it there.
+    /// Tells whether a node is in a short-lived state that a randomly timed fault would seldom hit.
     fn is_exposed(&self, _: &Participant<Machine>) -> bool {
         false
     }
 
-    /// The node that is lost for good when all else is mended, if the others can do without it.
+    /// Picks a node to crash permanently once all other faults are healed, if the others can do
+    /// without it.
     fn dispensable(&self, _: &mut Nemesis, _: &Run) -> Option<NodeId> {
         None
     }
 
-    /// Does what a kind of fault comes to that only this lab has.
+    /// Injects the lab-specific fault with this number.
     fn inject(&self, _: &mut Nemesis, _: &mut Run, _fault: u8) {}
 
-    /// The family of such a fault; none where it changes a setting.
+    /// Returns the family of a lab-specific fault, or `None` if the fault changes a setting.
     fn family(&self, _fault: u8) -> Option<Family> {
         None
     }
 
-    /// Asks a client for something more. `false`: clients are those of a store.
+    /// Gives a client an extra request. Returns `false` if the lab uses the key-value store's
+    /// clients, whose requests the nemesis draws itself.
     fn operate(&self, _: &mut Nemesis, _: &mut Run) -> bool {
         false
     }
 
-    /// Brings what is of this lab alone in line with how many nodes there are.
+    /// Adjusts the lab-specific configuration after the number of nodes has changed.
     fn fit(&self, _: &mut LabConfig) {}
 
-    /// Makes what is of this lab alone plainer, as long as the run is convicted of the same.
+    /// Simplifies the lab-specific configuration, as long as the same check still fails.
     fn shrink(&self, _: &mut Shrinker) {}
 
-    /// The branches that are counted in this lab, in order.
+    /// Returns the coverage branches of this lab, sorted by name.
     fn branches(&self) -> &'static [&'static str];
 
-    /// That of a message of this lab alone, if it has one: else that of its kind is counted.
+    /// Returns the branch of a lab-specific message. With `None`, the message counts under its
+    /// kind.
     fn message(&self, _: &Payload) -> Option<&'static str> {
         None
     }
 
-    /// That of a note of this lab alone.
+    /// Returns the branch of a lab-specific trace event.
     fn note(&self, _: &Own) -> Option<&'static str> {
         None
     }
 
-    /// The branch of a group with this name, if it is counted.
+    /// Returns the branch `group:name`, if this lab counts it.
     fn branch(&self, group: &str, name: &str) -> Option<&'static str> {
         prefixed(self.branches(), group, name)
     }

@@ -1,12 +1,12 @@
-//! Climates: what kind of weather a run has, drawn before it begins.
+//! Fault profiles: the configuration and fault mix of a run, drawn before it starts.
 //!
-//! Weather in which everything happens a little is all alike: crashes hide what a partition would
-//! have shown, and what needs twenty of one kind and none of another never comes. So each run has a
-//! climate of its own: whole kinds of faults are switched off by a coin, the rest get weights that
-//! differ by orders of magnitude (swarm testing: Groce, Zhang, Eide, Chen and Regehr, ISSTA 2012).
-//! The cluster is drawn in the same spirit: its size, its timeouts, what is switched on.
+//! Runs with a little of every fault are all alike: crashes mask what a partition would have
+//! exposed, and a bug that needs twenty faults of one kind and none of another never shows. So each
+//! run has its own profile: a coin flip disables each kind of fault, and the remaining kinds get
+//! weights that differ by orders of magnitude (swarm testing: Groce, Zhang, Eide, Chen and Regehr,
+//! ISSTA 2012). The cluster's size, timeouts and features are drawn in the same way.
 //!
-//! Nothing here looks at a run.
+//! This module never inspects a run.
 
 use super::bias::lean;
 use super::fault::Fault;
@@ -20,60 +20,61 @@ use crate::sim::network::LinkSettings;
 use crate::sim::random::Probability;
 use crate::sim::time::MILLISECOND_US;
 
-/// How many steps a run takes, more or less.
+/// The approximate default length of a run, in steps.
 pub const USUAL_STEPS: u64 = 4_000;
 
-/// What the weather of one run is like.
+/// The configuration and fault mix of one run.
 #[derive(Clone, Debug)]
 pub(crate) struct FaultProfile {
     pub(crate) config: LabConfig,
-    /// How often each kind of fault comes, by its place, relative to the others.
+    /// The relative frequency of each kind of fault, indexed by `Fault::place`.
     pub(crate) weights: [u64; Fault::MAX],
-    /// How many steps lie between two faults, on average.
+    /// The mean number of steps between two faults.
     pub(crate) gap: u64,
-    /// How many steps the weather lasts.
+    /// The step at which fault injection stops.
     pub(crate) steps: u64,
-    /// Whether a calm stretch follows, so that it can be seen whether the cluster comes to itself.
+    /// Whether a fault-free period follows, to show whether the cluster recovers.
     pub(crate) fault_free: bool,
-    /// How long a fault lasts that passes by itself, at least and at most, in microseconds.
+    /// The bounds on the duration of a temporary fault, in microseconds.
     pub(crate) lasts_us: Bounds,
-    /// By how much a clock may run fast or slow, in parts per million; the slow side is capped.
+    /// The maximum clock drift, in parts per million. Slow clocks have a further cap.
     pub(crate) drift_ppm: u64,
-    /// Which settings change in mid-run, and the greatest value of each.
+    /// The settings that may change during the run, each with its maximum value.
     pub(crate) settable: Vec<(Setting, u64)>,
-    /// The same of those that only this lab has, with the least value of each, too.
+    /// The lab-specific settings that may change during the run, each with its bounds.
     pub(crate) own_settable: Vec<(AnySetting, Bounds)>,
-    /// How long a message takes at most where a link is clogged, in microseconds.
+    /// The maximum message delay on a degraded link, in microseconds.
     pub(crate) slowest_us: u64,
     /// Whether the network may lose messages in this run.
     pub(crate) loses: bool,
-    /// How long a run goes on in peace once all has settled, in microseconds.
+    /// The time that a run continues without faults after it has settled, in microseconds.
     pub(crate) rests_us: u64,
-    /// Whether clients that are down stay so when all else is left in peace.
+    /// Whether crashed clients stay down during the fault-free period.
     pub(crate) leaves_dead: bool,
-    /// Whether clients of a store only read.
+    /// Whether the key-value store's clients only read.
     pub(crate) only_reads: bool,
-    /// How faults are aimed besides.
+    /// Further options for targeting faults.
     pub(crate) aim: Aim,
 }
 
-/// Two rare things seldom meet by chance. These make them meet, by the state of the nodes.
+/// Options that target faults by the state of the nodes, because two rare events seldom coincide by
+/// chance.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Aim {
-    /// Whether faults lie in wait for a node that [is exposed](super::FaultModel::is_exposed).
+    /// Whether the nemesis waits for a node that [is exposed](super::FaultModel::is_exposed).
     pub(crate) ambushes: bool,
-    /// Whether one node is lost for good when all else is mended.
+    /// Whether one node crashes permanently once all other faults are healed.
     pub(crate) loses_one: bool,
-    /// Whether messages are doubled though requests must not be: then only the others are.
+    /// Whether client requests are exempt from duplication. Other messages may still be duplicated.
     pub(crate) spares_requests: bool,
 }
 
-/// How long a run goes on once the cluster has settled, in election timeouts.
+/// The time that a run continues after the cluster has settled, in election timeouts.
 const FAULT_FREE_TIMEOUTS: u64 = 2;
 
 impl FaultProfile {
     pub(crate) fn draw(rng: &mut Rng, demand: Demand) -> Self {
-        // What shows a bug that is planted may show one that nobody knows of.
+        // A profile that exposes a planted bug may also expose an unknown one.
         let mut apart = rng.apart(Apart::NearBug);
         let near = demand.bug.or_else(|| {
             let bugs: Vec<AnyBug> = AnyBug::all().filter(|bug| bug.lab() == demand.lab).collect();
@@ -101,7 +102,7 @@ impl FaultProfile {
         profile
     }
 
-    /// A climate in which this bug would be likely to show.
+    /// Draws a profile that is biased towards exposing `demand.bug`, without planting the bug.
     pub(crate) fn draw_near(rng: &mut Rng, demand: Demand) -> Self {
         let own = demand.lab.fault_model();
         if let Some(profile) = own.draw(rng, demand) {
@@ -127,7 +128,7 @@ impl FaultProfile {
             slowest_us: 4 * config.election_max_us,
             loses: true,
             rests_us: {
-                // Now and then long enough for somebody to ask in vain.
+                // Sometimes long enough for a client's request to time out.
                 let asks = rng.apart(Apart::AskInVain).once_in(3);
                 let asks_us = if asks { 3 * config.request_timeout_us } else { 0 };
                 FAULT_FREE_TIMEOUTS * config.election_max_us + asks_us
@@ -157,7 +158,7 @@ impl FaultProfile {
         profile
     }
 
-    /// Weather for a cluster that somebody has set up: nothing of it changes.
+    /// Draws a profile for the user's configuration, which it leaves unchanged.
     pub(crate) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
         let mut profile = Self::draw(rng, Demand { lab: config.lab(), wild, bug: None });
         profile.config = config.clone();
@@ -189,18 +190,19 @@ impl FaultProfile {
         }
     }
 
-    /// Takes out whatever would take away what a check rests on.
+    /// Disables the faults and settings that would violate the assumptions of Raft's checks.
     fn be_sound(&mut self) {
         let features = &mut self.config.features;
         if features.reads == Reads::Lease {
-            // A lease trusts clocks, and that nobody votes while the leader is heard (§6.4.1).
+            // Leases assume accurate clocks, and that no server votes while it hears from the
+            // leader (§6.4.1).
             features.check_quorum = true;
             self.never(Fault::Drift);
             self.never(Fault::Jump);
         }
         let features = self.config.features;
         if !features.sessions {
-            // A command that arrives twice is carried out twice (§6.3).
+            // Without sessions, a command that arrives twice is applied twice (§6.3).
             self.config.features.retries = false;
             self.config.network.duplicate = Probability::NEVER;
             self.never(Fault::Duplicate);
@@ -219,7 +221,7 @@ impl FaultProfile {
         });
     }
 
-    /// Switches a kind of fault off.
+    /// Disables a kind of fault.
     pub(crate) fn never(&mut self, fault: Fault) {
         self.weights[fault.place()] = 0;
     }
@@ -232,7 +234,7 @@ impl FaultProfile {
         }
     }
 
-    /// Whether the network may double messages in this run.
+    /// Tells whether the network may duplicate messages in this run.
     pub(crate) fn doubles(&self) -> bool {
         self.weights[Fault::Duplicate.place()] > 0 && !self.aim.spares_requests
     }
@@ -243,7 +245,7 @@ fn draw_config(rng: &mut Rng) -> LabConfig {
     let election_min_us = rng.between(40, 120) * MILLISECOND_US;
     let election_max_us = election_min_us + election_min_us * rng.between(50, 100) / 100;
     let sync_min_us = rng.between(0, 2) * MILLISECOND_US;
-    // A slow disk, now and then.
+    // Occasionally use a slow disk.
     let slowest_ms = if rng.once_in(6) { 60 } else { 8 };
     let sync_span_us = rng.scale(1, slowest_ms) * MILLISECOND_US;
     LabConfig {
@@ -265,24 +267,24 @@ fn draw_config(rng: &mut Rng) -> LabConfig {
     }
 }
 
-/// A network that lets a cluster live, most of the time.
+/// Draws network settings under which a cluster usually makes progress.
 fn draw_network(rng: &mut Rng, election_min_us: u64) -> LinkSettings {
     let often = Often { times: 2, loss: 250 };
     network_of(rng, Bounds::new(MILLISECOND_US, election_min_us / 4), often)
 }
 
-/// How often a network has each weakness, once in so many, and how much it may lose.
+/// The odds of each network weakness (one in `times`), and the maximum loss rate.
 pub(crate) struct Often {
     pub(crate) times: u64,
-    /// The most that is lost, in thousandths.
+    /// The maximum loss rate, in thousandths.
     pub(crate) loss: u64,
 }
 
-/// A network whose delays are spread by so much, in microseconds.
+/// Draws network settings whose range of delays has a width within `spread_us`, in microseconds.
 pub(crate) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> LinkSettings {
     let delay_min_us = rng.scale(1, 2 * MILLISECOND_US);
     let delay_max_us = delay_min_us + rng.scale(spread_us.low, spread_us.high);
-    // Where all delays are alike, much happens in the same microsecond.
+    // With a constant delay, many events fall in the same microsecond.
     let delay_max_us = if rng.once_in(12) { delay_min_us } else { delay_max_us };
     let mut maybe = |most| {
         if rng.once_in(often.times) { rng.probability(most) } else { Probability::NEVER }
@@ -297,7 +299,7 @@ pub(crate) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> Link
 }
 
 fn draw_features(rng: &mut Rng) -> Features {
-    // The plain protocol, everything, or each by a coin of its own.
+    // Choose the plain protocol, all features, or a coin flip for each feature.
     match rng.between(0, 5) {
         0 => Features::default(),
         1 => Features { snapshot_every: rng.scale(3, 64), ..Features::full() },

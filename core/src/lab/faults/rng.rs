@@ -1,33 +1,33 @@
-//! Dice: the kernel's luck, drawn in order.
+//! A sequential RNG, built on the kernel's random streams.
 //!
-//! Inside a run luck is addressed, so that an intervention does not reshuffle it. Whoever *makes* a
-//! run has no such need: it draws one number after the other from a stream of its own, and the same
-//! seed gives the same run.
+//! Inside a run, random draws are addressed by key, so that an intervention does not reshuffle
+//! them. The code that *generates* a run does not need that: it draws numbers in sequence from its
+//! own stream, and the same seed gives the same run.
 
 use crate::sim::random::{Luck, Probability};
 
-/// The stream of luck that weather is drawn from: none of the kernel's has this purpose.
+/// The random stream for fault injection. The kernel does not use this number.
 const FAULT_STREAM: u64 = 77;
 
-/// What is drawn from a stream of its own, which has this number. So the rest is drawn as it was
-/// before there was such a thing, and no two of them go together.
+/// The numbers of separate random streams, one for each decision. Drawing from one leaves the main
+/// stream's draws unchanged, and the streams are independent of each other.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Apart {
-    /// In the weather of which bug a run is, though none is planted.
+    /// The bug that a profile is biased towards when none is planted.
     NearBug = 78,
-    /// Whether a run goes on so long that somebody may ask in vain.
+    /// Whether the fault-free period is long enough for a request to time out.
     AskInVain = 79,
-    /// Whether clients that are down stay so.
+    /// Whether crashed clients stay down.
     LeaveDead = 80,
     /// Whether clients only read.
     OnlyRead = 81,
-    /// Whether everybody rests for long, and for how long.
+    /// Whether the run has a long idle period, and its length.
     LongRest = 82,
-    /// Whether faults wait for a node that is in the middle of something.
+    /// Whether faults wait for a node that is in a short-lived state.
     Ambush = 83,
-    /// Whether one node is lost for good when all else is mended.
+    /// Whether one node crashes permanently once all other faults are healed.
     LoseOne = 84,
-    /// How often messages are doubled that are no requests.
+    /// The frequency with which messages other than requests are duplicated.
     Double = 85,
     /// Whether a run has the default settings.
     DefaultSettings = 95,
@@ -35,7 +35,7 @@ pub(crate) enum Apart {
     SlowDisks = 96,
 }
 
-/// A source of numbers that follow from a seed.
+/// A seeded random number generator.
 #[derive(Clone, Debug)]
 pub(crate) struct Rng {
     luck: Luck,
@@ -47,12 +47,12 @@ impl Rng {
         Self { luck: Luck::new(seed).stream(FAULT_STREAM), drawn: 0 }
     }
 
-    /// The dice for one thing alone, which follow from the same seed.
+    /// Returns an independent RNG for one decision, derived from the same seed.
     pub(crate) const fn apart(&self, what: Apart) -> Self {
         Self { luck: self.luck.stream(what as u64), drawn: 0 }
     }
 
-    /// From `low` to `high`, both included, all alike.
+    /// Draws uniformly from `low..=high`.
     pub(crate) const fn between(&mut self, low: u64, high: u64) -> u64 {
         self.drawn += 1;
         self.luck.between(self.drawn, 0, low, high)
@@ -66,8 +66,8 @@ impl Rng {
         self.between(1, times) == 1
     }
 
-    /// From `low` to `high`, where each doubling is as likely as the next: most intensities and
-    /// lengths in the world are so.
+    /// Draws from `low..=high` so that each doubling is equally likely (roughly log-uniform), like
+    /// most real intensities and durations.
     pub(crate) const fn scale(&mut self, low: u64, high: u64) -> u64 {
         let mut octaves = 0;
         while octaves < 31 && low << (octaves + 1) <= high {
@@ -78,21 +78,22 @@ impl Rng {
         self.between(bottom, top)
     }
 
-    /// One of these.
+    /// Picks a random element.
     ///
     /// # Panics
-    /// If there is none.
+    /// If `of` is empty.
     pub(crate) fn pick<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.place(of.len())]
     }
 
-    /// A place in a list of this length, which is not 0.
+    /// Draws an index into a list of `length` elements. `length` must not be 0.
     pub(crate) fn place(&mut self, length: usize) -> usize {
         let last = length.checked_sub(1).expect("there is something to choose from") as u64;
         usize::try_from(self.between(0, last)).expect("a place in a list")
     }
 
-    /// A place in this list, each as likely as it weighs; `None` if nothing weighs anything.
+    /// Draws an index with probability proportional to its weight. Returns `None` if all weights
+    /// are 0.
     pub(crate) fn weighted(&mut self, weights: &[u64]) -> Option<usize> {
         let last = weights.iter().sum::<u64>().checked_sub(1)?;
         let mut drawn = self.between(0, last);
@@ -105,7 +106,7 @@ impl Rng {
         })
     }
 
-    /// A probability of one in a thousand up to `per_mille` of them, each doubling as likely.
+    /// Draws a probability from 1 to `per_mille` thousandths; each doubling is equally likely.
     pub(crate) fn probability(&mut self, per_mille: u64) -> Probability {
         let parts = (self.scale(1, per_mille) << 32) / 1_000;
         Probability::from_parts(parts).expect("less than one")

@@ -1,10 +1,10 @@
-//! Shrinking: leaving out of a run whatever its conviction does not need.
+//! Shrinking: removes from a failing run everything that its violation does not need.
 //!
-//! The choices are shrunk by delta debugging (Zeller and Hildebrandt, TSE 2002): halves are left
-//! out, then quarters, down to single choices, until no single one can go. Then the cluster is made
-//! plainer, piece by piece: no loss, fewer servers, a switch off. Each attempt is a replay, which
-//! is cheap, and is kept if the run is still convicted *of the same*: a shrunk run that breaks
-//! something else would answer another question.
+//! Delta debugging (Zeller and Hildebrandt, TSE 2002) shrinks the choices: it removes halves, then
+//! quarters, down to single choices, until none can be removed. The configuration is then
+//! simplified one change at a time: no loss, fewer servers, a feature off. Each attempt is a cheap
+//! replay, and is kept only if *the same check* still fails: a run that fails another check would
+//! show a different problem.
 
 use super::trial::{Trial, Violation};
 use crate::check::Check;
@@ -15,10 +15,10 @@ use crate::raft::setting::{Features, Setting};
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
-/// How many steps the replays have together with which a run is shrunk, at most: some seconds.
+/// The step budget for all replays that shrink one run. It amounts to a few seconds.
 const MAX_STEPS: u64 = 5_000_000;
 
-/// Shrinks a run that is convicted. What is left is convicted of the same, at its end.
+/// Shrinks a failing run. The result fails the same check, and ends at the violation.
 #[must_use]
 pub fn shrink(trial: Trial, violation: Violation) -> Trial {
     let mut shrinker = Shrinker { best: trial, check: violation.check, left: MAX_STEPS };
@@ -38,12 +38,12 @@ pub fn shrink(trial: Trial, violation: Violation) -> Trial {
 pub(crate) struct Shrinker {
     best: Trial,
     check: Check,
-    /// How many steps replays may still have.
+    /// The remaining step budget for replays.
     left: u64,
 }
 
 impl Shrinker {
-    /// Keeps an attempt if it is still convicted of the same.
+    /// Keeps an attempt if it still fails the same check.
     fn keep_if_failing(&mut self, attempt: Trial) -> bool {
         if self.left == 0 || attempt == self.best || attempt.config.check().is_err() {
             return false;
@@ -60,7 +60,7 @@ impl Shrinker {
         }
     }
 
-    /// What comes after the conviction has no part in it.
+    /// Ends the run at the violation, because later choices cannot have caused it.
     fn end_at(&mut self, moment: Moment) {
         self.best.end = moment;
         self.best.choices.retain(|(at, _)| *at < moment);
@@ -70,7 +70,7 @@ impl Shrinker {
         let mut length = self.best.choices.len().div_ceil(2);
         while length > 0 {
             let mut shrunk = false;
-            // From the end: what comes late is most likely to be in vain.
+            // Start from the end: late choices are the most likely to be unnecessary.
             let mut end = self.best.choices.len();
             while end > 0 && self.left > 0 {
                 let start = end.saturating_sub(length);
@@ -79,7 +79,7 @@ impl Shrinker {
                 shrunk |= self.keep_if_failing(attempt);
                 end = start.min(self.best.choices.len());
             }
-            // With single choices, again until none can go.
+            // Repeat the pass over single choices until it removes none.
             length = if length == 1 && shrunk { 1 } else { length / 2 };
         }
     }
@@ -102,13 +102,13 @@ impl Shrinker {
         }
     }
 
-    /// The configuration of the best run so far.
+    /// Returns the configuration of the best run so far.
     pub(crate) const fn config(&self) -> &LabConfig {
         &self.best.config
     }
 
-    /// Tries with another configuration. What choices say of what is gone goes too. `true`: the run
-    /// is convicted of the same.
+    /// Tries a changed configuration, dropping the choices that refer to anything it removes.
+    /// Returns `true` if the same check still fails.
     pub(crate) fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
         let mut attempt = self.best.clone();
         let from = attempt.config.names();
@@ -120,10 +120,10 @@ impl Shrinker {
         self.keep_if_failing(attempt)
     }
 
-    /// Tries with fewer servers and clients. What choices say of those that are gone goes too.
+    /// Tries removing this many servers and clients, along with the choices that refer to them.
     fn try_size(&mut self, servers: u8, clients: u8) -> bool {
         let mut attempt = self.best.clone();
-        // Each cluster gets the same share.
+        // Remove the same number of servers from each cluster.
         let servers = servers * attempt.config.groups();
         let from = attempt.config.names();
         if from.servers <= servers && servers > 0 {
@@ -141,7 +141,8 @@ impl Shrinker {
         self.keep_if_failing(attempt)
     }
 
-    /// Whole milliseconds are easier to read, and make a shorter link.
+    /// Rounds the times of choices to whole milliseconds, which read better and make a shorter
+    /// link.
     fn round_moments(&mut self) {
         for place in 0..self.best.choices.len() {
             let Some((at, _)) = self.best.choices.get(place) else { return };
@@ -158,7 +159,7 @@ impl Shrinker {
     }
 }
 
-/// What makes a cluster plainer, one thing at a time.
+/// The simplifications of a configuration, tried one at a time.
 const PLAINER: [fn(&mut LabConfig); 10] = [
     |config| config.network.loss = Probability::NEVER,
     |config| config.network.duplicate = Probability::NEVER,

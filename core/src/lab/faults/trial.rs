@@ -1,4 +1,4 @@
-//! Trials: a run as what it follows from, played again to see what it is convicted of.
+//! Trials: the inputs of a run, which can be replayed to find its violations.
 
 use crate::check::Check;
 use crate::check::linearizability::Verdict;
@@ -10,16 +10,16 @@ use crate::raft::Participant;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::Moment;
 
-/// What a run is convicted of.
+/// A failure of a check in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
     /// The check that failed.
     pub check: Check,
-    /// The moment at which it first shows.
+    /// The moment of the first failure.
     pub moment: Moment,
 }
 
-/// All that a run follows from, and where it ends.
+/// The inputs that determine a run, and its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
     /// The configuration.
@@ -28,25 +28,26 @@ pub struct Trial {
     pub seed: u64,
     /// Every choice.
     pub choices: Vec<Timed>,
-    /// Where it ends.
+    /// The moment at which the run ends.
     pub end: Moment,
 }
 
 impl Trial {
-    /// Plays it. What it is convicted of, if anything: the check that failed first.
+    /// Replays the run and returns its first violation, if any.
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {
         let (run, _) = self.play(u64::MAX, |run| first_failure(run).is_some());
         first_failure(&run).or_else(|| judge_history(&self.config, &run))
     }
 
-    /// Plays it, to see whether this check fails, and when.
+    /// Replays the run and returns the moment at which `check` fails, if it does.
     #[must_use]
     pub fn violates(&self, check: Check) -> Option<Moment> {
         self.replay(check, u64::MAX).0
     }
 
-    /// When a check fails, if it does within so many steps; and how many it took to see that.
+    /// Returns the moment at which `check` fails, if it does within `most_steps` steps, and the
+    /// number of steps replayed.
     pub(super) fn replay(&self, check: Check, most_steps: u64) -> (Option<Moment>, u64) {
         if Some(check) == self.config.lab().part().history_check() {
             let (run, steps) = self.play(most_steps, |_| false);
@@ -56,7 +57,8 @@ impl Trial {
         (failure_of(check, &run), steps)
     }
 
-    /// Plays it until it is enough, or over, or had so many steps; and counts them.
+    /// Replays until `is_enough` holds, the run ends, or `most_steps` steps are taken. Returns the
+    /// run and the number of steps.
     fn play(
         &self,
         most_steps: u64,
@@ -76,13 +78,14 @@ fn failure_of(check: Check, run: &Run<Participant<Machine>, LabMonitor>) -> Opti
     run.monitor.failures().find(|(failed, _)| *failed == check).map(|(_, failure)| failure.moment)
 }
 
-/// The check that failed first.
+/// Returns the violation of the check that failed first.
 pub(crate) fn first_failure(run: &Run<Participant<Machine>, LabMonitor>) -> Option<Violation> {
     let (check, failure) = run.monitor.failures().min_by_key(|(_, failure)| failure.step)?;
     Some(Violation { check, moment: failure.moment })
 }
 
-/// Whether what the clients saw convicts the run. It does not where something else explains it.
+/// Checks the clients' history for linearizability. Returns `None` if no violation is found, or if
+/// a violated assumption explains it.
 pub(crate) fn judge_history(
     config: &LabConfig,
     run: &Run<Participant<Machine>, LabMonitor>,

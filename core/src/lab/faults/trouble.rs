@@ -1,4 +1,4 @@
-//! Trouble: random faults in a run that somebody else has set up, from one of its moments on.
+//! Injects random faults into an existing run, from a given moment on.
 
 use super::family::{Families, Family};
 use super::fault::Fault;
@@ -9,36 +9,36 @@ use crate::lab::LabConfig;
 use crate::lab::{Choice, Timed};
 use crate::sim::time::LONGEST_RUN_US;
 
-/// How many climates are drawn, at most, to find one with any of the faults that are allowed.
+/// The maximum number of profiles drawn to find one that has any of the allowed faults.
 const MAX_PROFILES: usize = 8;
 
-/// Which random faults there are, and for how long.
+/// The kinds of random faults to inject into an existing run, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble {
-    /// For how many steps new ones begin.
+    /// The number of steps during which new faults start.
     pub steps: u64,
-    /// Which are allowed.
+    /// The allowed fault families.
     pub families: Families,
 }
 
-/// A run that is to go on.
+/// An existing run to continue.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Sequel<'a> {
     pub(crate) config: &'a LabConfig,
     /// The choices that were made so far.
     pub(crate) made: &'a [Timed],
-    /// What its author has set down to come. All of that happens, and only the random faults pass.
-    /// `None`: nobody does anything more, and in the end everything is mended.
+    /// The author's remaining scripted choices. All of them are made, and only the random faults
+    /// are healed. With `None`, the script stops here and all faults are healed at the end.
     pub(crate) ahead: Option<&'a [Timed]>,
-    /// Which failures end it early.
+    /// The failures that end the run early.
     pub(crate) ending: Ending,
-    /// Some faults must last longer than this, in microseconds.
+    /// A duration that some faults must exceed, in microseconds.
     pub(crate) outlasts_us: u64,
 }
 
 impl Trouble {
-    /// Takes a run on with other luck and these faults, and then in peace until it has settled.
-    /// Gives the choices that it made on the way.
+    /// Reseeds a run and continues it with these faults, then without faults until it has settled.
+    /// Returns the new choices.
     pub(crate) fn befall(
         self,
         run: &mut Run,
@@ -61,7 +61,8 @@ impl Trouble {
 
     fn profile(self, sequel: Sequel<'_>, rng: &mut Rng) -> FaultProfile {
         let Sequel { config, ahead, outlasts_us, .. } = sequel;
-        // Who allows clocks to jump means it, though a lease rests on them.
+        // With a script, inject the faults that the user allows even if they violate an assumption,
+        // as clock jumps do for leases.
         let mut profile = FaultProfile::around(config, ahead.is_some(), rng);
         for fault in Fault::all().filter(|fault| !self.families.allow(config.lab(), *fault)) {
             profile.never(fault);

@@ -1,18 +1,17 @@
-//! How long things took, and when: percentiles of any stretch of time.
+//! Histograms of durations, which give percentiles for any time range.
 //!
-//! To say what 95 of 100 did not exceed, one needs all of them. Most runs have thousands, and some
-//! have millions, so durations that are nearly alike are counted together: those below 128 µs
-//! exactly, and above, 64 classes for each doubling. That is the idea of Gil Tene's HdrHistogram
-//! (<https://hdrhistogram.github.io>). Of each class the longest is kept, so a percentile is a time
-//! that was measured: the right one, or one that is less than 2 % longer.
+//! Exact percentiles need every sample. Most runs have thousands and some have millions, so similar
+//! durations share a class: one class per value below 128 µs, and 64 classes per doubling above.
+//! The idea is that of Gil Tene's HdrHistogram (<https://hdrhistogram.github.io>). Each class keeps
+//! its longest sample, so a percentile is always a measured duration: either the exact one, or one
+//! that is less than 2 % longer.
 
 use crate::sim::order::arrange;
 
-/// Durations below the double of this are counted exactly; above, so many classes for each
-/// doubling.
+/// The number of classes per doubling. Durations below twice this value are counted exactly.
 const CLASSES: u64 = 64;
 
-/// Some durations of one class, in one stretch of time.
+/// The samples of one class in one time bucket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Few {
     bucket: u32,
@@ -21,32 +20,32 @@ struct Few {
     longest_us: u32,
 }
 
-/// How long something took, each time that it happened.
+/// The recorded durations of a recurring operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Durations {
-    /// In the order of time, and within a bucket in the order of classes.
+    /// The samples, sorted by time bucket and then by class.
     few: Vec<Few>,
-    /// How many there were.
+    /// The number of samples.
     pub(super) count: u64,
-    /// How long all of them took together, in microseconds.
+    /// The sum of all samples, in microseconds.
     pub(super) sum_us: u64,
 }
 
-/// How long something took, in a few figures.
+/// The count and percentiles of a set of durations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Spread {
-    /// How many times are counted.
+    /// The number of samples.
     pub count: u64,
-    /// Half of them were not longer, in microseconds.
+    /// The median, in microseconds.
     pub p50_us: u64,
-    /// 95 of 100 were not longer.
+    /// The 95th percentile, in microseconds.
     pub p95_us: u64,
-    /// 99 of 100 were not longer.
+    /// The 99th percentile, in microseconds.
     pub p99_us: u64,
 }
 
 impl Durations {
-    /// Something took so long, and ended in the last bucket so far.
+    /// Records a duration that ended in `bucket`, the latest bucket so far.
     pub(super) fn add(&mut self, bucket: u32, took_us: u64) {
         self.count += 1;
         self.sum_us += took_us;
@@ -62,7 +61,7 @@ impl Durations {
         }
     }
 
-    /// Each bucket takes its neighbour in.
+    /// Merges each pair of adjacent buckets.
     pub(super) fn halve(&mut self) {
         self.few.iter_mut().for_each(|few| few.bucket /= 2);
         arrange(&mut self.few, |few| (few.bucket.into(), few.class.into()));
@@ -76,14 +75,14 @@ impl Durations {
         });
     }
 
-    /// Those that ended in some buckets.
+    /// Summarizes the durations that ended in `buckets`.
     pub(super) fn spread(&self, buckets: std::ops::Range<u32>) -> Spread {
         let first = self.few.partition_point(|few| few.bucket < buckets.start);
         let end = self.few.partition_point(|few| few.bucket < buckets.end);
         let mut seen = self.few[first..end.max(first)].to_vec();
         arrange(&mut seen, |few| (few.longest_us.into(), 0));
         let count: u64 = seen.iter().map(|few| u64::from(few.count)).sum();
-        // The shortest that so many of a hundred do not exceed.
+        // A percentile is the shortest duration that `percent` % of the samples do not exceed.
         let percentile = |percent: u64| {
             let mut left = (count * percent).div_ceil(100);
             let found = seen.iter().find(|few| {
@@ -96,9 +95,9 @@ impl Durations {
     }
 }
 
-/// The class in which a duration is counted.
+/// Returns the class of a duration.
 fn class_of(took_us: u64) -> u16 {
-    // How often it must be halved until it is below the double of `CLASSES`.
+    // The number of halvings that bring the duration below `2 * CLASSES`.
     let halvings = u64::from((took_us / CLASSES).checked_ilog2().unwrap_or(0));
     u16::try_from(halvings * CLASSES + (took_us >> halvings)).unwrap_or(u16::MAX)
 }

@@ -1,14 +1,15 @@
-//! What has ended of lists that only grow, each entry once: clients keep such lists of what they
-//! did. They do one thing after the other, so all but the last entry have ended.
+//! Yields each finished entry of append-only lists once. Clients record their operations in such
+//! lists. A client performs one operation at a time, so only the last entry can be unfinished.
 
 use crate::sim::shared::SharedList;
 
-/// How far each of several lists has been gone through.
+/// The read position in each of several lists.
 #[derive(Debug, Default)]
 pub struct Ended(Vec<usize>);
 
 impl Ended {
-    /// The entries of the list at a place that have ended since this was asked last.
+    /// Returns the entries of `list` that have finished since the last call with the same `place`,
+    /// which identifies the list.
     pub fn of<'a, T: Clone>(
         &mut self,
         place: usize,

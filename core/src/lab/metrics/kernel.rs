@@ -1,4 +1,4 @@
-//! What is measured in every lab: messages, disks and crashes, from the kernel's own events.
+//! The metrics of every lab: messages, disk writes and crashes, taken from the kernel's events.
 
 use super::{Meter, Metric, Record};
 use crate::lab::{Choice, Event, What};
@@ -20,7 +20,7 @@ static WRITTEN: Metric =
     Metric::rate("disk_writes", "Writes that have reached the disk of a node.").by_node();
 static CRASHED: Metric = Metric::count("crashes", "Crashes of a node.").by_node();
 
-/// Measures what the kernel does.
+/// The meter for the kernel's events.
 #[derive(Debug, Default)]
 pub(super) struct Kernel {
     /// The nodes that have crashed and are still down.
@@ -38,7 +38,7 @@ impl Meter for Kernel {
             What::Sent { .. } => record.count(&SENT, node),
             What::Lost { reason, .. } => record.count(&LOST, *reason as usize),
             What::Synced => record.count(&WRITTEN, node),
-            // A disk that is destroyed takes its node along, if that was up.
+            // Destroying a disk also crashes its node, if the node was up.
             What::Chosen(Choice::Crash(_) | Choice::DestroyDisk(_)) => {
                 if !self.down.contains(event.node) {
                     record.count(&CRASHED, node);

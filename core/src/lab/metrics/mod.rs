@@ -1,23 +1,23 @@
-//! Metrics: the figures that people who run a distributed system look at, over the time of a run.
+//! Metrics: the numbers that operators of a distributed system watch, over the course of a run.
 //!
-//! A simulated cluster is measured as a real one is, with the words of Prometheus
+//! A simulated cluster is measured like a real one, in the terms of Prometheus
 //! (<https://prometheus.io/docs/concepts/metric_types/>): *counters* that only grow, *gauges* that
-//! go up and down, and *summaries* of how long things take. `lockstep metrics` prints them, and the
-//! page draws them over time.
+//! go up and down, and *summaries* of durations. `lockstep metrics` prints them, and the page plots
+//! them over time.
 //!
-//! **How they are made.** A run keeps neither its events nor any figures. Whoever wants to see some
-//! begins a [`Survey`]: it replays the run with its events on, in slices, and shows each event to
-//! the [`Meter`]s. So a run at which nobody looks pays nothing. A meter counts events, or reads the
-//! state of the nodes whenever a stretch of time ends; a [`Record`] keeps what it finds.
+//! **Collection.** A run stores neither events nor metrics, so metrics cost nothing until they are
+//! requested. A [`Survey`] replays the run in slices, with events enabled, and passes each event to
+//! the [`Meter`]s. A meter counts events, or samples the state of the nodes at the end of each time
+//! bucket. A [`Record`] stores the results.
 //!
-//! **Who measures what.** `kernel` measures what every lab has: messages, losses, disks, crashes.
-//! [`raft`](crate::lab::cluster::meter) measures clusters. Whatever else a lab has to show comes from
-//! [`Part::meter`](super::parts::Part::meter).
+//! **Meters.** `kernel` measures what every lab has: messages, losses, disk writes and crashes.
+//! [`cluster::meter`](crate::lab::cluster::meter) measures Raft clusters. A lab adds its own
+//! metrics through [`Part::meter`](super::parts::Part::meter).
 //!
-//! - [`mod@record`]: what was measured, over time.
-//! - [`durations`]: how long things took, and when.
-//! - [`survey`]: reads a run.
-//! - [`mod@text`]: the same for other programs.
+//! - [`mod@record`]: the measured values over time.
+//! - [`durations`]: histograms of durations over time.
+//! - [`survey`]: replays and measures a run.
+//! - [`mod@text`]: output in the Prometheus text format.
 
 pub mod durations;
 mod ended;
@@ -36,60 +36,60 @@ pub use text::text;
 
 use super::{Event, LabMonitor, Node};
 
-/// A run, as a meter sees it: its world, and what watches it.
+/// A run as a meter sees it: its world and its monitor.
 pub type Run = crate::sim::run::Run<Node, LabMonitor>;
 
-/// What measures a run. It sees the run from the beginning, and keeps what it has to remember.
+/// A collector of metrics. It observes a run from the start, and keeps any state that it needs.
 pub trait Meter: Debug {
-    /// What it measures, in the order in which it is shown.
+    /// Returns this meter's metrics, in display order.
     fn metrics(&self) -> Vec<&'static Metric>;
 
-    /// Something has happened.
+    /// Observes an event.
     fn see(&mut self, _: &Event, _: &mut Record) {}
 
-    /// A stretch of time is over: it is `now_us`, and all that was due before has happened.
+    /// Samples the run's state at the end of a time bucket, or of the measured part of the run. All
+    /// events due before `now_us` have happened.
     fn look(&mut self, _now_us: u64, _: &Run, _: &mut Record) {}
 }
 
-/// Something that is measured.
+/// The definition of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Metric {
-    /// Its name, without the program's before it and its unit after it.
+    /// The name, without the program's prefix and the unit suffix.
     pub name: &'static str,
-    /// What it says, for other programs.
+    /// The description for the Prometheus `HELP` line.
     pub help: &'static str,
-    /// What sort of number it is, and how it is best looked at.
+    /// The metric's type.
     pub kind: Kind,
-    /// What it is told apart by.
+    /// The dimension by which the metric is broken down.
     pub split: Split,
 }
 
-/// What sort of number a metric is, and how it is best looked at.
+/// The type of a metric, which also decides how it is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// How often something has happened that is rare: one looks at how often it has so far.
+    /// A counter of rare events, displayed as a running total.
     Count,
-    /// How often something has happened that happens all the time: one looks at how often it does
-    /// in a second.
+    /// A counter of frequent events, displayed as a rate per second.
     Rate,
-    /// The same, where one asks how many of all had the first of several labels, in percent.
+    /// A counter with a label, displayed as the percentage of events with the label's first value.
     Share,
-    /// Something that goes up and down.
+    /// A gauge.
     Level,
-    /// A time that goes up and down, in microseconds.
+    /// A gauge of a time, in microseconds.
     Age,
-    /// How long something takes, each time that it happens.
+    /// A summary of the durations of a recurring operation.
     Duration,
 }
 
-/// What a metric is told apart by.
+/// The dimension by which a metric is broken down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Split {
-    /// Nothing.
+    /// No breakdown.
     Whole,
-    /// The node.
+    /// One value for each node.
     Node,
-    /// One of these labels: what they say, and their values.
+    /// A label: its name and its possible values.
     Label(&'static str, &'static [&'static str]),
 }
 
@@ -98,49 +98,49 @@ impl Metric {
         Self { name, help, kind, split: Split::Whole }
     }
 
-    /// How often something rare has happened.
+    /// Defines a counter of rare events.
     #[must_use]
     pub const fn count(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Count, name, help)
     }
 
-    /// How often something happens.
+    /// Defines a counter that is displayed as a rate.
     #[must_use]
     pub const fn rate(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Rate, name, help)
     }
 
-    /// How many of all had the first of several labels.
+    /// Defines a counter that is displayed as the share of its label's first value.
     #[must_use]
     pub const fn share(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Share, name, help)
     }
 
-    /// Something that goes up and down.
+    /// Defines a gauge.
     #[must_use]
     pub const fn level(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Level, name, help)
     }
 
-    /// A time that goes up and down.
+    /// Defines a gauge of a time.
     #[must_use]
     pub const fn age(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Age, name, help)
     }
 
-    /// How long something takes.
+    /// Defines a summary of durations.
     #[must_use]
     pub const fn duration(name: &'static str, help: &'static str) -> Self {
         Self::new(Kind::Duration, name, help)
     }
 
-    /// The same for each node.
+    /// Breaks the metric down by node.
     #[must_use]
     pub const fn by_node(self) -> Self {
         Self { split: Split::Node, ..self }
     }
 
-    /// The same for each value of a label.
+    /// Breaks the metric down by the values of a label.
     #[must_use]
     pub const fn by(self, label: &'static str, values: &'static [&'static str]) -> Self {
         Self { split: Split::Label(label, values), ..self }

@@ -1,29 +1,30 @@
-//! A record: what was measured of a run, over its time.
+//! The measured values of a run over time.
 //!
-//! Time is cut into buckets of equal width, and of each number the record keeps what it was when
-//! each of them ended. How often something happened in between is the difference, as with the
-//! counters of Prometheus. When there are too many buckets, every other one is dropped and they are
-//! twice as wide: a short run is known to half a millisecond, and a long one takes no more memory.
+//! Time is divided into buckets of equal width, and the record stores each value as of the end of
+//! each bucket. As with Prometheus counters, the difference between two values is the number of
+//! events in between. When there are too many buckets, adjacent ones merge and the width doubles: a
+//! short run has a resolution of half a millisecond, and a long run's memory stays bounded.
 
 use super::durations::{Durations, Spread};
 use super::{Metric, Split};
 
-/// How many buckets there are at most: an even number.
+/// The maximum number of buckets. It must be even.
 const MAX_BUCKETS: u32 = 4_096;
-/// How wide a bucket is at first, in microseconds.
+/// The initial width of a bucket, in microseconds.
 const FIRST_WIDTH_US: u64 = 512;
 
-/// A number over time.
+/// A single value over time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Line {
     now: u32,
-    /// In which bucket it was measured first; nothing if it never was.
+    /// The bucket in which the value was first set, or `None` if it never was.
     since: Option<u32>,
-    /// What it was at the end of each bucket that is over.
+    /// The value at the end of each closed bucket.
     ends: Vec<u32>,
 }
 
-/// A metric over time: a line for each value of its label, one if it has none; or durations.
+/// A metric over time: one line per node or label value, a single line if it is not broken down, or
+/// a histogram of durations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Series {
     metric: &'static Metric,
@@ -32,49 +33,49 @@ pub struct Series {
 }
 
 impl Series {
-    /// What is measured.
+    /// Returns the metric's definition.
     #[must_use]
     pub const fn metric(&self) -> &'static Metric {
         self.metric
     }
 
-    /// How many lines it has.
+    /// Returns the number of lines.
     #[must_use]
     pub const fn lines(&self) -> usize {
         self.lines.len()
     }
 
-    /// What a line is now.
+    /// Returns the current value of a line.
     #[must_use]
     pub fn now(&self, line: usize) -> u64 {
         self.lines[line].now.into()
     }
 
-    /// Whether a line was ever measured: of a time that nothing has taken yet there is none.
+    /// Tells whether a line was ever set. A time gauge has no value before its first measurement.
     #[must_use]
     pub fn is_known(&self, line: usize) -> bool {
         self.lines[line].since.is_some()
     }
 
-    /// How many durations there were, and how long all of them took together, in microseconds.
+    /// Returns the number of durations and their sum in microseconds.
     #[must_use]
     pub const fn total(&self) -> (u64, u64) {
         (self.durations.count, self.durations.sum_us)
     }
 }
 
-/// What was measured of a run.
+/// The measured values of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
     width_us: u64,
-    /// How many buckets are over.
+    /// The number of closed buckets.
     over: u32,
     end_us: u64,
     series: Vec<Series>,
 }
 
 impl Record {
-    /// Nothing has been measured yet, in a run of so many nodes.
+    /// Creates an empty record for a run with `nodes` nodes.
     pub(super) fn new(metrics: impl Iterator<Item = &'static Metric>, nodes: usize) -> Self {
         let series = |metric: &'static Metric| {
             let lines = match metric.split {
@@ -88,51 +89,53 @@ impl Record {
         Self { width_us: FIRST_WIDTH_US, over: 0, end_us: 0, series: metrics.map(series).collect() }
     }
 
-    /// Every metric, in the order in which they are shown.
+    /// Returns the series of every metric, in display order.
     #[must_use]
     pub fn series(&self) -> &[Series] {
         &self.series
     }
 
-    /// How wide a bucket is, in microseconds. The first begins at zero.
+    /// Returns the width of a bucket, in microseconds. The first bucket starts at zero.
     #[must_use]
     pub const fn width_us(&self) -> u64 {
         self.width_us
     }
 
-    /// Up to when the run was measured, in microseconds.
+    /// Returns the time up to which the run was measured, in microseconds.
     #[must_use]
     pub const fn end_us(&self) -> u64 {
         self.end_us
     }
 
-    /// When the bucket ends that is not over, in microseconds.
+    /// Returns the end time of the open bucket, in microseconds.
     pub(super) const fn next_end_us(&self) -> u64 {
         (self.over as u64 + 1) * self.width_us
     }
 
-    /// What a line was at a time: at the end of its bucket, or now if that is not over.
+    /// Returns a line's value at the end of the bucket that contains `time_us`, or its current
+    /// value if that bucket is not closed yet.
     #[must_use]
     pub fn at(&self, series: &Series, line: usize, time_us: u64) -> u64 {
         let line = &series.lines[line];
         line.ends.get(self.bucket(time_us)).copied().unwrap_or(line.now).into()
     }
 
-    /// Whether a line had been measured by a time.
+    /// Tells whether a line had been set by the end of the bucket that contains `time_us`.
     #[must_use]
     pub fn is_known_at(&self, series: &Series, line: usize, time_us: u64) -> bool {
         let since = series.lines[line].since.and_then(|since| usize::try_from(since).ok());
         since.is_some_and(|since| since <= self.bucket(time_us))
     }
 
-    /// How much a line has grown from one time to another: the beginnings of buckets.
+    /// Returns a line's increase from `from_us` to `to_us`, which must be bucket boundaries.
     #[must_use]
     pub fn growth(&self, series: &Series, line: usize, from_us: u64, to_us: u64) -> u64 {
         let before = |time_us: u64| time_us.checked_sub(1).map(|time| self.at(series, line, time));
         before(to_us).unwrap_or(0).saturating_sub(before(from_us).unwrap_or(0))
     }
 
-    /// How long things took that ended between two times: the beginnings of buckets.
+    /// Summarizes the durations that ended from `from_us` to `to_us`, which must be bucket
+    /// boundaries.
     #[must_use]
     pub fn spread(&self, series: &Series, from_us: u64, to_us: u64) -> Spread {
         let bucket = |time_us| u32::try_from(self.bucket(time_us)).unwrap_or(u32::MAX);
@@ -143,13 +146,13 @@ impl Record {
         usize::try_from(time_us / self.width_us).unwrap_or(usize::MAX)
     }
 
-    /// It has happened once more.
+    /// Increments a counter.
     pub fn count(&mut self, metric: &Metric, line: usize) {
         let line = &mut self.of(metric).lines[line];
         line.now = line.now.saturating_add(1);
     }
 
-    /// It is so much now.
+    /// Sets a line's current value.
     pub fn set(&mut self, metric: &Metric, line: usize, value: u64) {
         let over = self.over;
         let line = &mut self.of(metric).lines[line];
@@ -157,7 +160,7 @@ impl Record {
         line.since.get_or_insert(over);
     }
 
-    /// It took so long, in microseconds, and has just ended.
+    /// Records the duration, in microseconds, of an operation that has just ended.
     pub fn took(&mut self, metric: &Metric, took_us: u64) {
         let over = self.over;
         self.of(metric).durations.add(over, took_us);
@@ -169,12 +172,12 @@ impl Record {
         found.expect("a meter lists what it measures")
     }
 
-    /// The run was measured up to a time, in microseconds.
+    /// Marks the run as measured up to `time_us`.
     pub(super) const fn reach(&mut self, time_us: u64) {
         self.end_us = time_us;
     }
 
-    /// A bucket is over.
+    /// Closes the open bucket.
     pub(super) fn close(&mut self) {
         for line in self.series.iter_mut().flat_map(|series| &mut series.lines) {
             line.ends.push(line.now);
@@ -185,7 +188,7 @@ impl Record {
         }
     }
 
-    /// Each bucket takes its neighbour in.
+    /// Merges each pair of adjacent buckets.
     fn halve(&mut self) {
         self.width_us *= 2;
         self.over /= 2;
@@ -206,7 +209,7 @@ mod tests {
     static COUNTED: Metric = Metric::count("counted", "");
     static TOOK: Metric = Metric::duration("took", "");
 
-    /// A thing that happens once a millisecond, and takes as many microseconds as it is the nth.
+    /// Records one event per millisecond, of which the nth takes n microseconds.
     fn recorded(times: u64) -> Record {
         let mut record = Record::new([&COUNTED, &TOOK].into_iter(), 0);
         for nth in 1..=times {
@@ -228,7 +231,7 @@ mod tests {
             assert_eq!(record.at(counted, 0, u64::MAX), times);
             let sum = times * (times + 1) / 2;
             assert_eq!((counted.now(0), took.total()), (times, (times, sum)));
-            // The same stretches, however wide the buckets are.
+            // Use ranges of eight buckets, whatever their width.
             let stretch_us = record.width_us() * 8;
             let ends = (0..).map(|nth| nth * stretch_us);
             let ends = ends.take_while(|from_us| *from_us <= times * 1_000);

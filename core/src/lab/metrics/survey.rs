@@ -1,7 +1,7 @@
-//! A survey: a run is replayed from its beginning with its events on, and measured.
+//! Measures a run by replaying it from the start with events enabled.
 //!
-//! It is done in slices, and goes on where it stopped, so that it can follow the edge of a run that
-//! is played. It measures what has been seen of its branch, no further.
+//! A survey works in slices and resumes where it stopped, so it can keep up with a run that is
+//! playing. It measures its branch only up to the edge: the furthest point seen so far.
 
 use super::kernel::Kernel;
 use super::{Meter, Record};
@@ -9,33 +9,33 @@ use crate::lab::cluster::meter::{ClientMeter, ClusterMeter};
 use crate::lab::session::EventReader;
 use crate::lab::{Session, Timed};
 
-/// Measures a run.
+/// An incremental measurement of a run.
 #[derive(Debug)]
 pub struct Survey {
     reader: EventReader,
     meters: Vec<Box<dyn Meter>>,
     record: Record,
-    /// The count of changes ([`Session::revision`]) under which it was last known to be right.
+    /// The [`Session::revision`] at which the survey was last known to be valid.
     revision: u64,
-    /// The choices of the branch, as they were then.
+    /// The branch's choices at that revision.
     choices: Vec<Timed>,
 }
 
 impl Survey {
-    /// Begins to measure the branch that the cursor is on.
+    /// Starts measuring the branch that the cursor is on.
     #[must_use]
     pub fn new(session: &Session) -> Self {
         Self::of(session, session.current_branch())
     }
 
-    /// Begins to measure any branch.
+    /// Starts measuring `branch`.
     ///
     /// # Panics
     /// If there is no such branch.
     #[must_use]
     pub fn of(session: &Session, branch: usize) -> Self {
         let lab = session.config().lab();
-        // What a lab is about comes first, and what it stands on last.
+        // The lab's own metrics come first, followed by those of the layers beneath it.
         let mut meters: Vec<Box<dyn Meter>> = lab.part().meter().into_iter().collect();
         if lab.has_store() {
             meters.push(Box::new(ClientMeter::default()));
@@ -55,15 +55,15 @@ impl Survey {
         }
     }
 
-    /// What was measured so far.
+    /// Returns the measurements so far.
     #[must_use]
     pub const fn record(&self) -> &Record {
         &self.record
     }
 
-    /// Up to when it tells what happens on a branch, in microseconds: a choice that was made since,
-    /// or another branch than its own, may make the rest different. All of it holds if that is no
-    /// earlier than its end, and if it [goes on](Self::goes_on).
+    /// Returns the time, in microseconds, up to which the measurements are valid for `branch`. A
+    /// new choice or a different branch may change the run from then on. The whole record is valid
+    /// if this time is no earlier than its end and the survey [can continue](Self::goes_on).
     #[must_use]
     pub fn holds_until_us(&self, session: &Session, branch: usize) -> u64 {
         let (before, now) = (&self.choices, session.choices_of(branch));
@@ -73,7 +73,7 @@ impl Survey {
         first(before).into_iter().chain(first(now)).min().unwrap_or(u64::MAX)
     }
 
-    /// Whether it can go on: what it has read is still what happens on a branch.
+    /// Tells whether the survey can continue: the part that it has replayed still matches `branch`.
     #[must_use]
     pub fn goes_on(&mut self, session: &Session, branch: usize) -> bool {
         if self.reader.branch() != branch {
@@ -82,7 +82,7 @@ impl Survey {
         if self.revision == session.revision() {
             return true;
         }
-        // A choice at the edge of what has been seen changes nothing before it.
+        // A choice at the branch's edge changes nothing before it.
         let made = self.reader.run().applied();
         let choices = session.choices_of(branch);
         let holds = choices.get(..made) == self.choices.get(..made);
@@ -92,7 +92,7 @@ impl Survey {
         holds
     }
 
-    /// Goes on, by at most `most` steps. `true`: all that has been seen is measured.
+    /// Measures at most `most` more steps. Returns `true` once it has reached the branch's edge.
     pub fn work(&mut self, session: &Session, most: u64) -> bool {
         let branch = self.reader.branch();
         let last = session.edge_steps(branch);
@@ -116,7 +116,7 @@ impl Survey {
         is_done
     }
 
-    /// Time goes on: whatever buckets are over are closed.
+    /// Samples and closes every bucket that has ended by `time_us`.
     fn pass(&mut self, time_us: u64) {
         while self.record.next_end_us() <= time_us {
             self.look(self.record.next_end_us());

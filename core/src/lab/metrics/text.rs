@@ -1,8 +1,8 @@
-//! The figures of a run in Prometheus' text format, for people and for programs that know it:
+//! Writes the metrics of a run in the Prometheus text format:
 //! <https://prometheus.io/docs/instrumenting/exposition_formats/#text-based-format>.
 //!
-//! Names follow its conventions: the program's name comes first, then what is measured, then the
-//! unit, which is always a base unit, and `_total` where a number only grows.
+//! Names follow its conventions: the program's name, the measured quantity, then the unit (always a
+//! base unit), and `_total` for a counter.
 
 use std::fmt::Write as _;
 
@@ -11,7 +11,7 @@ use crate::lab::{Names, Session};
 use crate::sim::process::NodeId;
 use crate::sim::time::SECOND_US;
 
-/// What was measured of a run, up to where that was.
+/// Formats the metrics of a run as of the end of `record`.
 #[must_use]
 pub fn text(session: &Session, record: &Record) -> String {
     let (lab, seed) = (session.config().lab().name(), session.seed());
@@ -29,7 +29,7 @@ pub fn text(session: &Session, record: &Record) -> String {
 
 fn write(text: &mut String, record: &Record, series: &Series, names: Names) {
     let metric = series.metric();
-    // A time that nothing has taken yet is not 0: it is left out.
+    // Omit a time gauge that has no measurement yet, rather than report 0.
     let is_told = |line: &usize| metric.kind != Kind::Age || series.is_known(*line);
     if metric.kind == Kind::Age && !(0..series.lines()).any(|line| is_told(&line)) {
         return;
@@ -47,7 +47,7 @@ fn write(text: &mut String, record: &Record, series: &Series, names: Names) {
         for (quantile, time_us) in
             [("0.5", spread.p50_us), ("0.95", spread.p95_us), ("0.99", spread.p99_us)]
         {
-            // Of nothing there is no half: the format has a word for it.
+            // The format uses `NaN` for a quantile of no samples.
             let value = if spread.count == 0 { "NaN".to_owned() } else { seconds(time_us) };
             let _ = writeln!(text, "{name}{{quantile=\"{quantile}\"}} {value}");
         }
@@ -82,7 +82,7 @@ fn label(name: &str, value: &str) -> String {
     format!("{{{name}=\"{value}\"}}")
 }
 
-/// A time in seconds, without zeros that say nothing.
+/// Formats a time in seconds, without trailing zeros.
 fn seconds(time_us: u64) -> String {
     let text = format!("{}.{:06}", time_us / SECOND_US, time_us % SECOND_US);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
