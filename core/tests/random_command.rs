@@ -51,7 +51,7 @@ fn a_violation_is_reported_as_a_link_that_shows_it() {
     let (lines, code) = run("random", &options);
     assert_eq!(code, Some(1));
     assert_eq!(lines[0]["bug"], "vote_twice");
-    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
+    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a violation");
     let check = violation["check"].as_str().expect("a name");
     let (before, after) = (&violation["choices"], &violation["shrunk"]["choices"]);
     assert!(after.as_u64() < before.as_u64(), "{before} {after}");
@@ -64,7 +64,7 @@ fn a_violation_is_reported_as_a_link_that_shows_it() {
     let checks = result["checks"].as_array().expect("a list");
     let failed = checks.iter().find(|one| one["name"] == check).expect("the check");
     assert_eq!(failed["verdict"], "fails");
-    // However many look at once, the first seed that is convicted is the one that is told.
+    // With any number of jobs, the first failing seed is the one reported.
     let with = |jobs| run("random", &[&options[..], &["--jobs", jobs]].concat()).0;
     let told = |lines: Vec<Value>| lines.into_iter().find(|line| line["type"] == "conviction");
     assert_eq!(told(with("1")), told(with("3")));
@@ -74,7 +74,7 @@ fn a_violation_is_reported_as_a_link_that_shows_it() {
 fn a_bug_of_the_cache_is_found_as_any_other() {
     let (lines, code) = run("random", &["--from", "1", "--bug", "shared_written"]);
     assert_eq!((code, &lines[0]["lab"]), (Some(1), &"cache".into()));
-    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a conviction");
+    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a violation");
     assert_eq!(violation["lab"], "cache");
     let link = violation["link"].as_str().expect("a link");
     let (lines, _) = run("run", &[link]);

@@ -1,8 +1,8 @@
-//! Odds: in how many of a hundred futures something comes about, from any moment of a run on.
+//! Futures: in how many of a hundred continuations an outcome occurs, from any moment of a run.
 //!
-//! A run is one of many that could have been. From a moment on chance draws from other seeds
-//! ([`Choice::Luck`](crate::lab::Choice::Luck)), and the futures are counted in which an [`Outcome`]
-//! comes about. That answers three questions:
+//! A run is one of many possible runs. The analysis reseeds it from a given moment on
+//! ([`Choice::Luck`]) and counts the futures in which an [`Outcome`] occurs. This answers three
+//! questions:
 //!
 //! - *From when on?* Where the [`Curve`] of these shares jumps from one step to the next, it was
 //!   decided. The [`Decision`] names what chance drew in that step.
@@ -15,6 +15,8 @@
 //!
 //! Every moment is given the same seeds. Luck is addressed, so moments that lie close together have
 //! nearly the same futures, and their shares differ by what lies between them, not by noise.
+//!
+//! [`Choice::Luck`]: crate::lab::Choice::Luck
 
 mod curve;
 mod decider;

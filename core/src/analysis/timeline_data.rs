@@ -1,12 +1,12 @@
-//! A sheet: what there is to draw of a stretch of a run, as plain values.
+//! Timeline data: everything needed to draw a range of a run, as plain values.
 //!
-//! A space-time diagram shows messages as arrows from where and when they were sent to where and
-//! when they arrived, and what else happened as dots. A [`TimelineData`] reads the events of a stretch and
-//! keeps these, nothing else: a few words for each message. It is read in slices, and reads on
-//! where it stopped, so that it can follow the edge of a run that is played.
+//! A space-time diagram shows each message as an arrow from its sending to its arrival, and other
+//! events as dots. A [`TimelineData`] reads the events of a range and keeps only those arrows and
+//! dots: a few words of memory per message. It reads in slices and resumes where it stopped, so it
+//! can follow the end of a run that is playing.
 //!
-//! An arrow is known by its end: the event of an arrival or a loss says when the message was sent.
-//! What is still on its way where the sheet ends is taken from the network.
+//! An arrow is built from its end: an arrival or loss event says when the message was sent.
+//! Messages still in flight at the end of the range are taken from the network.
 
 use std::rc::Rc;
 
@@ -25,8 +25,8 @@ use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 use crate::sim::time::Window;
 
-/// How many of the operations that a client began last before a sheet are looked at: it asks one
-/// thing at a time, so no more than one of them can reach into it.
+/// The number of a client's latest operations from before the range that are examined. A client has
+/// one operation outstanding at a time, so at most one can extend into the range.
 const EARLIER_OPERATIONS: usize = 1;
 
 /// What became of a message.
@@ -36,7 +36,7 @@ pub enum End {
     Arrived,
     /// It was lost.
     Lost(LossReason),
-    /// It is on its way where the sheet ends.
+    /// It is in flight at the end of the range.
     UnderWay,
     /// It is held there: it goes no further.
     Held,
@@ -66,8 +66,8 @@ pub struct Arrow {
     pub sent_us: u64,
     /// The event of its arrival or loss; where it is on its way, that of its sending.
     pub event: EventId,
-    /// When it arrived or was lost, in microseconds; where it is on its way, when the sheet
-    /// ends, or since when it is held.
+    /// The time of its arrival or loss, in microseconds. For a message in flight, the end of the
+    /// range; for a held message, the time since which it is held.
     pub end_us: u64,
     /// When it arrived, would have arrived or will, in microseconds: it says how far one that was
     /// lost or is on its way has come.
@@ -171,7 +171,7 @@ pub struct TimelineData {
 }
 
 impl TimelineData {
-    /// An empty sheet that begins with step `first` of a branch.
+    /// Creates empty timeline data that begins at step `first` of a branch.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -277,7 +277,7 @@ impl TimelineData {
         }
     }
 
-    /// Takes down what is on its way where the sheet ends, and what the clients have on record.
+    /// Records the messages in flight at the end of the range, and the clients' operations.
     fn look_around(&mut self, session: &Session) {
         let world = &self.reader.run().world;
         let flights = world.flights().map(|flight| {
@@ -375,7 +375,7 @@ impl TimelineData {
         &self.arrows
     }
 
-    /// The messages on their way where the sheet ends.
+    /// Returns the messages in flight at the end of the range.
     #[must_use]
     pub fn flying(&self) -> &[Arrow] {
         &self.flying
@@ -393,7 +393,7 @@ impl TimelineData {
         &self.bars
     }
 
-    /// A message that is on the sheet.
+    /// Returns the arrow of message `id`, if it is in the range.
     #[must_use]
     pub fn arrow(&self, id: MessageId) -> Option<&Arrow> {
         self.arrows.iter().chain(&self.flying).find(|arrow| arrow.id == id)

@@ -1,8 +1,8 @@
 //! The trail of a transaction: its messages in order, from the request to the last acknowledgement.
 //!
-//! Where messages say to which transaction they belong, a trail is read off the messages of a
-//! [`TimelineData`], with no bookkeeping in the run. A sheet may reach past the cursor:
-//! what is asked here is asked as of a step, and what was sent later is not there yet.
+//! If messages name their transaction, a trail is read from the messages of a [`TimelineData`],
+//! with no bookkeeping in the run. The timeline data may extend past the cursor, so each query here
+//! takes a step and ignores messages sent after it.
 //!
 //! [`TimelineData`]: crate::analysis::timeline_data::TimelineData
 
@@ -27,8 +27,8 @@ impl Arrow {
     }
 }
 
-/// The messages of a transaction that were sent by the end of a step, as far as they are on a
-/// sheet, in the order in which they were sent.
+/// Returns the messages of `transaction` in `timeline_data` that were sent by the end of `step`, in
+/// the order of sending.
 #[must_use]
 pub fn trail(timeline_data: &TimelineData, transaction: Transaction, step: u64) -> Vec<Arrow> {
     let all = timeline_data.arrows().iter().chain(timeline_data.flying());

@@ -1,5 +1,5 @@
-//! How scenarios are spelled: times and fractions, words, the fields of a file, and what can be
-//! wrong with any of it.
+//! The text format of scenarios: times and fractions, words, the fields of a file, and the errors
+//! that reading them can produce.
 //!
 //! What a whole file or link looks like is said in [`scenario`](crate::scenario); these are the
 //! tools for it, which each lab uses for what it adds.

@@ -1,10 +1,10 @@
 //! Leader election (Raft §5.2), the election restriction (§5.4.1), and what keeps elections rare.
 //!
-//! The paper's rules are safe, but a server that hears nothing raises its term again and again, and
-//! when it is back everybody has to follow it into that term: the leader that all were content with
-//! must go. Two rules mend that, each behind a switch. With *pre-vote* (dissertation §9.6) a server
-//! first asks whether it would be elected, in a term that nobody takes over; with *check quorum*
-//! (§6.2, §4.2.3) a server that hears from a leader takes no request for a vote, nor its term.
+//! The paper's rules are safe, but an isolated server keeps raising its term. When it rejoins, all
+//! servers must adopt that term, which deposes a healthy leader. Two rules fix that, each behind a
+//! switch. With *pre-vote* (dissertation §9.6) a server first asks whether it would be elected, in
+//! a term that no server adopts. With *check quorum* (§6.2, §4.2.3) a server that hears from a
+//! leader ignores vote requests and their terms.
 //!
 //! Where we depart from the dissertation: it lets a server drop such a request; ours is denied, so
 //! that it can be seen. A server that has just come up cannot know whether it heard from a leader a

@@ -251,7 +251,7 @@ pub enum Note<N = Infallible> {
         /// The follower.
         follower: NodeId,
     },
-    /// What the state machine, its steward or a party has to say.
+    /// A trace event of the state machine, its leader task or a party.
     Own(N),
 }
 

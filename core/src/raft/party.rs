@@ -73,7 +73,7 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Settings have changed; as [`Process::adjust`].
     fn adjust(&mut self, _slept: bool, _context: &mut ServerContext<'_, S>) {}
 
-    /// Plants a bug, or mends it: numbered as settings are.
+    /// Plants or removes a bug. Bugs are numbered like settings.
     fn plant(&mut self, _bug: u16, _planted: bool) {}
 
     /// The party as it comes back after a crash, with nothing on its disk.

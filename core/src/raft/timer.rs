@@ -1,7 +1,8 @@
 //! The timers of all participants.
 //!
-//! Protocols share a short list of names. Where several run on one node, each of these *lodgers*
-//! has the whole list once more, so that its heartbeat does not stop another's.
+//! Protocols share a short list of timer names. If several run on one node, each of these
+//! co-located *layers* has its own copy of the list, so that its heartbeat does not cancel another
+//! layer's.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +11,7 @@ use crate::sim::process::TimerKind;
 /// How many timers one protocol can have.
 const PLAIN: u8 = 12;
 
-/// What the timers of a lodger are called in scenario files.
+/// The names of a layer's timers in scenario files.
 macro_rules! of_layer {
     ($layer:literal) => {
         [
@@ -30,7 +31,7 @@ macro_rules! of_layer {
     };
 }
 
-/// The names of timers, by lodger.
+/// The timer names of each layer.
 const LAYERED: [[&str; PLAIN as usize]; 4] =
     [of_layer!("queue"), of_layer!("cache"), of_layer!("home"), of_layer!("detector")];
 
@@ -61,12 +62,12 @@ pub enum Timer {
     Probe,
     /// The same in a second group of nodes.
     OtherProbe,
-    /// One of these of a lodger, by its number among all timers.
+    /// One of the timers above for a co-located layer, by its number among all timers.
     Lodged(u8),
 }
 
 impl Timer {
-    /// The same timer of a lodger. They count from 1; 0 is whoever has the plain timers.
+    /// Returns this timer for `layer`. Layers count from 1; 0 is the owner of the plain timers.
     #[must_use]
     pub fn of(self, layer: usize) -> Self {
         Self::ALL[layer * Self::PLAIN + usize::from(self.number())]
@@ -78,7 +79,7 @@ impl Timer {
         matches!(self.split().1, Self::Election | Self::RequestTimeout)
     }
 
-    /// Whose timer it is, and what that lodger calls it.
+    /// Returns the layer that owns this timer, and the timer as that layer knows it.
     #[must_use]
     pub fn split(self) -> (usize, Self) {
         let number = usize::from(self.number());

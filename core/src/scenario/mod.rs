@@ -4,8 +4,8 @@
 //! intervention at its moment, the branches, and where the cursor is. Never a state: whoever opens
 //! it runs the protocol again, and the digest tells whether the same thing happened.
 //!
-//! It has two spellings: JSON for people ([`mod@json`]) and a link for sharing ([`link`]). Both are
-//! closed schemas under hard limits; whatever is wrong with one is a [`Problem`] that says where.
+//! A scenario has two encodings: JSON for people ([`mod@json`]) and a link for sharing ([`link`]).
+//! Both are closed schemas with hard limits; every error is a [`Problem`] that gives its location.
 //! The [`gallery`] holds scenarios on questions that are worth asking.
 
 mod asking;

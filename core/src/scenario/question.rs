@@ -1,9 +1,11 @@
 //! Questions to whoever watches, and texts in both languages.
 //!
-//! An author asks with a caption. Either the run answers: then the question is a
-//! [query](crate::lab::query), and its author never writes the answer. Or the answers are written,
-//! with the right one among them. Or the run's [futures](crate::analysis::futures) answer: from when on it
-//! was to end so, and what can happen.
+//! An author asks a question in a caption. There are three kinds. The run answers a
+//! [query](crate::lab::query), whose answer the author never writes. Or the author lists the
+//! answers, including the right one. Or the run's [futures] answer: from when on the outcome was
+//! decided, and what can happen.
+//!
+//! [futures]: crate::analysis::futures
 
 use super::{Must, Problem, Unit, Wrong, check_length};
 use crate::lab::query::LONGEST_QUERY;

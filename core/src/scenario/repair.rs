@@ -1,4 +1,4 @@
-//! Mending: links that mails, chats and Markdown have damaged on their way.
+//! Repair of links that mail, chat or Markdown has damaged in transit.
 //!
 //! A link is made of letters, digits, `_` and `-`. What else is found in it was put there: a dot or
 //! a bracket behind it, spaces, breaks of lines, `&amp;`, parameters that count its readers. What
@@ -17,7 +17,7 @@ const ENDINGS: [&str; 7] = ["", "_", "-", "__", "_-", "-_", "--"];
 /// The longest name of a character in HTML that is looked for, with `&` and `;`.
 const LONGEST_ENTITY: usize = 10;
 
-/// What `open` makes of the link in a text, if there is one in it that can be mended.
+/// Returns the result of `open` for the link in `text`, if there is one that can be repaired.
 pub(super) fn repaired<T>(text: &str, open: impl Fn(&str) -> Option<T>) -> Option<T> {
     // Some programs escape what is escaped already.
     let text = unescaped(&unescaped(text));

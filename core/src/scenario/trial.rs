@@ -1,4 +1,4 @@
-//! A trial as a scenario: what random weather found, in the form in which it is shared.
+//! Converts a trial, a run found by random fault injection, into a scenario that can be shared.
 
 use super::{Cursor, Scenario};
 use crate::lab::faults::Trial;

@@ -1,4 +1,4 @@
-//! The checks where nodes fail: with leases they hold, and each convicts its planted bugs.
+//! The checks under node failures: they pass with leases, and each detects its planted bugs.
 
 use std::collections::BTreeSet;
 
@@ -116,6 +116,6 @@ fn bugs_of_leases_are_detected() {
                 break;
             }
         }
-        assert!(found.contains(&check), "{bug:?} is convicted by {found:?}, not {check:?}");
+        assert!(found.contains(&check), "{bug:?} is detected by {found:?}, not {check:?}");
     }
 }

@@ -1,5 +1,5 @@
-//! Small random histories against the naive twin: the verdict, and that a conviction shows as
-//! little as can be.
+//! Compares the checker with a naive implementation on small random histories: the verdicts must
+//! agree, and a violation must be minimal.
 
 use lockstep_core::check::coherence::{Memory, MemoryAction, MemoryAnswer, Shape};
 use lockstep_core::check::linearizability::{Model, Operation};

@@ -40,7 +40,7 @@ fn a_spent_budget_is_no_verdict() {
     assert_eq!(judge::<Register>(&[], 0), Verdict::Linearizable, "nothing has to be decided");
 }
 
-/// A conviction whose window could not be made short is one all the same, and says so.
+/// A violation whose window could not be minimized is still reported, and says so.
 #[test]
 fn a_budget_that_suffices_for_a_verdict_may_not_suffice_for_the_shortest_window() {
     let times = |count: u64| (10 * count, 10 * count + 5);

@@ -1,4 +1,4 @@
-//! A conviction shows as little as suffices: against the naive twin, by the definition.
+//! Tests that a violation is minimal by the definition, using the naive implementation.
 
 use lockstep_core::check::linearizability::model::{RegisterAction, ValueAnswer};
 use lockstep_core::check::linearizability::{
@@ -87,7 +87,7 @@ fn all_are_least<M: Sampled>() {
             partly += u32::from(history.iter().any(|operation| operation.called < found.from));
         }
     }
-    assert!(detected > 500 && partly > 100, "{detected} convicted, {partly} by a part");
+    assert!(detected > 500 && partly > 100, "{detected} violations, {partly} by a part");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The steward: what it proposes, when, and how often.
+//! The leader task: what it proposes, when, and how often.
 
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
@@ -11,7 +11,7 @@ use lockstep_core::labs::locks::protocol::policy::Policy;
 use lockstep_core::labs::locks::protocol::setting::{Features, Setting};
 use lockstep_core::labs::locks::protocol::table::LockTable;
 
-/// A table, its leader's steward, and the time.
+/// A table, its leader task, and the current time.
 struct Office {
     table: LockTable,
     leader_task: LeaderTask,

@@ -1,5 +1,5 @@
-//! The lock table, judged by its rules one by one, by a naive auditor on random commands, and its
-//! graph by an independent library; and the steward.
+//! Tests of the lock table (rule by rule, by a naive auditor on random commands, and its graph
+//! against an independent library) and of the leader task.
 
 mod auditor;
 mod clients;

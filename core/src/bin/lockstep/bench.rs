@@ -20,7 +20,7 @@ use super::random::lab_of;
 const RUNS: usize = 5;
 const STEPS: u64 = 1_000_000;
 const SEEKS: u64 = 1_000;
-/// What the issue that asked for the kernel set as a mark, in steps a second.
+/// The kernel's performance target, in steps per second.
 const MARK: f64 = 3_000_000.0;
 
 pub(crate) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {

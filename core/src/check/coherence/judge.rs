@@ -1,10 +1,10 @@
-//! The judge: goes from location to location, and shows as little as suffices to convict one.
+//! The checker: examines each location, and reports a violation with as few operations as possible.
 //!
-//! The graph is asked of every location, and of all contradictions the one with the fewest
-//! operations counts. Only if there is none are the ambiguous locations searched. What a search
-//! convicts is thinned out: operations are excused (a read may have seen anything, a write may not
-//! have happened), first by halves, then by ever smaller parts, and at last one by one, as long as
-//! the rest has no order still.
+//! The graph check runs on every location, and the contradiction with the fewest operations is
+//! reported. The ambiguous locations are searched only if there is none. A violation found by
+//! search is then minimized: operations are excused (a read may have seen anything, a write may not
+//! have happened), first by halves, then in ever smaller parts and finally one by one, as long as
+//! the rest still has no valid order.
 
 use super::blocks::{Answer, Contradiction, ask};
 use super::location::{Effect, Event, Location, locations};
@@ -48,8 +48,8 @@ pub struct Judge {
     verdict: Option<Verdict>,
 }
 
-/// Judges a history at once. Where a search has to decide, it costs at most twice `budget` steps,
-/// of which each tries one write: as many again may go into making a conviction short.
+/// Checks a history in one call. If a search is needed, it costs at most twice `budget` steps:
+/// `budget` for the verdict and as many again to minimize a violation. Each step tries one write.
 #[must_use]
 pub fn judge(history: &[Operation<Memory>], budget: u64) -> Verdict {
     let mut judge = Judge::new(history, budget);
@@ -201,7 +201,7 @@ impl Judge {
         }
     }
 
-    /// Convicts the location that was thinned out.
+    /// Reports a violation at the location that was minimized.
     fn unordered(&mut self, is_least: bool) {
         let Stage::Thinning(number, thinning) = &self.stage else { return };
         let location = &self.locations[*number];

@@ -30,10 +30,10 @@
 //! answered may have been done at any time after what its process had done before, or never; if
 //! somebody saw its value, it was done.
 //!
-//! **A conviction** ([`Violation`]) is the shortest cycle: operations each of which must come
-//! before the next, and the last before the first. It has the name of its shape (Herding cats,
-//! fig. 6: CoWW, CoRW, CoWR, CoRR), after the two operations of one process that came last and do
-//! not fit to what had been seen before.
+//! **A violation** ([`Violation`]) is the shortest cycle: each operation must precede the next, and
+//! the last must precede the first. It is named for its shape (Herding cats, fig. 6: CoWW, CoRW,
+//! CoWR, CoRR), which is given by the two operations of one process that came last and contradict
+//! what had been seen before.
 
 mod blocks;
 mod cycle;

@@ -1,4 +1,4 @@
-//! The judge: decides a history, and shows as little as suffices to convict it.
+//! The checker: decides whether a history is linearizable, and minimizes a violation.
 //!
 //! It works in stages, each a row of searches.
 //!
@@ -154,7 +154,7 @@ pub struct Judge<M: Model> {
     turns: Turns<M>,
     case: Option<Case<M>>,
     search: Search<M>,
-    /// How many steps the verdict may cost, and how many the conviction.
+    /// The maximum number of steps for the verdict, and again for minimizing a violation.
     budget: u64,
     left: u64,
     verdict: Option<Verdict>,

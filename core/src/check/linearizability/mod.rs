@@ -26,11 +26,11 @@
 //! **Time.** Two events of the same instant are taken to be concurrent, since the history does not
 //! order them; but what one client does, it does in order.
 //!
-//! **A conviction** ([`Violation`]) shows as little as suffices: the shortest beginning of the
-//! history that has no order; the shortest window at its end that has none either, whatever the
-//! object held before, of all that it ever could have held; and, within that window, the operations
-//! that cannot be ordered even if nothing is asked of all the others. [`mod@judge`] says how they
-//! are found. The last two are not in the papers above.
+//! **A violation** ([`Violation`]) is minimal. It consists of the shortest prefix of the history
+//! that has no valid order; the shortest window at the end of that prefix that has none either,
+//! starting from any state that the object could ever have held; and, within that window, the
+//! operations that cannot be ordered even if all others are unconstrained. [`mod@judge`] describes
+//! how they are found. The last two are not in the papers above.
 //!
 //! Everything is pure and deterministic and needs no deep stack. A [`Judge`] works in slices, so
 //! that whoever draws a page meanwhile can go on drawing.

@@ -56,7 +56,7 @@ pub struct Unwritten {
     pub failed: Vec<usize>,
 }
 
-/// The values of that kind which are seen by the operations that convict a history.
+/// Returns the values of that kind that the operations of a violation observed.
 #[must_use]
 pub fn unwritten<M: Written>(
     history: &[Operation<M>],

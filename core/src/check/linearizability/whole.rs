@@ -5,8 +5,9 @@ use super::judge::{Judge, Verdict, Violation};
 use super::model::Model;
 use super::zones::Zones;
 
-/// Judges a history at once. A search costs at most twice `budget` steps: as many again may go into
-/// making a conviction short. A step tries one operation; it is remembered in some hundred bytes.
+/// Checks a history in one call. A search costs at most twice `budget` steps: `budget` for the
+/// verdict and as many again to minimize a violation. A step tries one operation and takes a few
+/// hundred bytes of memory.
 #[must_use]
 pub fn judge<M: Model>(history: &[Operation<M>], budget: u64) -> Verdict {
     judge_beginning_with(&M::State::default(), history, budget)

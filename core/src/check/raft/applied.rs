@@ -127,8 +127,8 @@ impl Applied {
         }
     }
 
-    /// A server has carried out what it should have. One that has applied other entries than the
-    /// record has is convicted for that.
+    /// Checks that a server has executed the commands it should have. Skips a server that applied
+    /// different entries than those on record, since it fails a check for that already.
     fn check_effects<S: StateMachine>(&self, look: &Look<'_, S>, findings: &mut Findings) {
         let Look { server, now, world, .. } = *look;
         let index = now.last_applied;

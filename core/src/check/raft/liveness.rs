@@ -1,20 +1,20 @@
 //! Liveness: once faults stop, the cluster settles within a bound.
 //!
-//! No protocol can promise to decide while the network does as it likes (Fischer, Lynch and
-//! Paterson); what Raft promises is that it will as soon as it is left in peace long enough (§5.6).
-//! A run is *calm* while nobody intervenes but to ask clients, every member of the latest committed
-//! configuration runs, and whoever a change under way makes a voter, all links between them are up,
-//! and nobody campaigns who is no member any more or whom a change under way removes, or the others
-//! stick to their leader. From the moment it became so, and the last message that was sent before
-//! has arrived, the cluster has [`BOUND`] election timeouts until
+//! No protocol can guarantee a decision on a fully asynchronous network (Fischer, Lynch and
+//! Paterson). Raft guarantees one once faults stop for long enough (§5.6). A run is *fault-free*
+//! while all of these hold: the only interventions are client requests; every member of the latest
+//! committed configuration is running, as is every server that a pending change makes a voter; all
+//! links between them are up; and no server that was removed, or that a pending change removes,
+//! campaigns, unless the others stick to their leader. Once that holds and the last message sent
+//! earlier has arrived, the cluster has [`BOUND`] election timeouts until
 //!
 //! - one server leads, and all members follow it in its term;
 //! - it has committed what it had of its term when they had all come to follow it, and all members
 //!   store that; what a member lacks by then it may take its time to receive, batch by batch.
 //!
-//! It must come to that once in each calm. What is due after that is in
-//! [`settled`](super::settled); a lossy network may well cost a leader its place, and another
-//! election may take as long.
+//! The cluster must reach this state once in each fault-free period. Later requirements are in
+//! [`settled`](super::settled); a lossy network may still depose a leader, and another election may
+//! take as long.
 //!
 //! Where members are down and the others are a majority, the same is due among these (§2: "fully
 //! functional as long as any majority of the servers are operational"), unless members are being
@@ -50,7 +50,7 @@ pub const BOUND: u64 = 30;
 /// One message in so many may be lost, and one in so many held up.
 const RARELY: u64 = 10;
 
-/// A calm that has not led to what it should yet.
+/// A fault-free period in which the cluster has not settled yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct FaultFree {
     /// By when it should, in microseconds.
@@ -80,7 +80,7 @@ pub(super) struct Liveness {
     watched: NodeSet,
     fault_free: Option<FaultFree>,
     reached: bool,
-    /// A calm that has led to what it should, and what is due in it.
+    /// A fault-free period in which the cluster has settled, and the requirements that follow.
     settled: Option<(FaultFree, Settled)>,
     kept: Kept,
     /// Whether it has settled while members were down.
@@ -226,7 +226,8 @@ impl Liveness {
         match settled.observe(world, whom, is_in_peace, kept, findings) {
             Course::GoesOn => return,
             Course::Unsettled => {
-                // It may take as long again, once what was sent before the calm has arrived.
+                // Allow the full bound again, once the messages sent before the fault-free period
+                // have arrived.
                 let timeout_us = settings(world).map_or(0, |settings| settings.election_max_us);
                 let until_us = world.now_us().max(fault_free.quiet_us) + BOUND * timeout_us;
                 self.fault_free = Some(FaultFree { until_us, target: None, ..*fault_free });
@@ -255,7 +256,7 @@ impl Liveness {
         }
     }
 
-    /// Notes that a calm has nothing to promise.
+    /// Marks the check as not applicable if the fault-free period lacks one of its assumptions.
     pub(super) fn settle(&self, findings: &mut Findings) {
         if let Some(fault_free) = &self.fault_free
             && let Some(missing) = fault_free.missing

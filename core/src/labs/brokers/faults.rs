@@ -1,5 +1,6 @@
-//! Weather for the queue: brokers, consumers and links fail as everywhere; besides, messages are
-//! put that fail or kill, consumers come and go, and the ring changes.
+//! Fault injection for the queue. Brokers, consumers and links fail as in every lab. In addition,
+//! producers put messages that fail or kill their consumer, consumers join and leave, and the ring
+//! changes.
 
 use super::BrokerConfig;
 use crate::lab::Choice;
@@ -105,10 +106,10 @@ const BRANCHES: [&str; 41] = [
     "work_failed",
 ];
 
-/// The queue lab's weather.
+/// The queue lab's fault model.
 pub(crate) struct BrokerFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: BrokerFaults = BrokerFaults;
 
 impl FaultModel for BrokerFaults {
@@ -278,7 +279,7 @@ fn be_sound(profile: &mut FaultProfile) {
     profile.own_settable.retain(|(setting, _)| is_trusted(setting));
 }
 
-/// Makes a climate one in which a bug is likely to show.
+/// Biases a fault profile so that `bug` is likely to show.
 fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     let load_us = rng.scale(4, 32) * MILLISECOND_US;
     profile.config.load_us = Some(load_us);

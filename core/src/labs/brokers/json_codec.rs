@@ -1,5 +1,5 @@
-//! How files and results spell what is of the queue lab alone: its configuration, what nodes are
-//! asked, and where messages are.
+//! The JSON codec for the queue lab's parts of files and results: its configuration, requests to
+//! nodes, and the locations of messages.
 
 use serde_json::{Map, Value, json};
 
@@ -16,10 +16,10 @@ use crate::lab::{Names, Session};
 use crate::labs::brokers::protocol::message::Order;
 use crate::labs::brokers::protocol::record::Draft;
 
-/// The queue lab's spelling.
+/// The queue lab's JSON codec.
 pub(crate) struct BrokerCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: BrokerCodec = BrokerCodec;
 
 /// What nodes can be asked.

@@ -1,4 +1,7 @@
-//! The queue lab: brokers on a ring, those who put messages, and those who work on them.
+//! The queue lab: brokers on a ring, producers that put messages, and consumers that process them.
+//!
+//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
+//! them to the lab framework (the other modules).
 
 mod answers;
 pub mod checks;

@@ -1,4 +1,5 @@
-//! What the queue lab adds, in a world without servers.
+//! The queue lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to the
+//! lab framework. The lab has no Raft servers.
 
 use super::BrokerConfig;
 use super::answers::{answer, answer_in_run, check_subject, named, topics};

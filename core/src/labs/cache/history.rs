@@ -169,7 +169,8 @@ impl Histories for MemoryHistories {
         seen.monitor.verdict(CacheCheck::DataValue.into()).assumption()
     }
 
-    /// Nobody is convicted of a line of which a home has said that what was written may be lost.
+    /// Attributes a violation to nodes. Excuses lines whose writes a home has reported as possibly
+    /// lost.
     fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
         let names = seen.config.names();
         let history = history(names, seen.world);

@@ -1,5 +1,5 @@
-//! How files and results spell what is of the cache lab alone: its configuration, what processors
-//! are asked, and what they saw.
+//! The JSON codec for the cache lab's parts of files and results: its configuration, requests to
+//! processors, and what the processors observed.
 
 use std::fmt::Display;
 
@@ -27,10 +27,10 @@ use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::{Pattern, Workload};
 use crate::sim::process::NodeId;
 
-/// The cache lab's spelling.
+/// The cache lab's JSON codec.
 pub(crate) struct CacheCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: CacheCodec = CacheCodec;
 
 impl JsonCodec for CacheCodec {

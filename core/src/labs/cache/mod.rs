@@ -1,4 +1,7 @@
-//! The cache lab: nodes with caches, homes or a bus, and what there is to see of them.
+//! The cache lab: nodes with caches, kept coherent by homes or by a bus.
+//!
+//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
+//! them to the lab framework (the other modules).
 
 pub(crate) mod answers;
 pub mod cells;

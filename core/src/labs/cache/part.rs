@@ -1,4 +1,5 @@
-//! What the cache lab adds, in a world without servers.
+//! The cache lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to the
+//! lab framework. The lab has no Raft servers.
 
 use super::CacheConfig;
 use super::answers::{answer, check_answer, check_subject, named, topics};

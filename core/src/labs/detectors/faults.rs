@@ -1,5 +1,5 @@
-//! Weather for failure detectors: nodes and links fail as everywhere, clocks jump, and work stands
-//! still.
+//! Fault injection for failure detectors: nodes and links fail as in every lab, clocks jump, and
+//! workers get stuck.
 
 use crate::lab::Choice;
 use crate::lab::LabConfig;
@@ -74,10 +74,10 @@ const BRANCHES: [&str; 18] = [
     "work_stopped",
 ];
 
-/// This lab's weather.
+/// This lab's fault model.
 pub(crate) struct DetectorsFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: DetectorsFaults = DetectorsFaults;
 
 impl FaultModel for DetectorsFaults {
@@ -235,7 +235,7 @@ fn draw_features(rng: &mut Rng) -> Features {
     }
 }
 
-/// Makes a climate one in which a bug is likely to show.
+/// Biases a fault profile so that `bug` is likely to show.
 fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     profile.own_settable.clear();
     let network = &mut profile.config.network;

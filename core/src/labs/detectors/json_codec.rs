@@ -1,4 +1,4 @@
-//! How files and results spell what is of this lab alone.
+//! The JSON codec for this lab's parts of files and results.
 
 use serde_json::{Map, Value, json};
 
@@ -12,10 +12,10 @@ use crate::lab::machine::{Ask, Own};
 use crate::lab::{Names, Session};
 use crate::labs::detectors::protocol::message::Order;
 
-/// This lab's spelling.
+/// This lab's JSON codec.
 pub(crate) struct DetectorsCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: DetectorsCodec = DetectorsCodec;
 
 /// What nodes can be asked.

@@ -1,4 +1,7 @@
-//! The lab of failure detectors: nodes that know each other only by what arrives.
+//! The failure detector lab: nodes that know each other only through the messages they receive.
+//!
+//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
+//! them to the lab framework (the other modules).
 
 mod answers;
 pub mod checks;

@@ -1,4 +1,5 @@
-//! What the lab of failure detectors adds, in a world without servers.
+//! The failure detector lab's `Setup` and `Part`: the glue that connects its `protocol` and
+//! `checks` to the lab framework. The lab has no Raft servers.
 
 use super::DetectorConfig;
 use super::answers::{answer, answer_in_run, check_subject, exact_answer, named, topics};

@@ -1,7 +1,7 @@
-//! Weather for the two generals: messengers who are slow or caught, and generals who crash.
+//! Fault injection for the two generals: slow or captured messengers, and generals who crash.
 //!
-//! Whatever happens, a sound general who attacks alone is not to blame for it, so that nothing has
-//! to be taken out of sound weather.
+//! No fault makes a correct general to blame for attacking alone, so sound mode does not need to
+//! disable any fault.
 
 use super::GeneralsConfig;
 use crate::lab::LabConfig;
@@ -35,10 +35,10 @@ const FAULTS: [Fault; 14] = [
     SET,
 ];
 
-/// The weather of this lab.
+/// This lab's fault model.
 pub(crate) struct GeneralsFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: GeneralsFaults = GeneralsFaults;
 
 impl FaultModel for GeneralsFaults {

@@ -1,4 +1,4 @@
-//! How scenario files spell what only the lab of the two generals has: the hour.
+//! The JSON codec for the one value that only the two generals' scenario files have: the hour.
 
 use serde_json::{Map, Value};
 
@@ -8,10 +8,10 @@ use crate::format::text::duration;
 use crate::lab::LabConfig;
 use crate::lab::json_codec::JsonCodec;
 
-/// The spelling of this lab.
+/// This lab's JSON codec.
 pub(crate) struct GeneralsCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: GeneralsCodec = GeneralsCodec;
 
 impl JsonCodec for GeneralsCodec {

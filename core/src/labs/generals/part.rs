@@ -1,4 +1,5 @@
-//! What the lab of the two generals adds to what all labs share.
+//! The two generals lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to
+//! the lab framework.
 
 use super::GeneralsConfig;
 use super::meter::GeneralsMeter;

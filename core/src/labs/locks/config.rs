@@ -135,7 +135,7 @@ impl LockConfig {
         }
     }
 
-    /// The steward of a server.
+    /// Creates the leader task of a server.
     pub(crate) fn leader_task(&self) -> LeaderTask {
         let mut bugs = Bugs::default();
         self.bugs.iter().for_each(|bug| bugs.set(*bug, true));

@@ -1,4 +1,4 @@
-//! Weather for the lock lab: the same faults as ever, and what only happens to lockers.
+//! Fault injection for the lock lab: the common faults, and those specific to lock clients.
 //!
 //! The servers are Raft's, so whatever can befall them can befall them here. Besides, clients sleep
 //! past their leases and wake up believing, or just before, so that what keeps their session alive
@@ -84,10 +84,10 @@ const BRANCHES: [&str; 31] = [
     "vault_wrote",
 ];
 
-/// The lock lab's weather.
+/// The lock lab's fault model.
 pub(crate) struct LockFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: LockFaults = LockFaults;
 
 impl FaultModel for LockFaults {
@@ -182,7 +182,7 @@ impl FaultModel for LockFaults {
     }
 }
 
-/// Makes a climate one of the lock lab.
+/// Turns a fault profile into one for the lock lab.
 fn draw(profile: &mut FaultProfile, rng: &mut Rng) {
     let groups = if rng.once_in(4) { 2 } else { 1 };
     let config = &mut profile.config;
@@ -237,7 +237,7 @@ fn draw_features(rng: &mut Rng) -> Features {
     }
 }
 
-/// Makes a climate one in which a bug of the lock manager is likely to show.
+/// Biases a fault profile so that `bug`, a bug of the lock manager, is likely to show.
 fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     let Some(locks) = profile.config.locks_mut() else { return };
     match bug {
@@ -297,7 +297,8 @@ fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     }
 }
 
-/// A calm lasts until clients and tables were compared: after a lease, and after another.
+/// Makes the fault-free period long enough to compare clients and tables twice: after one lease,
+/// and after another.
 fn rest(profile: &mut FaultProfile) {
     let lease_us = profile.config.locks().map_or(0, |locks| locks.features.lease_us);
     // Renewals must come in time.

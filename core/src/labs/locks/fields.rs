@@ -1,4 +1,4 @@
-//! What notes and parcels of the lock manager say, field by field.
+//! The fields of the lock manager's trace events and payloads.
 
 use crate::lab::Names;
 use crate::lab::about::Field;
@@ -74,7 +74,7 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
     }
 }
 
-/// Which kind of message a parcel is.
+/// Returns the message kind of a payload.
 #[must_use]
 pub const fn payload_kind(payload: &Payload) -> MessageKind {
     match payload {
@@ -85,7 +85,7 @@ pub const fn payload_kind(payload: &Payload) -> MessageKind {
     }
 }
 
-/// What a parcel says.
+/// Returns the fields of a payload.
 #[must_use]
 pub fn payload_fields(payload: &Payload) -> Vec<Field> {
     let text = |name, value: &dyn std::fmt::Display| (name, value.to_string());

@@ -1,5 +1,5 @@
-//! How files and results spell what is of the lock lab alone: its configuration, what clients are
-//! told, and what became of locks.
+//! The JSON codec for the lock lab's parts of files and results: its configuration, instructions to
+//! clients, and the outcomes of lock operations.
 
 use serde_json::{Map, Value, json};
 
@@ -21,10 +21,10 @@ use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::script::Script;
 use crate::sim::process::NodeId;
 
-/// The lock lab's spelling.
+/// The lock lab's JSON codec.
 pub(crate) struct LockCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: LockCodec = LockCodec;
 
 impl JsonCodec for LockCodec {

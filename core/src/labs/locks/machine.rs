@@ -67,7 +67,7 @@ impl Machine {
 }
 
 impl LeaderTask {
-    /// The steward of a lock table, if it is one.
+    /// Returns the lock table's leader task, if this is one.
     #[must_use]
     pub fn locks(&self) -> Option<&leader_task::LeaderTask> {
         self.own::<LeaderTaskOf<LockTable>>().map(|leader_task| &leader_task.0)

@@ -1,6 +1,9 @@
-//! The lock laboratory: the same servers as in the Raft lab, which carry a lock table; clients that
-//! run scripts; a vault that the locks protect; and, where the table is split over two clusters, a
+//! The lock lab: the Raft lab's servers, replicating a lock table; clients that run scripts; a
+//! vault (a fenced store) that the locks protect; and, if the table is split over two clusters, a
 //! collector.
+//!
+//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
+//! them to the lab framework (the other modules).
 
 mod answers;
 pub mod checks;

@@ -1,4 +1,5 @@
-//! What the lock lab adds to a cluster.
+//! The lock lab's `Setup` and `Part`: the glue that adds its `protocol` and `checks` to a Raft
+//! cluster.
 
 use super::LockConfig;
 use super::answers::{answer, answer_in_run, check_answer, check_subject, named, topics};

@@ -1,10 +1,11 @@
 //! What is going on among the clients of a lock manager, in one line.
 //!
-//! As with Raft's own [situation](crate::lab::cluster::situation): a student who opens the page in the
-//! middle of a run should be told first what matters most. That nobody can be granted anything;
-//! that some wait in a circle; that somebody was just aborted for it; that somebody believes in a
-//! lock that is gone. This module decides what that is, from what there is to see alone; the page's
-//! catalogue puts it into words.
+//! As with Raft's [situation], a student who opens the page in the middle of a run should first be
+//! told what matters most: no lock can be granted; some clients wait in a cycle; a client was just
+//! aborted for that; or a client believes that it holds a lock it has lost. This module picks that
+//! fact from the view alone; the page's catalogue puts it into words.
+//!
+//! [situation]: crate::lab::cluster::situation
 
 use serde::Serialize;
 

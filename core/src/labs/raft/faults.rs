@@ -1,4 +1,4 @@
-//! Random weather in the Raft lab: what befalls every cluster, and nothing else.
+//! Fault injection for the Raft lab: only the faults common to all clusters.
 
 use crate::lab::faults::{BRANCHES, FaultModel, LabRun, Nemesis};
 use crate::lab::machine::Machine;
@@ -9,10 +9,10 @@ use crate::sim::process::NodeId;
 /// For how many requests a run goes on in which a server is lost, so that clients come past it.
 const REQUESTS: u64 = 4;
 
-/// The Raft lab's weather.
+/// The Raft lab's fault model.
 pub(crate) struct RaftFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: RaftFaults = RaftFaults;
 
 impl FaultModel for RaftFaults {

@@ -1,4 +1,4 @@
-//! What is asked of a key-value store, as files spell it.
+//! The JSON codec for requests to the key-value store.
 
 use serde_json::{Map, Value};
 
@@ -10,10 +10,10 @@ use crate::lab::json_codec::JsonCodec;
 use crate::lab::machine::Ask;
 use crate::raft::store::{Operation, Text};
 
-/// The Raft lab's spelling.
+/// The Raft lab's JSON codec.
 pub(crate) struct StoreCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: StoreCodec = StoreCodec;
 
 impl JsonCodec for StoreCodec {

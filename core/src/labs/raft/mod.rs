@@ -1,7 +1,8 @@
 //! The Raft lab: servers that replicate a key-value store, and the store's clients.
 //!
 //! Three labs run Raft, so its [protocol](crate::raft), [checks](crate::check::raft) and
-//! [views](crate::lab::cluster) are shared layers. This folder has what only this lab uses.
+//! [views](crate::lab::cluster) are shared layers. This folder has only the lab's `stories` and the
+//! glue that connects it to the lab framework.
 
 pub mod advice;
 pub mod electable;

@@ -1,4 +1,5 @@
-//! What the Raft lab adds to a cluster: clients of its key-value store.
+//! The Raft lab's `Setup` and `Part`: the glue that adds the key-value store's clients to a Raft
+//! cluster.
 
 use crate::check::Check;
 use crate::check::raft::RaftCheck;

@@ -1,8 +1,8 @@
-//! Weather for the whole system, made of the weather of its layers.
+//! Fault injection for the whole system, composed from that of its layers.
 //!
-//! Each layer draws a climate as in its own lab, and is set as that says. One of them *leads*: its
-//! network, its disks and its faults are those of the run, and what only happens in the other
-//! layers comes more seldom. Where a layer's bug is planted, that layer leads.
+//! Each layer draws a fault profile as in its own lab and is configured by it. One layer *leads*:
+//! the run uses its network, disks and faults, and faults specific to the other layers are rarer.
+//! If a layer's bug is planted, that layer leads.
 
 use super::LAYERS;
 use super::config::{MAX_LINES, Size, own, own_mut};
@@ -57,13 +57,13 @@ const BRANCHES: [&str; 9] = [
     "order_shipped",
 ];
 
-/// This lab's weather.
+/// This lab's fault model.
 pub(crate) struct SystemFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: SystemFaults = SystemFaults;
 
-/// The weather of the layer whose fault this is, unless it is the shop's.
+/// Returns the fault model of the layer that owns `fault`, or `None` for a fault of the shop.
 fn layer_of(fault: u8) -> Option<&'static dyn FaultModel> {
     LAYERS.get(usize::from(fault / EACH)).map(|lab| lab.fault_model())
 }
@@ -177,9 +177,9 @@ fn resize(config: &mut LabConfig, size: Size) {
     Lab::Locks.fault_model().fit(config);
 }
 
-/// Draws the climate of each layer, and makes one of them.
+/// Draws a fault profile for each layer and merges them into one.
 fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
-    // Raft's bugs and the shop's are looked for in the weather of the lock lab.
+    // Bugs of Raft and of the shop are searched for with the lock lab's fault profile.
     let leading = match demand.bug {
         Some(bug) => LAYERS.iter().position(|lab| *lab == bug.lab()).unwrap_or(0),
         None => rng.place(LAYERS.len()),
@@ -284,7 +284,7 @@ fn use_default_settings(profile: &mut FaultProfile, rng: &mut Rng) {
     profile.lasts_us = Bounds::new(10 * MILLISECOND_US, 4_000 * MILLISECOND_US);
 }
 
-/// Makes a climate one in which a bug of the shop is likely to show.
+/// Biases a fault profile so that `bug`, a bug of the shop, is likely to show.
 fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     let own = own_mut(&mut profile.config);
     let sells_out = matches!(bug, Bug::LimitIgnored | Bug::SentFirst | Bug::LastPieceRefused);

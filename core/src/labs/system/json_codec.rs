@@ -1,4 +1,4 @@
-//! How files and results spell the whole system: each layer as its own lab does, and the shop.
+//! The JSON codec for the whole system: the shop, and each layer in the format of its own lab.
 
 use serde_json::{Map, Value};
 
@@ -14,10 +14,10 @@ use crate::lab::machine::{Ask, Own};
 use crate::lab::{Lab, Names, Session};
 use crate::labs::system::protocol::note::Note;
 
-/// This lab's spelling.
+/// This lab's JSON codec.
 pub(crate) struct SystemCodec;
 
-/// How this lab spells what is its own.
+/// The instance of this lab's JSON codec.
 pub(crate) static JSON_CODEC: SystemCodec = SystemCodec;
 
 /// What other labs say of who there is. Here that follows from machines, workers and shops.

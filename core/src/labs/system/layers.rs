@@ -1,9 +1,9 @@
-//! Lodging: the parties of several labs on one node, which share its disk, its clock and its
+//! Co-located layers: the parties of several labs on one node, sharing its disk, clock and
 //! connections.
 //!
-//! Each *lodger* was written for a world of its own. It has its turn when something comes for it,
-//! and what it has asked of the kernel is amended afterwards: its timers get its name, its writes
-//! carry what the others have written, and a message for a home goes to that home's machine.
+//! Each *layer* was written to run alone. It gets a turn when an event arrives for it, and its
+//! outputs to the kernel are rewritten afterwards: its timers get the layer's name, its writes
+//! include the other layers' stored state, and a message for a home goes to that home's machine.
 
 use std::any::{Any, TypeId};
 
@@ -53,7 +53,7 @@ impl Layer {
     }
 }
 
-/// How often each lodger has had its turn: whoever watches need not look at the others.
+/// The number of turns that each layer has had, so that an observer can skip unchanged layers.
 pub(super) type Turns = [u32; Layer::ALL.len()];
 
 /// The parties of one node.
@@ -144,7 +144,7 @@ impl Layers {
         Layer::ALL.into_iter().filter_map(|layer| self.party(layer))
     }
 
-    /// Lets a lodger do something, if it lives here.
+    /// Calls `run` on a layer, if this node has that layer.
     pub(super) fn turn<R>(
         &mut self,
         layer: Layer,
@@ -161,8 +161,7 @@ impl Layers {
         Some(result)
     }
 
-    /// Makes what a lodger has asked of the kernel, from this output on, something that the node
-    /// asks.
+    /// Rewrites a layer's outputs to the kernel, from index `first` on, into outputs of the node.
     fn amend(&mut self, layer: Layer, first: usize, context: &mut Context<'_>) {
         let nodes = self.names.count();
         for output in &mut context.outputs()[first..] {
@@ -206,7 +205,7 @@ impl Layers {
         self.touched = (before | aspects, event);
     }
 
-    /// Asks the lodger for something whose business that is. `false`: it is not done.
+    /// Passes a request to the layer that handles it. Returns `false` if it is not carried out.
     pub(super) fn ask(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
         let layer = match ask {
             Ask::Store(_) | Ask::Lock(_) => Layer::Locks,
@@ -218,8 +217,8 @@ impl Layers {
         self.turn(layer, context, |party, context| party.operate(ask, context)).unwrap_or(false)
     }
 
-    /// The connection with a node has opened or broken: each lodger hears of those who speak its
-    /// protocol there.
+    /// Reports that the connection with `peer` has opened or broken. Each layer is told about the
+    /// parties on that node that speak its protocol.
     fn tell(&mut self, peer: NodeId, is_open: bool, context: &mut Context<'_>) {
         let Names { servers, clients, homes, .. } = self.names;
         let (home, is_other) = (NodeId(self.names.count() + peer.0), peer != context.node());
@@ -242,7 +241,7 @@ impl Layers {
         self.do_business(context);
     }
 
-    /// A lodger as it comes back after a crash.
+    /// Returns a layer as it restarts after a crash.
     fn back<P: 'static>(&self, layer: Layer, written: &KeptTogether) -> Option<P> {
         let party = self.party(layer)?;
         let back: Box<dyn Any> = match layer.shelf().and_then(|shelf| written[shelf].as_ref()) {

@@ -1,6 +1,9 @@
 //! The whole system: every machine runs Raft with the lock table, a broker, a cache with the home
 //! of some lines, and failure detectors. A [shop](crate::labs::system::protocol) needs them all.
 //!
+//! This folder has the shop's `protocol` and `checks`, the lab's `stories`, and the glue that
+//! connects the layers to each other and to the lab framework (the other modules).
+//!
 //! | | machines `n1`… | workers `w1`… | shops `c1`… | `store` | `post` |
 //! |---|---|---|---|---|---|
 //! | Raft and locks | servers | clients | clients | vault | |

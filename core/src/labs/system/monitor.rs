@@ -35,13 +35,13 @@ pub(super) struct SystemMonitor {
     detectors: DetectorMonitor,
     pub(super) shop: ShopMonitor,
     names: Names,
-    /// By node: the turns of its lodgers at the last look.
+    /// For each node, the turn counts of its layers at the last observation.
     turns: Vec<Turns>,
 }
 
 /// The parties of a node.
 pub(super) fn layers(world: &World<Node>, node: NodeId) -> &Layers {
-    world.node(node).process.own().expect("each node has lodgers")
+    world.node(node).process.own().expect("each node has layers")
 }
 
 impl SystemMonitor {
@@ -171,7 +171,7 @@ impl OwnMonitor for SystemMonitor {
         let had_turn = |layer: Layer| {
             turns.is_none_or(|(before, now)| before[layer as usize] != now[layer as usize])
         };
-        // The lock table is the server's, which is no lodger.
+        // The lock table belongs to the server, which is not a co-located layer.
         let is_machine = stepped.node.is_some_and(|node| node.0 < self.names.servers);
         if is_machine || had_turn(Layer::Locks) {
             OwnMonitor::observe(&mut self.locks, stepped, world);

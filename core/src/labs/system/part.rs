@@ -1,4 +1,5 @@
-//! What the whole system adds to a cluster. For what is of one layer, that layer's lab is asked.
+//! The whole system's `Setup` and `Part`: the glue that adds the layers and the shop's `protocol`
+//! and `checks` to a Raft cluster. Anything specific to one layer is delegated to that layer's lab.
 
 use super::LAYERS;
 use super::answers::{

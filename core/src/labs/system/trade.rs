@@ -1,4 +1,6 @@
-//! What each node does for the shop: here the parts of [`shop`](crate::labs::system::protocol) meet their neighbours.
+//! Each node's work for the shop: connects the parts of the shop's [protocol] to the layers.
+//!
+//! [protocol]: crate::labs::system::protocol
 
 use std::rc::Rc;
 

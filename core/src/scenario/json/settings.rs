@@ -1,5 +1,5 @@
-//! Settings as a file spells them: `true` and `false` for a switch, a name where there is one for
-//! each number, a number for the rest.
+//! The JSON form of settings: `true` or `false` for a switch, a name if every value has one, and a
+//! number otherwise.
 
 use serde_json::{Map, Value};
 
@@ -41,7 +41,7 @@ pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Pro
     if setting.bounds().contains(value) { Ok(value) } else { Err(out_of_bounds()) }
 }
 
-/// What a setting that is set to this number is spelled like.
+/// Returns the JSON form of `value` for this setting.
 pub(super) fn spelled(setting: AnySetting, value: u64) -> Value {
     let options = setting.options();
     let name = usize::try_from(value).ok().and_then(|place| options.get(place));

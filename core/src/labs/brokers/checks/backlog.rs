@@ -1,8 +1,9 @@
-//! The waiting messages as the last look of a calm found them.
+//! The waiting messages as of the last inspection in a fault-free period.
 //!
-//! An overloaded queue has a backlog that grows with the run, and a calm has a look every few
-//! seconds. Reading the whole backlog at each look would take quadratic time. So a look reviews
-//! only the messages that may have changed since the one before, where those are fewer.
+//! An overloaded queue has a backlog that grows with the run, and a fault-free period has an
+//! inspection every few seconds. Reading the whole backlog each time would take quadratic time. So
+//! an inspection reviews only the messages that may have changed since the previous one, if those
+//! are fewer.
 
 use crate::labs::brokers::protocol::record::{Id, Turn};
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;

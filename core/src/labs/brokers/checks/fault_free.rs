@@ -1,10 +1,11 @@
-//! Calms: stretches in which nothing is broken, and what must have come about by their end.
+//! Fault-free periods, and the progress that is required by their end.
 //!
-//! In a calm all nodes run but perhaps producers, consumers, and brokers that are not on the ring;
-//! all clocks run about right, all links pass everything soon, and nobody changes the settings. The
-//! checks look at the run when a calm has lasted for a *span*, and again after each further one:
-//! who waits at two looks in a row, and has got nothing between, waits for too long. How long a
-//! span is follows from how the run is set, and from how slow its disks are.
+//! In a fault-free period all nodes run, except perhaps producers, consumers, and brokers that are
+//! not on the ring; all clocks are roughly accurate; all links deliver everything promptly; and no
+//! setting changes. The checks inspect the run once the period has lasted for a *span*, and again
+//! after each further span. A node that waits at two consecutive inspections and received nothing
+//! in between has waited too long. The length of a span depends on the run's settings and on the
+//! latency of its disks.
 
 use super::backlog::Backlog;
 use crate::check::{Assumption, MAX_DRIFT_PPM};
@@ -20,7 +21,7 @@ use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 use crate::sim::world::World;
 
-/// The longest delay that a calm has, in microseconds.
+/// The longest network delay allowed in a fault-free period, in microseconds.
 const LONGEST_DELAY_US: u64 = 50 * MILLISECOND_US;
 /// How often a disk is waited for, at most, until what the keeper decides has come about: its own,
 /// that of an owner which takes the message over, and that of the broker with the copy; each may be
@@ -86,7 +87,7 @@ impl Putting {
     }
 }
 
-/// A calm in which every broker runs.
+/// A fault-free period in which every broker runs.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Peace {
     /// From when on nothing from before explains anything, in microseconds.
@@ -99,7 +100,7 @@ pub(super) struct Peace {
 }
 
 impl Peace {
-    /// Of a world in which a calm begins now.
+    /// Computes the bounds for a fault-free period that begins now in `world`.
     pub(super) fn of<P: Process>(world: &World<P>) -> Self {
         let all = || (0..u8::try_from(world.nodes().len()).unwrap_or(u8::MAX)).map(NodeId);
         let links = all().flat_map(|from| all().map(move |to| world.link(from, to).settings));
@@ -116,7 +117,7 @@ impl Peace {
     }
 }
 
-/// The calm that there is, if there is one.
+/// The state of the current fault-free period, if any.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FaultFree {
     /// When the next look is due, in microseconds.
@@ -128,16 +129,17 @@ pub(super) struct FaultFree {
     uncopied: usize,
     /// What the look before has found, if there was one.
     pub before: Option<Look>,
-    /// Whether a calm was long enough to be judged.
+    /// Whether a fault-free period has lasted long enough to be checked.
     pub was_judged: bool,
-    /// Why there is no calm, if there is none.
+    /// The reason why the run is not fault-free, if it is not.
     pub disturbance: Option<Assumption>,
     /// What more can be promised, if every broker runs.
     pub peace: Option<Peace>,
 }
 
 impl FaultFree {
-    /// Somebody has meddled: a calm begins now, or none. `sync_us`: how long a disk takes at most.
+    /// Restarts after an intervention: a fault-free period begins now if `is_fault_free`. `sync_us`
+    /// is the maximum duration of a disk sync.
     pub(super) fn begin(
         &mut self,
         features: Option<&Features>,
@@ -178,20 +180,21 @@ impl FaultFree {
         self.next_us.is_some_and(|next_us| now_us + self.span_us >= next_us + self.rest_us)
     }
 
-    /// Whether there is a calm.
+    /// Tells whether the run is in a fault-free period.
     pub(super) const fn is_fault_free(&self) -> bool {
         self.next_us.is_some()
     }
 
-    /// Whether there is a calm that has not been judged, or somebody whose answer is awaited.
+    /// Tells whether the run is in a fault-free period that has not been checked yet, or in which a
+    /// reply is still awaited.
     pub(super) fn is_open(&self) -> bool {
         let awaits = || self.before.iter().flat_map(|look| &look.putting).any(Putting::is_open);
         self.next_us.is_some() && (!self.was_judged || awaits())
     }
 }
 
-/// Returns what prevents a calm, or `None` if all nodes run that are needed and all links pass
-/// everything soon. `members`: who is on the newest ring, if there is one.
+/// Returns the obstacle to a fault-free period, or `None` if all required nodes run and all links
+/// deliver everything promptly. `members` are the nodes on the newest ring, if any.
 pub(super) fn disturbance<P: Process>(
     world: &World<P>,
     members: Option<NodeSet>,

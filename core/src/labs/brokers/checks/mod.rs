@@ -31,16 +31,16 @@ pub enum BrokerCheck {
     Sourced,
     /// A message is done only after somebody has done the work, and its effect is booked.
     DoneByWork,
-    /// In a calm, what is to be delivered is delivered, while somebody waits for work.
+    /// In a fault-free period, deliverable messages are delivered while a consumer waits for work.
     DeliveredAgain,
-    /// No broker gives a message to a second consumer while it has promised it to the first; in a
-    /// calm, no other broker does either.
+    /// No broker gives a message to a second consumer while it has promised it to the first. In a
+    /// fault-free period, no other broker does either.
     OneHolder,
     /// When a consumer has heard that a message is done, nobody is given it again.
     StaysDone,
     /// By one ring, all brokers deal messages out alike.
     OneRing,
-    /// In a calm, each message that is not done is where it belongs, and nowhere else.
+    /// In a fault-free period, each unfinished message is stored where it belongs and nowhere else.
     InPlace,
     /// A message is stored only where it belongs by a ring: who comes or goes moves no others.
     FewMoves,
@@ -52,7 +52,7 @@ pub enum BrokerCheck {
     PutOnce,
     /// No broker delivers a message more often than it may, and none is a dead letter sooner.
     DeliveriesLimited,
-    /// In a calm, whoever puts a message or says that it is done is answered.
+    /// In a fault-free period, every put and every acknowledgement gets a reply.
     ClientsAnswered,
     /// Of a group, what a producer has put first is delivered first.
     PutInOrder,
@@ -62,7 +62,8 @@ pub enum BrokerCheck {
     /// An acknowledgement counts if it is in time, and a late one only if that is set. What is
     /// rejected has its rest.
     AcksHeeded,
-    /// In a calm, where consumers ask for more time, nobody else is given what one still works on.
+    /// In a fault-free period, if consumers request extensions, a message that one is still
+    /// processing is not given to another.
     TimeExtended,
     /// The ledger books each effect that comes; where it is to know them, each once.
     EffectOnce,

@@ -1,13 +1,13 @@
 //! What watches a queue: it reads what is new on disks and in records, and compares.
 //!
-//! - `reading`: what gets to the brokers' disks;
-//! - `hearing`: what brokers know before it gets there;
-//! - `delivering`: what brokers give to whom, and by which ring;
-//! - `lending`: how much they may give, and what consumers' answers lead to;
-//! - `keeping`: who is on the ring;
-//! - `clients`: what consumers, producers and the ledger do and hear;
-//! - `reviewing`: which waiting messages are free, or misplaced;
-//! - `waiting`: what has to come about in a calm.
+//! - `reading`: writes that reach the brokers' disks;
+//! - `hearing`: what brokers know before it reaches the disk;
+//! - `delivering`: which message brokers give to which consumer, and by which ring;
+//! - `lending`: how much brokers may deliver, and the effects of consumers' replies;
+//! - `keeping`: membership of the ring;
+//! - `clients`: what consumers, producers and the ledger do and receive;
+//! - `reviewing`: which waiting messages are free or misplaced;
+//! - `waiting`: the progress required in a fault-free period.
 
 mod clients;
 mod delivering;
@@ -187,7 +187,8 @@ pub struct BrokerMonitor {
     reviews: u64,
     /// The newest ring when the surroundings were looked at last.
     surveyed: Option<u32>,
-    /// The last turn that each broker has delivered since the last look in a calm.
+    /// The last turn that each broker has delivered since the last inspection in a fault-free
+    /// period.
     delivered: [Option<Turn>; MAX_BROKERS],
     moved: Moved,
     totals: Totals,
@@ -311,13 +312,14 @@ impl BrokerMonitor {
         self.rings.last().map(AsRef::as_ref)
     }
 
-    /// If there is a calm: when it has lasted for another span, in microseconds.
+    /// Returns the time at which the fault-free period, if any, completes its next span, in
+    /// microseconds.
     #[must_use]
     pub const fn fault_free_due_us(&self) -> Option<u64> {
         self.fault_free.next_us
     }
 
-    /// Whether there is a calm that has not lasted long enough to be judged.
+    /// Tells whether the run is in a fault-free period that is still too short to be checked.
     #[must_use]
     pub fn is_settling(&self) -> bool {
         self.fault_free.is_open()

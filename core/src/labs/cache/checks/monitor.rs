@@ -494,7 +494,7 @@ impl CacheMonitor {
         if state != CacheState::M {
             record.is_let_go(look.node);
         } else if copy.words != record.memory && copy.words == record.words {
-            // A copy that is out of date may be lost: another check convicts it.
+            // A stale copy may be lost: another check reports it.
             record.is_unsaved(look.node, look.clock_us);
         }
         let once = &mut self.caches[look.node.index()].once;
@@ -541,8 +541,8 @@ impl CacheMonitor {
         self.fail(CacheCheck::SingleWriter, nodes, (Some(line), Some(evidence)), look.now);
     }
 
-    /// Somebody waits for ever, or for too long. Where a node or a link fails, that convicts
-    /// nobody; nor where somebody holds things up, who may let them go on.
+    /// Handles a request that waits forever or too long. This is no violation while a node or a
+    /// link has failed, nor while the user holds something up and may still release it.
     fn unanswered(&mut self, late: usize, now: Now) {
         if !self.progress.is_fault_free() {
             if self.circumstances.failed || self.circumstances.cut {

@@ -17,9 +17,9 @@
 //! If nothing is on its way any more and no timer could help, whoever waits does so for ever: that
 //! is said at once.
 //!
-//! While a node or a link fails, whoever waits for that long convicts nobody; but neither is it
-//! said that requests are answered, whatever was answered before. With leases, though, caches that
-//! stay down hold nobody up for long: that is watched in the same way, as a check of its own.
+//! While a node or a link has failed, such a long wait is no violation; but the check does not pass
+//! either, whatever was answered before. With leases, however, caches that stay down block no
+//! request for long. A separate check watches that in the same way.
 
 use super::circumstances::Circumstances;
 

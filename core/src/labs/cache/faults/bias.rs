@@ -1,4 +1,4 @@
-//! Profiles: what weather each planted bug of the cache needs.
+//! The fault profile that each planted bug of the cache needs.
 //!
 //! As with Raft's: which switches its rule belongs to, and which faults come near it. Some rules
 //! are those of homes, and there are none on a bus; a race needs links of which one is slow, and
@@ -12,7 +12,7 @@ use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::Pattern;
 use crate::sim::time::MILLISECOND_US;
 
-/// Makes a climate one in which this bug is likely to show.
+/// Biases a fault profile so that `bug` is likely to show.
 pub(super) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     let Some(cache) = profile.config.cache_mut() else { return };
     match bug {
@@ -85,7 +85,7 @@ fn be_crowded(profile: &mut FaultProfile, rng: &mut Rng) {
     profile.favour(&[Fault::Own(ASK), Fault::Clog]);
 }
 
-/// The weather passes, and who waits then is seen to wait.
+/// Ends the run with a fault-free period, which exposes requests that still wait.
 fn end_faults(profile: &mut FaultProfile, rng: &mut Rng) {
     profile.fault_free = true;
     profile.steps = rng.between(200, 2_000);

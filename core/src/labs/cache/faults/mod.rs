@@ -1,18 +1,19 @@
-//! Weather for the cache lab: caches, their homes or a bus, and what the protocol says it survives.
+//! Fault injection for the cache lab: caches, their homes or a bus, and the faults that the
+//! protocol claims to survive.
 //!
-//! What may happen depends on what the nodes talk over, more than in other labs. Streams keep order
-//! as long as no connection breaks; reliable links do whatever the network does; only leases help
-//! where a node fails, and only where there are homes. So a climate is drawn with all of it, and
-//! sound weather then takes out what this run does not promise to bear ([`be_sound`]). In wild
-//! weather anything stays, and plain datagrams are drawn as well: then checks must say by
-//! themselves what was taken from them.
+//! More than in other labs, the tolerated faults depend on the transport. Streams keep order as
+//! long as no connection breaks; reliable links keep it whatever the network does; only leases help
+//! when a node fails, and only if there are homes. So a fault profile is drawn with all faults, and
+//! sound mode then removes those that this run does not promise to tolerate ([`be_sound`]). Wild
+//! mode keeps them all and also draws plain datagrams: the checks must then report which of their
+//! assumptions were violated.
 //!
 //! The rest is in the spirit of the other labs: the sizes, what processors do by themselves, how
 //! slow the network is and how often what happens. Where processors do nothing by themselves they
 //! are asked.
 //!
-//! [`bias`]: what weather each planted bug needs. [`inject`]: what happens to caches and to
-//! nobody else. [`coverage`]: the branches that are counted.
+//! [`bias`]: the fault profile that each planted bug needs. [`inject`]: faults specific to caches.
+//! [`coverage`]: the branches that are counted.
 
 mod bias;
 mod coverage;
@@ -81,10 +82,10 @@ const FAULTS: [Fault; 20] = [
     Fault::Own(SET),
 ];
 
-/// The cache lab's weather.
+/// The cache lab's fault model.
 pub(crate) struct CacheFaults;
 
-/// What random weather does in this lab.
+/// The instance of this lab's fault model.
 pub(crate) static FAULT_MODEL: CacheFaults = CacheFaults;
 
 impl FaultModel for CacheFaults {
@@ -164,7 +165,7 @@ impl FaultModel for CacheFaults {
     }
 }
 
-/// Draws a climate of the cache lab.
+/// Draws a fault profile for the cache lab.
 fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
     let config = draw_config(rng, demand.wild);
     let longest_us = config.network.delay_max_us;
@@ -314,7 +315,7 @@ fn be_sound(profile: &mut FaultProfile) {
     let (lease_us, reliable) = (cache.features.lease_us, cache.reliable);
     let leases = lease_us > 0 && !cache.is_bus();
     let streams = profile.config.transport == Transport::Streams;
-    assert!(reliable || streams, "sound weather has something that keeps order");
+    assert!(reliable || streams, "sound mode has a transport that keeps order");
     if leases {
         // Leases trust clocks, and that they are there.
         profile.drift_ppm = profile.drift_ppm.min(MAX_DRIFT_PPM);

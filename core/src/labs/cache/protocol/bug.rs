@@ -1,7 +1,7 @@
 //! Planted bugs: rules of the cache that can be broken on purpose.
 //!
-//! As with Raft's, each is convicted by a named check, and no assertion depends on a rule that one
-//! of them breaks.
+//! As with Raft's bugs, a named check detects each, and no assertion depends on a rule that a bug
+//! breaks.
 
 use crate::sim::planted::{Planted, planted_bugs};
 

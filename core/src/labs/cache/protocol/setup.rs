@@ -39,7 +39,7 @@ impl Setup {
         self.features.variant(self.placement.interconnect)
     }
 
-    /// Plants a bug, or mends it; by number, none if there is none.
+    /// Plants or removes the bug with this number. Ignores an unknown number.
     pub(super) fn plant(&mut self, bug: u16, planted: bool) {
         if let Some(bug) = picked(&Bug::ALL, bug) {
             self.bugs.set(bug, planted);

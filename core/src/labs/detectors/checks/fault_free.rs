@@ -1,9 +1,9 @@
-//! Calms: stretches in which nothing is broken, and what must have come about by their end.
+//! Fault-free periods, and the progress that is required by their end.
 //!
-//! In a calm every node runs or stays down, no link is cut, nothing is lost or held, clocks run
-//! nearly true, and nobody changes the settings. It begins when all has arrived that was on its way
-//! or waiting for a disk. By its end everybody was probed by everybody, suspects had their time,
-//! and whoever was on the other side of a cut has been told of.
+//! In a fault-free period every node runs or stays down, no link is cut, no message is lost or
+//! held, clocks are nearly accurate, and no setting changes. It begins once every message that was
+//! in flight or waiting for a disk has arrived. By its end every node has probed every other,
+//! suspicions have timed out, and news of the nodes across a former partition has spread.
 
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule;
@@ -31,7 +31,7 @@ pub(super) struct FaultFree {
     pub(super) is_fault_free: bool,
     /// Whether they can with at most one detour that helpers find in time.
     pub(super) is_passable: bool,
-    /// When the calm has lasted long enough to be judged.
+    /// The time at which the fault-free period is long enough to be checked.
     pub(super) due_us: u64,
     /// What can delay messages.
     pub(super) stalls: Stalls,
@@ -63,7 +63,7 @@ impl FaultFree {
             // A node without a disk goes by its clock to say that it has restarted.
             let goes_by_clock = by_clock || node.disk.destroyed() > 0;
             let strays = if goes_by_clock { Clock::strays } else { Clock::drifts };
-            // Who is down for good is part of a calm, who is frozen is not.
+            // A fault-free period allows a node that stays down, but not a paused one.
             !node.paused && !strays(&node.clock, MAX_DRIFT_PPM)
         });
         let links = || up.iter().flat_map(|one| up.iter().map(move |other| (one, other)));
@@ -123,7 +123,7 @@ fn shortened_us(last: &Features, now: &Features) -> u64 {
     shortened.map(|(last_us, _)| last_us).max().unwrap_or(0)
 }
 
-/// How long a calm lasts until everything must have come about, in microseconds.
+/// Returns how long a fault-free period must last for all required progress, in microseconds.
 fn span_us(features: &Features, nodes: u64, delay_us: u64) -> u64 {
     let Features { period_us, full_sync_us, suspicion, beat_us, timeout_us, .. } = *features;
     // Whoever counts as failed is told so at the next sync with them, at the latest.

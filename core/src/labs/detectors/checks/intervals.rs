@@ -1,7 +1,9 @@
 //! How long a silence may last, worked out a second time from when heartbeats came.
 //!
-//! The rules are those of [`accrual`](crate::labs::detectors::protocol::accrual). No code and no table is shared
-//! with it, so that a mistake there does not change what is expected here.
+//! The rules are those of [`accrual`]. This module shares no code and no table with it, so a
+//! mistake there does not change what is expected here.
+//!
+//! [`accrual`]: crate::labs::detectors::protocol::accrual
 
 use std::collections::VecDeque;
 

@@ -1,23 +1,23 @@
 //! What failure detectors promise, looked at from outside after every step.
 //!
-//! A detector cannot promise to be right: silence has many reasons. It can promise to go by its
-//! rule, to let a suspect speak, and to find out in the end. In a *calm*, in which nothing is
-//! broken for long enough, whoever is down has failed, and everybody else is alive; φ promises not
-//! even that, since chance may always hold a heartbeat up for longer than ever before.
+//! A detector cannot promise to be right, because silence has many causes. It can promise to follow
+//! its rule, to let a suspect refute, and to find out eventually. After a long enough *fault-free
+//! period*, every node that is down counts as failed and every other as alive. φ does not promise
+//! even that, since a heartbeat may always be delayed longer than ever before.
 //!
 //! The record of these checks is their own. They see each message as it arrives, read the time from
 //! the clock of the node to which it comes, and work out by themselves what the node should think.
 //!
-//! - `fault_free`: what must have come about by the end of a calm;
+//! - `fault_free`: the progress required by the end of a fault-free period;
 //! - `disks`: when slow disks excuse a wrong opinion;
-//! - `beats`: what is made of heartbeats;
-//! - `intervals`: how long a silence may last, worked out a second time;
-//! - `conduct`: that a node sends its heartbeats, and keeps its incarnation;
-//! - `probes`: what follows from a probe;
-//! - `news`: that what is new is passed on;
-//! - `record`: how soon each detector was right, and how often wrong;
-//! - `words`: what the members of a group think of each other;
-//! - `look`: what these parts are shown, and how they report a failed check.
+//! - `beats`: the conclusions drawn from heartbeats;
+//! - `intervals`: how long a silence may last, computed independently;
+//! - `conduct`: a node sends its heartbeats and keeps its incarnation;
+//! - `probes`: the consequences of a probe;
+//! - `news`: updates are passed on;
+//! - `record`: how soon each detector was right, and how often it was wrong;
+//! - `words`: the opinions that the members of a group have of each other;
+//! - `look`: the input of these modules, and how they report a failed check.
 
 mod beats;
 mod conduct;
@@ -41,12 +41,13 @@ use crate::labs::detectors::protocol::opinion::Detector;
 /// new ones come last.**
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DetectorCheck {
-    /// In a calm, whoever is down counts as failed with all others, by every detector; by φ once
-    /// that has waited for as long as it has learned to.
+    /// In a fault-free period, every detector on every other node considers a node that is down
+    /// failed; φ does so once its learned timeout has passed.
     DownFound,
-    /// In a calm, nobody who runs counts as failed by a fixed timeout, in SWIM or in Lifeguard.
+    /// In a fault-free period, no running node is considered failed by a fixed timeout, SWIM or
+    /// Lifeguard.
     LivingTrusted,
-    /// In a calm, all members know the same incarnation of everybody.
+    /// In a fault-free period, all members agree on the incarnation of every node.
     OneView,
     /// Nobody knows an incarnation of a node that the node has never used.
     OwnNumber,
@@ -117,7 +118,7 @@ impl DetectorCheck {
         Self::NumberKept,
     ];
 
-    /// Those that are made at the end of a calm: the first ones.
+    /// The checks that run at the end of a fault-free period: the first variants.
     const WHILE_FAULT_FREE: [Self; 3] = [Self::DownFound, Self::LivingTrusted, Self::OneView];
 
     /// Whether a detector promises it. φ does not promise to trust whoever runs, and a connection

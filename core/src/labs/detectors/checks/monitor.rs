@@ -60,7 +60,8 @@ pub struct DetectorMonitor {
     used: [Vec<u32>; 2],
     fault_free: FaultFree,
     was_judged: bool,
-    /// Which of [`DetectorCheck::WHILE_FAULT_FREE`] somebody had promised at the end of a calm.
+    /// For each of [`DetectorCheck::WHILE_FAULT_FREE`], whether a detector had promised it at the
+    /// end of a fault-free period.
     promised: [bool; 3],
     /// Whether a setting was changed in the run.
     was_set: bool,
@@ -125,7 +126,7 @@ impl DetectorMonitor {
         seen.into_iter().flat_map(SeenBeats::trace)
     }
 
-    /// Whether there is a calm that has not lasted long enough to be judged.
+    /// Tells whether the run is in a fault-free period that is still too short to be checked.
     #[must_use]
     pub const fn is_settling(&self) -> bool {
         self.fault_free.is_fault_free && !self.was_judged
@@ -151,7 +152,7 @@ impl DetectorMonitor {
         of: impl Fn(&P) -> Option<&Node>,
         packet: impl Fn(&P::Message) -> Option<&Packet>,
     ) {
-        // Whose work stands still may send no heartbeats: a calm ends there, and a new one begins.
+        // A node with a stuck worker may send no heartbeats, so the fault-free period restarts.
         let is_stuck = |node: NodeId| {
             let process = &world.node(node).process;
             of(process).is_some_and(|node| node.worker().is_stuck())
@@ -410,7 +411,7 @@ impl Seen {
     }
 }
 
-/// What a detector promises of a node by the end of a calm.
+/// A detector's guarantee about a node at the end of a fault-free period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Promise {
     /// Nothing, whatever is set.
@@ -421,7 +422,7 @@ enum Promise {
     Without(Assumption),
 }
 
-/// Whether a detector promises that a node which runs counts as alive in a calm.
+/// Returns whether a detector guarantees to consider a running node alive in a fault-free period.
 fn promise_to_trust(by: Detector, about: &Node, fault_free: &FaultFree) -> Promise {
     let features = &about.setup().features;
     let slow_disks = fault_free.stalls.excuse_silence(by, features, fault_free.since_us);

@@ -1,4 +1,4 @@
-//! How soon each detector found out, and how often it was wrong: nobody is convicted for either.
+//! How soon each detector noticed a failure, and how often it was wrong. Neither fails a check.
 
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::opinion::{Detector, Detectors};

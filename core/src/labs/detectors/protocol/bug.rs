@@ -1,8 +1,8 @@
 //! Planted bugs: rules of the detectors that can be broken on purpose. Links name them by their
 //! place in `ALL`: **never reordered, new ones come last.**
 //!
-//! Each is convicted by a named check, and no assertion depends on a rule that one of them breaks.
-//! Many stood in real systems.
+//! A named check detects each bug, and no assertion depends on a rule that a bug breaks. Many of
+//! them occurred in real systems.
 
 use crate::sim::planted::{Planted, planted_bugs};
 

@@ -1,10 +1,10 @@
 //! What is due between clients and tables, once everything is left in peace.
 //!
-//! Messages get lost, clients crash and leaders change, so for a while a client and its table may
-//! think differently of who has what. They must come to agree again. In a *calm* (nobody meddles,
-//! nothing is lost, a majority of each table's servers runs, and one of them leads) they are looked
-//! at twice, with as much time in between as a question, a renewal or the end of a lease may take.
-//! Whatever is the same at both times stays so:
+//! Messages get lost, clients crash and leaders change, so a client and its table may disagree for
+//! a while about who holds which lock. They must converge again. In a *fault-free period* (no
+//! interventions, no losses, a majority of each table's servers running, and one of them leading)
+//! they are inspected twice, far enough apart for a request, a renewal or a lease expiry to
+//! complete. Any of these that is unchanged between the two inspections is permanent:
 //!
 //! - a question that is neither answered nor in a queue;
 //! - a lock whose holder does not know that it has it, or that somebody believes to hold whose
@@ -95,7 +95,8 @@ struct Found {
     pending: Vec<(NodeId, Pending)>,
     /// The sessions of those who are awake and have one.
     sessions: Vec<(NodeId, usize, u64)>,
-    /// Whether the calm had lasted as long before: what was lost earlier ends no session any more.
+    /// Whether the fault-free period had already lasted as long before, so that earlier losses can
+    /// no longer end a session.
     is_late: bool,
 }
 
@@ -121,7 +122,7 @@ impl FaultFree {
         now_us >= self.look_us && self.peace.is_some()
     }
 
-    /// Whether a calm was ever judged.
+    /// Tells whether any fault-free period has been checked.
     pub(super) const fn was_judged(&self) -> bool {
         self.was_judged
     }

@@ -171,8 +171,10 @@ impl Model for FencedLock {
         Some(&act.resource)
     }
 
-    /// The rules of [`crate::labs::locks::protocol::table`], written down a second time, and without a queue. What
-    /// comes after something that its client has asked later is too late.
+    /// Applies the rules of the lock [table], implemented independently and without a queue. A
+    /// request that comes after a later request of the same client is too late.
+    ///
+    /// [table]: crate::labs::locks::protocol::table
     fn apply(state: &State, act: &Act) -> (State, Reply) {
         let last = state.asked.get(&act.owner).copied();
         if act.request.is_some_and(|request| last.is_some_and(|last| request < last)) {

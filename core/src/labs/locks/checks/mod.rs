@@ -1,7 +1,8 @@
 //! What the lock manager promises.
 //!
-//! The promises are kept by tables, stewards, clients and the vault together, and watched from
-//! outside: the tables' journals say what was granted and when, the vault says what it took.
+//! Tables, leader tasks, clients and the vault provide the guarantees together. The checks observe
+//! them from outside: the tables' journals record what was granted and when, and the vault records
+//! what it accepted.
 //!
 //! Locks stand on Raft, so Raft's own checks go on beside these.
 //!
@@ -85,11 +86,12 @@ pub enum LockCheck {
     /// The oldest transaction is not aborted. That is promised where ages decide: by wait-die, by
     /// wound-wait, and where the youngest gives way in a deadlock.
     OldestGetsThrough,
-    /// In a calm, whoever asks is answered or stands in a queue, and whoever holds a lock knows it.
+    /// In a fault-free period, every request is answered or queued, and every holder of a lock
+    /// knows that it holds it.
     ClientsAgree,
-    /// In a calm, what a dead client held is free again once its lease is over.
+    /// In a fault-free period, a dead client's locks are released once its lease expires.
     DeadFreed,
-    /// In a calm, a client that lives keeps its session.
+    /// In a fault-free period, a live client keeps its session.
     SessionKept,
     /// A wait lasts for as long as its client is ready to wait, or as anybody may: it is not ended
     /// sooner, and does not go on longer.

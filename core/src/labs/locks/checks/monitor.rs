@@ -64,7 +64,7 @@ pub struct Look<'a> {
     pub last_index: u64,
     /// Its table.
     pub table: &'a LockTable,
-    /// Its steward.
+    /// Its leader task.
     pub steward: &'a LeaderTask,
     /// The entries of its log, as far as it still has them.
     pub entry: &'a dyn Fn(u64) -> Option<Entry<'a>>,

@@ -1,7 +1,7 @@
 //! Planted bugs: rules of the lock manager that can be broken on purpose.
 //!
-//! As with Raft's, each is convicted by a named check, and no assertion depends on a rule that one
-//! of them breaks. Bugs of the table are written into each entry by the leader
+//! As with Raft's bugs, a named check detects each, and no assertion depends on a rule that a bug
+//! breaks. The leader writes the table's bugs into each entry
 //! ([`Directives`](super::setting::Directives)), so that all tables are wrong in the same way.
 
 use crate::sim::planted::{Planted, planted_bugs};

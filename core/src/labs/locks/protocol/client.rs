@@ -392,7 +392,7 @@ impl Client {
         }
     }
 
-    /// Plants a bug, or mends it.
+    /// Plants or removes a bug.
     pub fn plant(&mut self, bug: Bug, planted: bool) {
         self.bugs.set(bug, planted);
     }

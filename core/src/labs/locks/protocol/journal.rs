@@ -1,9 +1,9 @@
 //! What has happened in a lock table, for whoever audits it.
 //!
-//! A table that only knows who holds and waits now cannot be asked whether it was right. So it
-//! keeps a journal, part of the state that the log produces: one line for each thing that changed,
-//! with the place in the log at which it did. The checks read it, and the steward, to see what is
-//! new. No rule of the table looks back.
+//! The current holders and waiters are not enough to check a table's decisions. So the table keeps
+//! a journal as part of the replicated state: one line for each change, with the log position at
+//! which it happened. The checks and the leader task read it to find new changes. No rule of the
+//! table reads it.
 
 use super::command::Cause;
 use super::mode::Mode;

@@ -1,11 +1,11 @@
 //! What a leader sees to by itself, because time passes: leases, waits, deadlocks.
 //!
-//! The table knows no time. The steward keeps the leader's: for each session, since when it has not
-//! been renewed; for each that waits, since when. When something is over it *proposes* to say so in
-//! the log, like a client would; what it proposed may have come too late by the time it is applied,
-//! and then the table does nothing. What the steward knows is in no log and on no disk. A new
-//! leader cannot know what the old one's clock said, and so gives everybody its full time again: a
-//! lease may last longer than it is long, never shorter (Burrows 2006, §2.9).
+//! The table has no clock. The leader task uses the leader's clock to track when each session was
+//! last renewed and when each waiter began to wait. When a lease or a wait expires, it *proposes* a
+//! command to the log, as a client would. If the command is out of date by the time it is applied,
+//! the table ignores it. The leader task's state is in no log and on no disk. A new leader cannot
+//! know what the old leader's clock said, so it restarts every lease and wait in full: a lease may
+//! last longer than its nominal duration, never shorter (Burrows 2006, §2.9).
 //!
 //! It also looks for deadlocks: at each wait, since a cycle closes only when somebody begins to
 //! wait, or every so often. Under prevention there is nothing to be found, except what was let in
@@ -109,7 +109,7 @@ pub struct Duties {
 }
 
 impl LeaderTask {
-    /// A steward that is not in office.
+    /// Creates the leader task of a server that is not the leader.
     #[must_use]
     pub fn new(features: Features, bugs: Bugs) -> Self {
         Self {
@@ -166,7 +166,7 @@ impl LeaderTask {
         }
     }
 
-    /// Plants a bug, or mends it.
+    /// Plants or removes a bug.
     pub fn plant(&mut self, bug: Bug, planted: bool) {
         self.bugs.set(bug, planted);
         self.suspects_all = true;

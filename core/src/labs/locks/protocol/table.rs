@@ -1,8 +1,8 @@
 //! The lock table: the state machine that Raft replicates.
 //!
-//! It knows who holds what, who waits for what, and nothing of time: that a lease is over, or that
-//! somebody has waited for long enough, is for it a command like any other ([`super::leader_task`] says
-//! who proposes it). So two tables that were given the same commands are the same.
+//! The table knows the holders and waiters of each lock, but has no clock. The expiry of a lease or
+//! of a wait is a command like any other, proposed by [`super::leader_task`]. So two tables that
+//! applied the same commands are identical.
 //!
 //! - A client's locks belong to its *session* ([`super::session`]). Each call of the session renews
 //!   it. It ends when its lease is over or when the client opens another one.

@@ -145,7 +145,7 @@ impl Vault {
         self.fencing = fencing;
     }
 
-    /// Plants a bug, or mends it.
+    /// Plants or removes a bug.
     pub fn plant(&mut self, bug: Bug, planted: bool) {
         self.bugs.set(bug, planted);
     }

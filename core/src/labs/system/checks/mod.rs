@@ -28,7 +28,7 @@ pub enum ShopCheck {
     ShippedOnce,
     /// The price of an order stood in its line at some time since the order began.
     PriceWasTrue,
-    /// After a calm, each order that was sold before is shipped, or still waits in the queue.
+    /// After a fault-free period, each order sold before it is shipped or still waits in the queue.
     SoldIsShipped,
     /// With the default settings, an order is shipped within 5 s although a minority of the
     /// machines is stopped.

@@ -57,7 +57,7 @@ pub struct ShopMonitor {
     pub(super) removals: Removals,
     /// By check: the first thing that it rests on and that was taken away.
     pub(super) missing: [Option<Assumption>; ShopCheck::ALL.len()],
-    /// When the stretch of calm began that is judged next, and when it ends, in microseconds.
+    /// The start and end of the next span of a fault-free period to be checked, in microseconds.
     fault_free_since_us: u64,
     fault_free_due_us: Option<u64>,
     was_fault_free: bool,
@@ -196,7 +196,7 @@ impl ShopMonitor {
         }
     }
 
-    /// Follows the calms of the queue, and judges each stretch of one when it is over.
+    /// Follows the queue's fault-free periods, and checks each span when it ends.
     pub fn observe_fault_free<'a>(
         &mut self,
         queue: &BrokerMonitor,
@@ -213,8 +213,8 @@ impl ShopMonitor {
             (now.moment.time_us, queue.fault_free_due_us());
     }
 
-    /// Looks for orders that were sold before the calm, and that nobody is going to ship. One that
-    /// waits in the queue is left to the queue's own checks: it may be behind many others.
+    /// Looks for orders that were sold before the fault-free period and will never be shipped. An
+    /// order that waits in the queue is left to the queue's checks: it may be behind many others.
     fn judge_fault_free<'a>(
         &mut self,
         queue: &BrokerMonitor,

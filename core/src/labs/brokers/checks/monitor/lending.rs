@@ -208,7 +208,7 @@ impl BrokerMonitor {
                 let missing = self.forgetful().or(is_slow.then_some(Assumption::DisksSlow));
                 self.fail(missing, BrokerCheck::OneHolder, nodes, id, now);
             }
-        // A consumer asks after a third of the timeout: convict only if that arrives in time.
+        // A consumer asks after a third of the timeout: fail only if that arrives in time.
         } else if self.features.extending && peace.round_us < visibility_us / 2 {
             self.fail(None, BrokerCheck::TimeExtended, nodes, id, now);
         }

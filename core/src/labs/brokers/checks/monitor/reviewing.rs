@@ -1,4 +1,4 @@
-//! Keeps the [`Backlog`] up to date from one look of a calm to the next.
+//! Keeps the [`Backlog`] up to date between the inspections of a fault-free period.
 
 use super::BrokerMonitor;
 use crate::labs::brokers::checks::backlog::{Backlog, Free, Tracked};
@@ -22,8 +22,8 @@ pub(super) struct Nodes<'a> {
 }
 
 impl BrokerMonitor {
-    /// Counts how often the checks have examined a waiting message in a calm: a measure of their
-    /// work that does not depend on the machine.
+    /// Returns how often the checks have examined a waiting message in a fault-free period: a
+    /// machine-independent measure of their work.
     #[must_use]
     pub const fn reviews(&self) -> u64 {
         self.reviews

@@ -1,4 +1,4 @@
-//! What has to come about: in a calm, and after a loss that nobody saw.
+//! Checks of progress in a fault-free period, and of losses that no node observed.
 
 use super::BrokerMonitor;
 use super::reviewing::Nodes;
@@ -17,8 +17,8 @@ use crate::sim::time::SECOND_US;
 use crate::sim::world::World;
 
 impl BrokerMonitor {
-    /// Where writes reach the disk later, a crash may have taken what was promised: nobody is
-    /// convicted of it, but it is said.
+    /// Looks for a promised message that no broker stores. If writes reach the disk late, a crash
+    /// may lose one: that is reported, but not as a violation.
     pub(super) fn look_for_lost<P: Process>(
         &mut self,
         world: &World<P>,
@@ -42,7 +42,7 @@ impl BrokerMonitor {
         write_us > self.features.grace_us + HEARTBEAT_US
     }
 
-    /// A calm has lasted for a while.
+    /// Runs the checks that are due after a span of a fault-free period.
     pub(super) fn judge_fault_free<P: Process>(
         &mut self,
         world: &World<P>,
@@ -71,7 +71,7 @@ impl BrokerMonitor {
                 look.idle.push((id, consumer.runs().len()));
             }
         }
-        // In a calm, disks have what memories have, or will: memories know first.
+        // In a fault-free period, disks catch up with memory, so read memory, which is ahead.
         let nodes = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.up);
         let brokers = nodes.filter_map(|(id, node)| Some((id, of(&node.process)?.broker()?)));
         let brokers: Vec<(NodeId, &Broker)> = brokers.collect();
@@ -100,7 +100,7 @@ impl BrokerMonitor {
             self.fault_free.before = None;
             return;
         }
-        // Losses before the calm may hold a stream up for long, or a new connection.
+        // Losses before the fault-free period may delay a stream or a new connection for long.
         let is_late = |due_us: u64| due_us > now.moment.time_us + SECOND_US / 2;
         if world.flights().any(|flight| is_late(flight.due_us)) || !is_connected(world) {
             self.fault_free.before = None;

@@ -1,10 +1,9 @@
 //! All interleavings of a small cache: an exhaustive search through the protocol's own code.
 //!
-//! Random runs find what is likely. What is left is found by trying everything: three caches, one
-//! home, one line, two values, and whatever can happen next in whatever order (the *small scope
-//! hypothesis*: what can go wrong goes wrong with few). Nothing is modelled but the network and the
-//! processors; the [controllers](crate::labs::cache::protocol::controller), the [home](crate::labs::cache::protocol::home) and the
-//! [bus](crate::labs::cache::protocol::bus) are those that run in the laboratory.
+//! Random runs find the likely bugs. This search finds the rest by trying everything: three caches,
+//! one home, one line, two values, and every possible next event in every order (the *small scope
+//! hypothesis*: most bugs show in small instances). Only the network and the processors are
+//! modelled; the [controllers], the [home] and the [bus] are the code that runs in the lab.
 //!
 //! **What is searched.**
 //!
@@ -50,6 +49,10 @@
 //! - `step`: what can happen, and what follows; `failure`: the same of failures.
 //! - `local`: a state of one node, where the protocol's code runs; `known`: what is remembered.
 //! - `encoding`: the fingerprint of a state; `fingerprint`: how fingerprints are made.
+//!
+//! [controllers]: crate::labs::cache::protocol::controller
+//! [home]: crate::labs::cache::protocol::home
+//! [bus]: crate::labs::cache::protocol::bus
 
 mod encoding;
 mod failure;

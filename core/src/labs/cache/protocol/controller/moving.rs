@@ -1,4 +1,6 @@
-//! A cache's part in moving shards: the rules are in [`store`](crate::labs::cache::protocol::store).
+//! A cache's part in moving shards: the rules are in [`store`].
+//!
+//! [`store`]: crate::labs::cache::protocol::store
 
 use super::{CacheController, CachedLine};
 use crate::labs::cache::protocol::address::Line;

@@ -10,9 +10,9 @@
 //!   repeat everything; they do so over streams as well.
 //! - Or nothing is made up for, and the checks show what goes wrong.
 //!
-//! With either layer a partition is a delay to the protocol, however long. What neither can mend is
-//! a crash: what was said to a node's former life is dropped, and who said it is told; what then
-//! happens is a matter of leases.
+//! With either layer, the protocol sees a partition of any length as a delay. Neither layer can
+//! mask a crash: messages to a node's previous incarnation are dropped and their sender is
+//! notified. Leases decide what happens next.
 
 use crate::labs::cache::protocol::message::Message;
 use crate::sim::process::NodeId;
