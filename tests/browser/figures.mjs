@@ -1,7 +1,7 @@
-// Measures the page with the diagram open: the main thread's work for each frame while it plays, and for each move of a
-// pointer that scrubs, from the seek to the drawn picture. There are two runs: a long one with four busy clients, and a
-// crowded one with a million steps behind and some 300 messages moving. What is counted is the thread's own time, which
-// other programs on the machine do not lengthen. A benchmark, not a test: nothing fails where a figure misses its mark.
+// Measures the page with the diagram open: the main thread's work per frame during playback, and per pointer move
+// during scrubbing, from the seek to the drawn picture. There are two runs: a long one with four busy clients, and a
+// crowded one with a million steps of history and about 300 messages in flight. Counts the thread's own CPU time, which
+// other programs on the machine do not inflate. This is a benchmark, not a test: a missed target fails nothing.
 // usage: node figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 
 import { chromium } from "playwright-core";

@@ -299,7 +299,7 @@ test("the clients' history is judged as it grows, off the frame, and found linea
     assert.ok((await page.locator(".operations .unknown").count()) > 0, "the leader died on some");
   }));
 
-test("a history that is not linearizable is convicted: the window and the operations that cannot be ordered", () =>
+test("a history that is not linearizable fails the check: the window and the operations that cannot be ordered", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await page.getByLabel("Scenario").selectOption("lost-write");

@@ -9,7 +9,7 @@ use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
-/// A run in the weather of a seed, at its end.
+/// Returns a run with the random faults of `seed`, played to its end.
 #[must_use]
 pub fn stormy(seed: u64) -> Session {
     played(draw(seed, Demand::default()).trial)
@@ -23,7 +23,7 @@ pub fn played(trial: Trial) -> Session {
     session
 }
 
-/// What convicts a run of this seed, said so that it can be opened.
+/// Describes the run's violation, if any: its seed, the check, and a link to the shrunk run.
 #[must_use]
 pub fn detected(seed: u64, demand: Demand, drawn: &Drawn) -> Option<String> {
     let violation = drawn.violation()?;
@@ -190,11 +190,11 @@ pub fn comes_again(seed: u64, demand: Demand) {
     assert_eq!(played(one.trial).digest(), digest, "seed {seed}");
 }
 
-/// The first run that a demand convicts, within so many seeds, is convicted of the same with fewer
-/// choices. Of what.
+/// Asserts that the first failing run for `demand`, within `most_seeds` seeds, shrinks to fewer
+/// choices and still fails the same check. Returns the violation.
 ///
 /// # Panics
-/// If it is not, or none is convicted.
+/// If it does not, or if no run fails.
 #[expect(clippy::must_use_candidate, reason = "that it returns is what is tested")]
 pub fn shrinks(demand: Demand, most_seeds: u64) -> Violation {
     let found = (0..most_seeds).map(|seed| draw(seed, demand));
@@ -209,12 +209,12 @@ pub fn shrinks(demand: Demand, most_seeds: u64) -> Violation {
     violation
 }
 
-/// Opens runs that were convicted in earnest once: since then the protocol has been mended, or the
-/// check that claimed too much. `found`: after its first line, what was wrong and a link, in turn.
-/// Returns how many there are.
+/// Replays runs that once failed a check without a planted bug. Since then, either the protocol or
+/// an overly strict check has been fixed. After its first line, `found` alternates between a
+/// description of the failure and a link. Returns the number of runs.
 ///
 /// # Panics
-/// If one of them is convicted again.
+/// If one of the runs fails a check again.
 #[must_use]
 pub fn stays_fixed(found: &str) -> usize {
     let lines: Vec<&str> = found.lines().skip(1).collect();

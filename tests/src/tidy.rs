@@ -298,7 +298,7 @@ fn imports_of_others(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool)
     found
 }
 
-/// Whether a file is one lab's own, a register or tests: these may name labs.
+/// Tells whether a file may name labs: true for a lab's own files, registries and tests.
 #[must_use]
 pub fn may_name_labs(place: &str) -> bool {
     let is_own = |lab: &[&str]| place.split('/').any(|part| lab.contains(&part));

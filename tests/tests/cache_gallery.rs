@@ -431,7 +431,7 @@ fn every_rule_that_is_broken_is_detected_by_its_checks_and_keeps_quiet_when_fixe
         }
         let mut session = fixed.open();
         session.go(Goal::Moment(fixed.end()));
-        assert_eq!(failing(&session), [""; 0], "{story:?}, mended");
+        assert_eq!(failing(&session), [""; 0], "{story:?}, fixed");
         detected += 1;
     }
     assert_eq!(detected, Bug::ALL.len());
@@ -441,7 +441,7 @@ fn every_rule_that_is_broken_is_detected_by_its_checks_and_keeps_quiet_when_fixe
 fn over_datagrams_an_overtaken_forward_is_never_answered_and_over_streams_it_is() {
     let scenario = Story::Cache(CacheStory::Datagrams).scenario();
     let session = played(CacheStory::Datagrams);
-    assert_eq!(failing(&session), [""; 0], "what a hand has held up convicts nobody");
+    assert_eq!(failing(&session), [""; 0], "a message held by the user fails no check");
     for check in [CacheCheck::Answered, CacheCheck::NoUnexpected] {
         let verdict = verdict(&session, check);
         assert_eq!(verdict.assumption(), Some(Assumption::LinksDisorderly), "{check:?}");

@@ -159,8 +159,8 @@ fn a_crash_belongs_to_its_node_and_a_loss_to_nobody() {
     let session = stormy(4);
     let events = session.events(0, session.steps());
     let crash = |event: &&Event| matches!(event.what, What::Chosen(Choice::Crash(_)));
-    let crash = events.iter().find(crash).expect("somebody crashes in this weather");
+    let crash = events.iter().find(crash).expect("a node crashes in this run");
     assert_eq!(process_of(crash), Some(crash.node));
     let lost = events.iter().find(|event| matches!(event.what, What::Lost { .. }));
-    assert_eq!(process_of(lost.expect("something is lost in this weather")), None);
+    assert_eq!(process_of(lost.expect("a message is lost in this run")), None);
 }

@@ -1,8 +1,8 @@
-//! The checks beyond figure 3: each convicts a bug that breaks what it is about, and none convicts
-//! a cluster from which somebody has taken what it rests on.
+//! The checks beyond figure 3: each detects a bug that breaks its property, and none fails when an
+//! intervention has violated its assumptions.
 //!
-//! The bugs are found in random weather, so that nothing here depends on one run; the very same
-//! weather without the bug is clean.
+//! The bugs are found by random fault injection, so that nothing here depends on one run. With the
+//! same faults and no bug, the run passes.
 
 use lockstep_core::check::raft::{BOUND, RaftCheck};
 use lockstep_core::check::{Assumption, Verdict};
@@ -21,7 +21,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 use lockstep_tests::cluster::Cluster;
 
-/// How many seeds a bug may take to be convicted by the check of its own.
+/// The maximum number of seeds that a check may need to detect its bug.
 const MAX_SEEDS: u64 = 600;
 
 fn verdict(session: &Session, check: RaftCheck) -> Verdict {
@@ -52,15 +52,15 @@ fn replayed(trial: Trial) -> Session {
     session
 }
 
-/// Finds weather in which the check convicts the bug, and plays it again without the bug.
+/// Finds a random run in which `check` detects `bug`, then replays it without the bug.
 fn catches(check: RaftCheck, bug: Bug) {
     let demand = Demand::of(bug.into());
     let found = (0..MAX_SEEDS)
         .map(|seed| draw(seed, demand))
         .find(|drawn| drawn.run.monitor.failures().any(|(failed, _)| failed == check));
-    let found = found.unwrap_or_else(|| panic!("{} does not convict {bug:?}", check.name()));
+    let found = found.unwrap_or_else(|| panic!("{} does not detect {bug:?}", check.name()));
     let Verdict::Fails(failure) = verdict(&replayed(found.trial.clone()), check) else {
-        panic!("a replay of what {} has convicted is not convicted", check.name());
+        panic!("a run that failed {} does not fail it on replay", check.name());
     };
     assert!(failure.step > 0 && !failure.nodes.is_empty(), "{failure:?}");
     let mut fixed = found.trial;
@@ -210,7 +210,7 @@ fn what_is_carried_out_twice_without_a_session_is_kept_and_fails_no_check() {
     let history = verdict_of(RaftCheck::LinearizableHistory);
     assert!(!matches!(history, Verdict::Fails(_)), "{history:?}");
     assert!(Scenario::default().is_met_by(&session));
-    // In sessions, the same weather does no harm.
+    // With sessions, the same faults do no harm.
     let sessions = Features { sessions: true, ..Features::default() };
     let session = played(&LabConfig { features: sessions, ..config }, Vec::new(), 5 * SECOND_US);
     for check in [RaftCheck::SessionExactness, RaftCheck::LinearizableHistory] {

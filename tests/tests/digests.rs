@@ -1,8 +1,8 @@
 //! The steps of every story, pinned: whatever else changes, no run does.
 //!
-//! `links/stories.txt` has a line for each branch of each story: the story's name, the branch, the
-//! steps that it takes and its digest at the end of what is worth watching. A story that was
-//! rewritten, a new one, or one that a mended rule has changed is listed anew by
+//! `links/stories.txt` has a line for each branch of each story: the story's name, the branch, its
+//! number of steps, and its digest at the end of the part worth watching. After adding or rewriting
+//! a story, or after a protocol fix that changes one, regenerate the list with
 //!
 //! ```text
 //! LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests digests::

@@ -1,5 +1,5 @@
-//! Each property of figure 3 is convicted of failing by a planted bug, in a small run made by hand;
-//! the same run without the bug is sound.
+//! Each property of figure 3 is violated by a planted bug in a small scripted run; the same run
+//! without the bug passes.
 //!
 //! Every run is a story of a few choices, told in its doc comment. Between them they plant the bugs
 //! that break the paper's own rules; the gallery has a story for every bug (see `violations`).

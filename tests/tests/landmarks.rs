@@ -28,7 +28,7 @@ fn story(story: Story) -> Session {
     session
 }
 
-/// The first third of a run in random weather.
+/// Returns the first third of a run with random faults.
 fn beginning(seed: u64) -> Session {
     let mut session = stormy(seed);
     session.go(Goal::Steps(session.steps() / 3));

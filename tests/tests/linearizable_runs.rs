@@ -1,6 +1,6 @@
 //! What clients see of a cluster is linearizable in the gallery, and with a planted bug it is not.
 //!
-//! That it is linearizable in any weather is one of the things that `faults` tests.
+//! `faults` tests, among other things, that it is linearizable under random fault injection.
 
 use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
@@ -25,7 +25,7 @@ use lockstep_tests::faults::played;
 /// How many runs with a bug, at most.
 const PLANTED_RUNS: u64 = 400;
 
-/// A run with a bug, and a second more of it than it takes to convict it otherwise.
+/// Plays a run with `bug` until one second after another check detects the bug.
 fn ran(seed: u64, bug: Bug) -> Session {
     let trial = draw(seed, Demand::of(bug.into())).trial;
     let end = Moment::after(trial.end.time_us + SECOND_US);
@@ -47,7 +47,7 @@ fn planted_bugs_show_in_what_clients_see() {
             }
         });
         let (session, violation) =
-            detected.unwrap_or_else(|| panic!("no run convicts {}", bug.name()));
+            detected.unwrap_or_else(|| panic!("no run detects {}", bug.name()));
         assert!(violation.is_least, "{}", bug.name());
         let operations = session.operations();
         let unorderable = violation.unorderable.iter().map(|place| &operations[*place]);

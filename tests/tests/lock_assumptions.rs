@@ -1,5 +1,5 @@
-//! What the checks of the lock manager rest on: where it is taken away, nobody is convicted, and
-//! what happened is kept. (That each convicts somebody is for `violations` to show.)
+//! The assumptions of the lock manager's checks: when one is violated, the check does not fail, and
+//! what happened is still recorded. (`violations` shows that each check detects a bug.)
 
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Session;

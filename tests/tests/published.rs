@@ -1,8 +1,8 @@
 //! Links that last: what was once shared opens for ever, and is as short as promised.
 //!
-//! `links/published.txt` lists links that people may hold: name, engine, digest, link. Each goes by
-//! the rules of its engine, whatever has been mended since, and must open to the very same digest.
-//! New links are put at the end, and none of a released engine is ever taken away, by
+//! `links/published.txt` lists links that users may hold: name, engine, digest, link. Each follows
+//! the rules of its engine, regardless of later fixes, and must open to the same digest. Links of a
+//! released engine are never removed. Append new links with
 //!
 //! ```text
 //! LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests published::

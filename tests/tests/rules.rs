@@ -94,7 +94,8 @@ fn beyond_the_basics(reads: Reads) -> Session {
     session
 }
 
-/// In stormy weather and in the gallery every rule fires, and no event belongs to two.
+/// Across runs with random faults and the gallery, every rule fires, and no event matches two
+/// rules.
 #[test]
 fn every_rule_fires_somewhere_and_one_at_a_time() {
     let mut sessions: Vec<Session> = Story::ALL

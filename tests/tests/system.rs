@@ -16,7 +16,7 @@ fn file(config: &str, choices: &str) -> String {
     format!("{{ lockstep: 1, lab: 'system', config: {{ {config} }}, choices: [{choices}] }}")
 }
 
-/// A run at a time, which no check has convicted.
+/// Plays a run to `time_ms` and asserts that no check has failed.
 fn at(config: &str, choices: &str, time_ms: u64) -> Session {
     let mut session = Scenario::from_json(&file(config, choices)).expect("a scenario").open();
     session.go(Goal::Moment(Moment::after(time_ms * 1_000)));

@@ -1,5 +1,5 @@
-//! Random weather in the whole system: nothing is convicted without a bug, the shop's bugs are, and
-//! so are those of its layers.
+//! Random fault injection in the whole system: no check fails without a bug, and the bugs of the
+//! shop and of its layers are detected.
 //!
 //! The seeds are fixed; `lockstep random --lab system --from SEED` shows a failure again.
 
@@ -14,7 +14,7 @@ use lockstep_tests::faults::{comes_again, detected, played, shrinks, stays_fixed
 
 const SOUND: Demand = Demand { lab: Lab::System, wild: false, bug: None };
 
-/// The check that first convicts a bug in this lab.
+/// Returns the first check that detects `bug` in this lab.
 fn detecting(bug: AnyBug) -> Option<Check> {
     (0..MAX_SEEDS)
         .find_map(|seed| Some(draw(seed, Demand { bug: Some(bug), ..SOUND }).violation()?.check))

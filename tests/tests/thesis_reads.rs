@@ -360,9 +360,9 @@ fn a_leader_that_hands_over_uses_no_lease() {
 }
 
 /// §6.4.1: "The lease approach assumes a bound on clock drift across servers … If the assumptions
-/// are violated, the system could return arbitrarily stale information." A timer that somebody
-/// makes run out early violates them: whoever hears from a leader campaigns, against a lease that
-/// lasts. Nobody is convicted of it.
+/// are violated, the system could return arbitrarily stale information." Firing a timer early
+/// violates them: a server that still hears from the leader campaigns while the lease is valid.
+/// This does not count as a failed check.
 #[test]
 fn a_timer_that_runs_out_early_is_a_clock_that_cannot_be_trusted() {
     let features = Features {

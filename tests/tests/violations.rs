@@ -1,5 +1,5 @@
-//! Each planted bug, of any protocol, is convicted by a named check in a small story of the
-//! gallery, and the very same run without the bug is clean.
+//! Each planted bug, of any protocol, is detected by a named check in a small story of the gallery,
+//! and the same run without the bug passes.
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Check, Verdict};
@@ -77,7 +77,7 @@ fn every_bug_is_told_of_in_its_order_and_each_story_plants_its_own() {
 fn each_bug_is_detected_by_the_checks_that_its_story_names_and_by_no_other() {
     for (bug, scenario) in told() {
         let expected = expected(&scenario);
-        assert!(!expected.is_empty(), "{bug:?}: a story names the check that convicts");
+        assert!(!expected.is_empty(), "{bug:?}: a story names the check that detects it");
         assert_eq!(failing(&played(&scenario)), expected, "with {bug:?}");
     }
 }

@@ -1,16 +1,15 @@
-//! The clerk: the part of the program that reads and writes files, in a worker of its own.
+//! The web worker: the part of the program that reads and writes files.
 //!
 //! Files of scenarios and exports are JSON and other texts for people and programs; reading and
 //! writing them takes a tenth of all code, and most visits never do it. So it is a second program,
 //! built from the same crates, which the page loads when it first needs it. It runs beside the
 //! page, so that writing a long run down never holds up a frame.
 //!
-//! The two speak in links, which the page can write and read anyway: a file comes back from the
-//! clerk as a link, and goes to it as one. An [`Errand`] goes out as a list of texts, with the
-//! bytes of the file that it is about, and comes back as one [`Answer`]; errands are answered in
-//! their order.
+//! The page and the worker exchange links, which the page can already read and write: a file comes
+//! back from the worker as a link, and is sent to it as one. An [`Errand`] is sent as a list of
+//! strings, plus the bytes of its file, and gets one [`Answer`]. Requests are answered in order.
 //!
-//! This module is what both sides share, and the clerk's work itself, which knows no browser.
+//! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
 pub mod futures;
 
@@ -22,12 +21,12 @@ use lockstep_core::sim::time::Moment;
 
 use crate::words::Language;
 
-/// How many steps are written down at a time; in between, the clerk tells how far it is.
+/// The number of steps exported at a time; the web worker reports progress between slices.
 const SLICE: u64 = 2_000;
 /// The most steps that a file tells of: it would be near a gigabyte.
 const MAX_WRITTEN: u64 = 1_000_000;
 
-/// Something that the clerk is to do.
+/// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
     /// Read a scenario file, whose bytes these are; the answer is its link's fragment.
@@ -70,11 +69,11 @@ pub enum Errand {
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
 pub type Piece = (String, u64);
 
-/// What the clerk says: what was asked for, or what is wrong, in words.
+/// The web worker's reply: the requested result, or an error message.
 pub type Answer = Result<String, String>;
 
 impl Errand {
-    /// Its parts, for the way to the clerk: a word for its kind first.
+    /// Returns the request as strings to send to the web worker, starting with its kind.
     #[must_use]
     pub fn parts(&self) -> Vec<&str> {
         match self {
@@ -100,7 +99,7 @@ impl Errand {
     }
 }
 
-/// What the clerk sends, by number.
+/// The numeric codes of the web worker's messages.
 pub mod sent {
     /// What is wrong with an errand, in words.
     pub const FAILED: u8 = 0;

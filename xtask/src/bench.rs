@@ -1,8 +1,8 @@
 //! Measures: the core natively and in WebAssembly, and the weight of the page.
 //!
-//! The three print figures of `docs/figures.md`. They are benchmarks, not tests: nothing fails
-//! if a figure misses its mark, because a busy machine is not a broken program. [`versus`] measures
-//! our Raft beside somebody else's, for which more has to be installed and built.
+//! The three print the figures of `docs/figures.md`. They are benchmarks, not tests: a missed
+//! target fails nothing, because a busy machine is not a broken program. [`versus`] compares our
+//! Raft with another implementation, which needs more to be installed and built.
 
 use crate::page::Variant;
 use crate::shell::{cargo, command, find, root, run, target_folder, timed};

@@ -79,7 +79,7 @@ pub(crate) fn compile(variant: Variant) -> Result<()> {
     Ok(())
 }
 
-/// The page's own program, and the clerk's, side by side.
+/// Compiles the page's program and the web worker's, side by side.
 fn compile_programs(variant: Variant, settings: &[(&'static str, String)]) -> Result<()> {
     let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", "page"])?;
     build.args(["--target", WASM_TARGET]).args(variant.features());

@@ -4,11 +4,11 @@
 //! as by a host that compresses ahead of time, and with gzip, which is all that GitHub Pages has.
 //! The budgets are for Brotli. HTTP's own headers are not counted.
 //!
-//! Two things have a budget. A first visit brings index.html and whatever it names: with that the
-//! first run plays. A lab that is opened brings its part of the program, and what it shares only
-//! with other labs. The rest comes while nobody waits for it, or for who asks: the lazy UI, the small
-//! parts of the program in one file, the labs' styles, the judges of histories, the clerk, which
-//! reads and writes files, and the sources that the page shows.
+//! Two loads have a budget. A first visit loads index.html and the files that it names, which is
+//! enough to play the first run. Opening a lab loads its part of the program, and the code that it
+//! shares only with other labs. The rest loads in the background or on demand: the lazy UI chunk,
+//! one file with the program's small parts, the labs' styles, the history checkers, the web worker
+//! (which reads and writes files), and the sources that the page shows.
 
 use crate::tools::library;
 use anyhow::{Context, Result, bail};
@@ -19,8 +19,8 @@ use std::path::{Path, PathBuf};
 
 /// What a first visit should cost, in bytes after compression.
 const TARGET_BYTES: usize = 245_000;
-/// What a first visit may cost, so that the distance to the mark does not grow. To be lowered
-/// whenever the page gets lighter, and never raised without a reason in the commit.
+/// The budget for a first visit, which keeps the gap to the target from growing. Lower it whenever
+/// the page gets lighter, and never raise it without a reason in the commit.
 const BUDGET_BYTES: usize = 264_000;
 /// What a lab should cost when it is opened. The lock lab does not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
@@ -80,12 +80,12 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
     weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.brotli_bytes)));
     let first = weights.iter().filter(|weight| weight.first);
     let mut loads = vec![Load {
-        what: format!("a first visit, mark {TARGET_BYTES}"),
+        what: format!("a first visit, target {TARGET_BYTES}"),
         files: first.map(|weight| weight.name.clone()).collect(),
         budget_bytes: BUDGET_BYTES,
     }];
     loads.extend(labs(&loader).into_iter().map(|(lab, files)| Load {
-        what: format!("the lab “{lab}”, when it is opened, mark {LAB_TARGET_BYTES}"),
+        what: format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
         files,
         budget_bytes: LAB_BUDGET_BYTES,
     }));

@@ -296,8 +296,8 @@ fn random_runs(extent: Extent) -> Result<()> {
     Ok(())
 }
 
-/// Whether a line of random runs says what is wrong: a run that is convicted, with its seed, the
-/// check and the link; or a planted bug that is not.
+/// Tells whether an output line of the random runs reports a problem: a violation, with its seed,
+/// check and link, or a planted bug that no check detected.
 fn is_finding(line: &str) -> bool {
     let says = |what: &str| line.contains(what);
     says(r#""type":"conviction""#) || says(r#""type":"bug""#) && says(r#""check":null"#)

@@ -1,12 +1,12 @@
 //! Lockstep's Raft side by side with the `raft` crate (TiKV's, 0.7): commits a second.
 //!
 //! Both sides run five servers in one thread, all in memory. Each message carries one entry, each
-//! command is eight bytes long, and as many commands are under way as there are clients here, four.
-//! Time is taken until *every* server has applied all commands, not until the leader has committed
-//! them. What differs is what lies around the protocol. There, messages go from queue to queue, and
-//! a write is done at once; here, each message has a delay and a fate that are drawn, each write a
-//! sync, each client a record of what it saw, each step is folded into the digest, and the checks
-//! look at each.
+//! command is eight bytes long, and four commands are in flight, one for each of our clients. Time
+//! is measured until *every* server has applied all commands, not until the leader has committed
+//! them. The sides differ in the work around the protocol. In the crate's loop, messages move from
+//! queue to queue and writes complete at once. In ours, each message gets a random delay and
+//! delivery plan, each write needs a sync, each client records what it saw, and each step is hashed
+//! into the digest and checked.
 //!
 //! Nothing is chosen in our favour. The crate is measured as it is by default and as it is fastest
 //! here, and ratios are given to both. By default its leader tells followers at once what is

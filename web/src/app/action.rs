@@ -131,11 +131,11 @@ pub enum Open {
     Link(String),
     /// The browser has gone there by itself: the state of that entry, and its address's fragment.
     Visit(Option<String>, String),
-    /// The bytes of a file; the clerk reads it.
+    /// The bytes of a file, for the web worker to read.
     File(Vec<u8>),
-    /// The clerk has read a file: its link, or what is wrong with it.
+    /// The web worker's result of reading a file: its link, or an error message.
     Read(Answer),
-    /// The clerk could not write a file, and says why.
+    /// The web worker's reason for failing to write a file.
     Unwritten(String),
     /// This is to be done as soon as the file is open that is being read, if one is.
     Then(Play),

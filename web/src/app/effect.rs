@@ -23,7 +23,7 @@ pub enum Effect {
     /// Put a fragment into the address bar, and the whole link into the clipboard; there, the
     /// second text stands before it.
     ShareLink(String, String),
-    /// Have the clerk do something; it speaks this language.
+    /// A request to the web worker, with the language for its answer.
     Ask(Errand, Language),
     /// Show the document in these preferences, and remember them.
     Prefer(Preferences, Theme),
@@ -57,7 +57,7 @@ pub enum Effect {
     RememberSeen(Lab, String),
     /// Remember the number of the tour's part that is told.
     RememberTour(&'static str),
-    /// Send the clerk away, whatever it is doing.
+    /// Termination of the web worker, even if it is busy.
     DismissWorker,
     /// Have no more futures counted.
     StopFutures,

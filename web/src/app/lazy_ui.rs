@@ -1,10 +1,9 @@
-//! The desk: all that the first seconds do without.
+//! The lazy UI chunk: everything that the first seconds of a visit do not need.
 //!
-//! The first program plays a run and draws it. Whatever a person does besides, most of what is said
-//! in words, and the page's API come a moment later, as one file (see
-//! [`parts`](crate::app::parts)).
-//! [`LazyUi`] is everything that the first program asks of it; until it is there, nothing is drawn in
-//! its places, and what was asked of it waits.
+//! The first chunk plays a run and draws it. All other user actions, most of the text, and the
+//! page's API arrive a moment later, as one file (see [`parts`](crate::app::parts)). [`LazyUi`] is
+//! the first chunk's whole interface to it. Until it has loaded, its areas of the page stay empty
+//! and requests to it wait.
 
 use std::fmt::Debug;
 
@@ -34,7 +33,7 @@ use crate::tour;
 use crate::words::{Language, Word};
 use lockstep_core::scenario::{Problem, Scenario};
 
-/// What the first program asks of the desk.
+/// The interface through which the first chunk calls the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
     /// Carries out what the first program does not do by itself.
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
@@ -151,7 +150,7 @@ pub struct Instead {
     pub course: Option<Html>,
 }
 
-/// The desk.
+/// The implementation of the lazy UI chunk.
 #[derive(Debug)]
 pub struct WholeLazyUi;
 

@@ -1,11 +1,10 @@
 //! Parts of the program that are loaded when they are needed.
 //!
-//! The first program plays the first run and draws it. All else comes in a few files more: the
-//! [desk](crate::app::lazy_ui) as soon as the page is drawn, and each lab when one of its runs is
-//! opened. A
-//! part is something with functions ([`LazyUi`], [`LabPage`] and the core's own
-//! [parts](lockstep_core::lab::parts)), and whatever only these lead to lies in its file. Which
-//! functions hand them out is said in `main.rs`, and how the program is split in `web/split.mjs`.
+//! The first chunk plays the first run and draws it. The rest is in a few more files: the [lazy UI
+//! chunk](crate::app::lazy_ui) loads as soon as the page is drawn, and each lab loads when one of
+//! its runs is opened. A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
+//! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
+//! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
 
@@ -50,9 +49,9 @@ pub struct LabParts {
     pub page: &'static dyn LabPage,
 }
 
-/// What the desk brings along.
+/// The contents of the lazy UI chunk.
 pub struct LazyUiParts {
-    /// The desk.
+    /// The lazy UI itself.
     pub lazy_ui: &'static dyn LazyUi,
     /// The full test of what captions take for granted.
     pub confirms: truth::Confirms,
@@ -72,7 +71,7 @@ pub type Judges = &'static [&'static dyn Histories];
 static JUDGES: OnceLock<()> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 
-/// The desk has come.
+/// Installs the lazy UI chunk once it has loaded.
 pub fn install_lazy_ui(parts: &'static LazyUiParts) {
     parts.setups.iter().copied().for_each(install_setup);
     for lab in Lab::ALL {
@@ -102,7 +101,7 @@ pub fn install_page(page: &'static dyn LabPage) {
     PAGES.put(page.lab(), page);
 }
 
-/// The desk, if it is there.
+/// Returns the lazy UI, if it has loaded.
 #[must_use]
 pub fn lazy_ui() -> Option<&'static dyn LazyUi> {
     #[cfg(not(target_family = "wasm"))]

@@ -1,6 +1,6 @@
-//! The clerk's program: waits for errands in its worker, and answers each (see
-//! [`lockstep_web::worker`]). What it sends is a list: a number from [`lockstep_web::worker::sent`],
-//! a text, and how far it is.
+//! The web worker's program: waits for requests and answers each (see [`lockstep_web::worker`]).
+//! Each message it sends is a list: a number from [`lockstep_web::worker::sent`], a text, and its
+//! progress.
 
 use lockstep_web::words::Language;
 use lockstep_web::worker::{carry_out, sent};

@@ -42,7 +42,7 @@ fn neighbour(document: &Document, down: bool, field: Option<Element>) -> Option<
     let list = document.query_selector_all(HITS).ok()?;
     let hits = (0..list.length()).filter_map(|nth| list.item(nth)?.dyn_into::<Element>().ok());
     let hits: Vec<Element> = hits.collect();
-    // The focus moves at once; the mark of the chosen hit only when the page is drawn.
+    // The focus moves at once; the chosen hit is highlighted only when the page is redrawn.
     let focused = hits.iter().position(|hit| Some(hit) == document.active_element().as_ref());
     let marked = || hits.iter().position(|hit| hit.class_name().contains("chosen-story"));
     let chosen = focused.or_else(marked).unwrap_or(0);

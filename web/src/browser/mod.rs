@@ -1,6 +1,6 @@
 //! The browser: carries out what the page asks for, and turns what happens there into actions.
 //!
-//! What only the desk asks for comes with it, as [`Chores`].
+//! Effects that only the lazy UI chunk requests are loaded with it, as [`Chores`].
 
 pub mod api;
 pub(crate) mod calls;
@@ -29,9 +29,9 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::browser::runner::Runner;
 
-/// What the browser does only where the desk is there.
+/// The browser operations that load with the lazy UI chunk.
 pub trait Chores: Debug + Sync {
-    /// Carries an effect out that only the desk has asked for.
+    /// Performs an effect that only the lazy UI chunk requests.
     fn perform(&self, runner: &mut Runner, effect: Effect);
 
     /// Answers a key that is pressed while a story is looked for. `false`: it is for the page.
@@ -71,7 +71,7 @@ pub fn install(chores: &'static dyn Chores) {
     let _ = COME.set(chores);
 }
 
-/// What the browser does with the desk, if that is there.
+/// Returns the browser operations of the lazy UI chunk, if it has loaded.
 pub(crate) fn chores() -> Option<&'static dyn Chores> {
     COME.get().copied()
 }

@@ -45,7 +45,7 @@ pub struct Runner {
     /// Where the tree of branches is scrolled to then.
     scroll: Option<i32>,
     worker: Option<WebWorker>,
-    /// The clerk who counts futures, so that nobody else waits for that.
+    /// A separate web worker for counting futures, so that other requests do not wait for it.
     counter: Option<WebWorker>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
@@ -199,7 +199,7 @@ impl Runner {
         }
     }
 
-    /// Gives a clerk an errand; the first one brings the clerk.
+    /// Sends a request to a web worker, starting the worker on first use.
     fn ask(&mut self, errand: Errand, language: Language) {
         let counts = matches!(errand, Errand::Futures { .. });
         let worker = if counts { &mut self.counter } else { &mut self.worker };

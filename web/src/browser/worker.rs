@@ -1,4 +1,4 @@
-//! The way to the clerk: a worker that is loaded for the first errand (see [`crate::worker`]).
+//! The connection to the web worker, which is loaded on the first request (see [`crate::worker`]).
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -23,7 +23,7 @@ use crate::worker::{Answer, Errand, sent};
 /// Errands that are not answered yet, oldest first, each with the pieces that have come.
 type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
 
-/// The clerk. Dropped, it stops whatever it is doing.
+/// A handle to the web worker. Dropping it terminates the worker, even if it is busy.
 #[derive(Debug)]
 pub struct WebWorker {
     worker: Worker,
@@ -40,7 +40,7 @@ impl Drop for WebWorker {
 }
 
 impl WebWorker {
-    /// Sends for the clerk.
+    /// Starts the web worker.
     ///
     /// # Errors
     /// The browser has no workers, or will not start this one.
@@ -93,7 +93,7 @@ impl WebWorker {
         left.filter(|(_, errand)| is_left(errand)).collect()
     }
 
-    /// Gives the clerk something to do.
+    /// Sends a request to the web worker.
     ///
     /// # Errors
     /// The browser will not pass it on.
@@ -109,7 +109,7 @@ impl WebWorker {
     }
 }
 
-/// Takes in what the clerk sends: a number that says what it is, a text, how far it is.
+/// Handles a message from the web worker: a number for its kind, a text, and the progress.
 fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
     let [kind, percent] = [said.get(0), said.get(2)].map(|part| part.as_f64().unwrap_or(0.0));
     if kind == f64::from(sent::PIECE) {
@@ -167,8 +167,8 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
     }
 }
 
-/// The hash of the clerk's files, as the build (`web/list-files.mjs`) wrote it into the page, which
-/// is never served the clerk of another build.
+/// Returns the hash of the web worker's files, which the build (`web/list-files.mjs`) writes into
+/// the page so that the page never loads the worker of another build.
 pub(crate) fn build() -> String {
     let document = web_sys::window().and_then(|window| window.document());
     let root = document.and_then(|document| document.document_element());

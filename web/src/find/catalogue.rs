@@ -1,7 +1,7 @@
 //! Labs, topics and stories, in the order in which one learns.
 //!
-//! Questions are placed by hand, in the [`register`](crate::find::register). Broken rules follow
-//! from the gallery.
+//! Questions are listed explicitly in the [registry](crate::find::register). Broken rules are
+//! derived from the gallery.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{Section, Story};

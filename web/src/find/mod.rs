@@ -3,14 +3,14 @@
 //! Pressing a topic is the same as typing its name, so one list serves both. Each view has an
 //! address of its own.
 //!
-//! - `catalogue`: labs, topics and stories, in the order in which one learns;
-//! - `register`: what is in the catalogue and in the course, lab by lab;
-//! - `query`: what was typed, and which texts it matches;
-//! - `hits`: what a search finds, and in which order;
-//! - `hints`: what is offered where it finds nothing;
-//! - `update`: what an action does;
-//! - `view`: what is drawn;
-//! - `words`: what is said, in every language.
+//! - `catalogue`: labs, topics and stories, in teaching order;
+//! - `register`: the registry of catalogue and course entries, lab by lab;
+//! - `query`: the typed query, and the texts that it matches;
+//! - `hits`: the search results and their order;
+//! - `hints`: suggestions for a search without results;
+//! - `update`: action handling;
+//! - `view`: rendering;
+//! - `words`: the texts, in every language.
 
 mod catalogue;
 mod hints;

@@ -1,4 +1,4 @@
-//! What is said where stories are found. Topics and their terms are in the register.
+//! The texts of the story finder. Topics and their terms are in the registry.
 
 use lockstep_core::scenario::gallery::Story;
 

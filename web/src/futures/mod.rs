@@ -1,7 +1,7 @@
 //! Futures: from when on was it to end so, what can happen from here, and what could go wrong?
 //!
-//! The clerk plays the futures ([`worker::futures`]), in a worker of its own. Every answer leads to
-//! one of them, which opens as a branch.
+//! A dedicated web worker plays the futures ([`worker::futures`]). Every answer leads to one of
+//! them, which opens as a branch.
 //!
 //! - `update`: what an action does;
 //! - `form`: how the three questions are asked, in the side panel;
@@ -78,7 +78,7 @@ pub struct Form {
     pub families: Option<Families>,
 }
 
-/// A question that was put to the clerk.
+/// A question sent to the web worker.
 #[derive(Clone, Debug)]
 pub struct Asked {
     /// The question.
@@ -89,7 +89,7 @@ pub struct Asked {
     pub run: Scenario,
     /// Where the cursor was.
     pub at: Moment,
-    /// How far the clerk is.
+    /// The web worker's progress.
     pub progress: Progress,
     /// What it has found.
     pub finding: Option<Finding>,
@@ -103,7 +103,7 @@ pub struct Asked {
     pub marked: Vec<String>,
 }
 
-/// How far the clerk is.
+/// The web worker's progress on a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// So far, in percent.
@@ -159,16 +159,16 @@ pub enum Action {
     Tap(u64),
     /// The reader thinks an answer possible, or no longer.
     Mark(String),
-    /// The clerk has found something, and how much is counted by now, in percent.
+    /// A partial result from the web worker, and its progress in percent.
     Part(String, u64),
-    /// The clerk is done; `false`: it could not be counted.
+    /// The end of the web worker's count; `false` if counting failed.
     Done(bool),
 }
 
 /// What only the page can do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Have the clerk answer a question about the run of a link.
+    /// A question for the web worker about the run of a link.
     Count(String, Question),
     /// Stop that.
     Stop,

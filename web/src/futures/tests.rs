@@ -1,4 +1,5 @@
-//! Futures without a browser: what a person asks, what the clerk finds, and where a press leads.
+//! Futures without a browser: the user's questions, the web worker's results, and where clicks
+//! lead.
 
 use lockstep_core::analysis::futures::{Kind, Outcome};
 use lockstep_core::lab::Lab;
@@ -18,7 +19,7 @@ use crate::words::{Language, words};
 use crate::worker::carry_out;
 use crate::worker::futures::{Finding, pack};
 
-/// Does something, and has the clerk answer at once.
+/// Performs an action, and answers its requests to the web worker at once.
 fn does(model: &mut Model, action: PageAction) {
     for effect in act(model, [action]) {
         let Effect::Ask(errand, language) = effect else { continue };

@@ -202,7 +202,7 @@ fn follow_up(asked: &mut Asked, session: &Session, action: Action) -> Option<Req
     None
 }
 
-/// Takes in what the clerk has found, and reads the step that decided it.
+/// Stores the web worker's finding, and reads the deciding step.
 fn hear(asked: &mut Asked, session: &Session, finding: Finding) {
     let known = asked.decision().map(|decision| decision.step);
     asked.finding = Some(finding);

@@ -49,7 +49,7 @@ pub(crate) enum FutureWord {
     Stop,
     /// It was ended too soon.
     Stopped,
-    /// The clerk has failed.
+    /// The message for a failure of the web worker.
     Failed,
     /// The answer is of a run that is gone.
     Outdated,

@@ -108,8 +108,8 @@ fn Summary(props: &SummaryProps) -> Html {
     }
 }
 
-/// How the verdict on the clients' history is drawn: its class, its mark and its word. Nothing
-/// where there is no client.
+/// Returns the class, icon and label of the verdict on the clients' history, or `None` if there are
+/// no clients.
 fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html, &'static str)> {
     if run.session.names().clients == 0 {
         return None;

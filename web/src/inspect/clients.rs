@@ -27,7 +27,7 @@ const NAMES: f64 = 24.0;
 /// The distance from one client's line to the next, and the height of a bar on it.
 const PITCH: f64 = 34.0;
 const BAR: f64 = 24.0;
-/// How many operations the picture shows where nothing is convicted.
+/// The number of operations that the picture shows when there is no violation.
 const DRAWN: usize = 14;
 /// A letter of a bar's text is so wide.
 const LETTER: f64 = 6.4;
@@ -154,8 +154,8 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
     }
 }
 
-/// The time that the picture shows, in microseconds: where a window is convicted, that and a bit
-/// round it.
+/// Returns the time span of the picture, in microseconds: if there is a violation, its window plus
+/// a margin.
 fn span(operations: &[OperationView], now_us: u64, detected: Option<Window>) -> Window {
     if let Some(Window { from_us, to_us }) = detected {
         let room = (to_us - from_us) / 2 + 1;

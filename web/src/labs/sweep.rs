@@ -1,7 +1,7 @@
 //! Sweeps: a lab tries many settings, one run after the other, while one watches.
 //!
-//! The clerk does it ([`Errand::Sweep`](crate::worker::Errand)), so that the page stays quick and it
-//! can be stopped. What the parts say only the lab's own page understands.
+//! The web worker runs the sweep ([`Errand::Sweep`](crate::worker::Errand)), so that the page stays
+//! responsive and the sweep can be stopped. Only the lab's own page interprets the partial results.
 
 use crate::labs::Request;
 

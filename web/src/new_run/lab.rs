@@ -75,10 +75,10 @@ pub trait LabForm: Sync {
     }
 }
 
-/// How a new run of each lab is set up. The labs say it when the desk comes.
+/// Each lab's form for a new run, filled in when the lazy UI chunk loads.
 pub static LABS: Table<dyn LabForm> = Table::new();
 
-/// How a new run of a lab is set up. Part of the desk.
+/// Returns a lab's form for a new run. Requires the lazy UI chunk.
 pub(crate) fn form(lab: Lab) -> &'static dyn LabForm {
     LABS.of(lab)
 }

@@ -31,8 +31,8 @@ use crate::ui::form::{Blank, Fault};
 /// How long a run that was set up on the page is worth watching, in microseconds.
 const UNTIL_US: u64 = 5_000_000;
 
-/// A new run as far as it is set up. The default is a form that nobody has opened yet: it is there
-/// before the desk is, which knows how a run is set up.
+/// The settings of a new run, as entered so far. The default is an unopened form: it exists before
+/// the lazy UI chunk, which knows how to set up a run, has loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NewRun {
     /// What is typed for each number, in the order of [`Field::ALL`]. Nothing for the load: clients

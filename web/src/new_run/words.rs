@@ -112,7 +112,7 @@ impl Language {
     /// Something is wrong.
     #[must_use]
     pub const fn fix_first(self) -> &'static str {
-        choose!(self, "Mend what is marked first.", "Perbaiki dulu yang ditandai.")
+        choose!(self, "Fix what is marked first.", "Perbaiki dulu yang ditandai.")
     }
 
     /// What a file gave servers to begin with.

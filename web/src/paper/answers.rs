@@ -1,5 +1,5 @@
-//! The answers of a handout that take many futures. The clerk counts them, one question after the
-//! other, before the handout is printed.
+//! The answers of a handout that need many futures. The web worker counts them, one question at a
+//! time, before the handout is printed.
 
 use lockstep_core::scenario::{Answer, Caption, Question};
 use lockstep_core::sim::run::Goal;
@@ -18,7 +18,7 @@ pub struct Answers {
     counting: Option<Box<Counting>>,
 }
 
-/// A question that the clerk has.
+/// A question that the web worker is counting.
 #[derive(Debug)]
 struct Counting {
     step: Caption,
@@ -28,12 +28,12 @@ struct Counting {
 }
 
 impl Answers {
-    /// Whether the clerk is at work.
+    /// Tells whether the web worker is counting.
     pub(crate) const fn is_counting(&self) -> bool {
         self.counting.is_some()
     }
 
-    /// Nobody waits for the clerk any more.
+    /// Stops waiting for the web worker.
     pub(crate) fn give_up(&mut self) {
         self.counting = None;
     }
@@ -53,7 +53,8 @@ impl Answers {
         Some(language.marked(asked, run).unwrap_or_else(found))
     }
 
-    /// What the clerk is to count next. `None`: every question of this run has its answer.
+    /// Returns the next request for the web worker, or `None` if every question of this run is
+    /// answered.
     pub(crate) fn next(&mut self, shown: &Run) -> Option<Request> {
         let has_futures = |step: &&Caption| {
             matches!(
@@ -82,7 +83,7 @@ impl Answers {
         None
     }
 
-    /// Takes in what the clerk says.
+    /// Handles a message from the web worker.
     pub(crate) fn hear(&mut self, action: Action) {
         let Some(counting) = &mut self.counting else { return };
         let is_done = matches!(action, Action::Done(_));

@@ -39,7 +39,7 @@ pub trait LabQuiz: Sync {
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig;
 }
 
-/// What is to be found in each lab. It comes with the desk.
+/// Each lab's quiz, loaded with the lazy UI chunk.
 pub static LABS: Table<dyn LabQuiz> = Table::new();
 
 /// A search for a planted bug.

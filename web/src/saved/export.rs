@@ -36,7 +36,7 @@ pub(crate) fn drawing(run: &Run, picture: &Picture, language: Language) -> (Stri
     (format!("lockstep-{}.svg", run.scene.steps()), text)
 }
 
-/// What the clerk is to do to write the run of this link down.
+/// Returns the request that makes the web worker export the run of `link`.
 pub(crate) fn errand(run: &Run, link: String, format: Format, language: Language) -> Errand {
     let name = format!("lockstep-{}.{}", run.scene.steps(), format.extension());
     Errand::Export { name, format, link, intent: intent(run, language).to_owned() }

@@ -41,7 +41,7 @@ pub struct Saved {
     pub name: String,
     /// The kept run of this name is being renamed or deleted.
     pub editing: Option<(String, Edit)>,
-    /// How much of the file that the clerk is writing there is, in percent.
+    /// The web worker's progress in writing a file, in percent.
     pub writing: Option<u64>,
     /// The page's address as others can open it, without a fragment.
     pub address: String,

@@ -321,7 +321,8 @@ fn select(
     }
 }
 
-/// A text that changes the draft. What means nothing changes nothing, and stays to be mended.
+/// Renders a text field that edits the draft. Invalid text leaves the draft unchanged and stays in
+/// the field for the user to fix.
 fn typed(
     label: &'static str,
     value: String,

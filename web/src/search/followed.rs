@@ -10,8 +10,8 @@ use crate::run::Run;
 use crate::search::Action;
 use crate::ui::Page;
 
-/// The messages of a transaction up to the cursor, as far as they are on the sheet that the
-/// timeline has read.
+/// Returns the messages of a transaction up to the cursor, as far as the loaded timeline data
+/// contains them.
 pub(crate) fn hops(
     timeline_data: Option<&TimelineData>,
     run: &Run,

@@ -314,9 +314,9 @@ pub(crate) fn keep_up(
     is_busy(search, run, open)
 }
 
-/// Finds out which events can have led to the selected one, and which it can have led to: of those
-/// that the timeline has read (`timeline_data`), or else of those around it. While the run plays, what was
-/// found stays. `true`: it came out otherwise than before.
+/// Computes the possible causes and effects of the selected event, among the events in
+/// `timeline_data` or else among those around it. Keeps the previous result during playback.
+/// Returns `true` if the result changed.
 pub(crate) fn find_cone(
     search: &mut Search,
     run: &Run,
@@ -336,7 +336,7 @@ pub(crate) fn find_cone(
     let step = selected.step();
     let around = (step.saturating_sub(CONE_STEPS), step + CONE_STEPS);
     let shown = timeline_data.map(|timeline_data| {
-        // What arrives within the sheet may have been sent before it.
+        // A message that arrives within the timeline data may have been sent before its start.
         let sent = timeline_data
             .arrows()
             .iter()

@@ -1,8 +1,8 @@
 //! The line between two parts of a run that hear nothing of each other.
 //!
-//! It is drawn only where it is true: everybody stands on one side of it, and no message crosses it
-//! in either direction. Where a client reaches both sides, or no straight line has room between
-//! them, each link that is cut has a mark of its own instead.
+//! The line is drawn only if it is accurate: every node is on one side of it, and no message
+//! crosses it in either direction. If a client reaches both sides, or no straight line fits between
+//! them, each cut link gets its own icon instead.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::Names;

@@ -32,7 +32,7 @@ impl CutLink {
     }
 }
 
-/// How far along a link its marks stand. A cut is where its messages break: half way.
+/// The positions of icons along a link, as fractions. A cut is halfway, where messages are dropped.
 const CUT: f64 = 0.5;
 const CLOG: f64 = 0.36;
 const JOINT: f64 = 0.22;
@@ -91,7 +91,7 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     let joints = broken.iter().filter(is_news).map(|link| joint(link, false));
     let joints = joints.chain(opening.iter().filter(is_news).map(|link| joint(link, true)));
     let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));
-    // In a story, the first mark of each kind says what it means.
+    // In a story, the first icon of each kind gets a label that explains it.
     let beside = |class, link: &CutLink, share, text: &str| {
         let at = link.lane(layout).at(share);
         word(class, Point::new(at.x, at.y - 13.0), text)

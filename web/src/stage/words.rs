@@ -11,7 +11,7 @@ impl Language {
         choose!(self, "cut off", "terputus")
     }
 
-    /// Beside the mark of a link that is cut.
+    /// Returns the label beside the icon of a cut link.
     #[must_use]
     pub fn cut_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         match both_ways {
@@ -20,19 +20,19 @@ impl Language {
         }
     }
 
-    /// Beside the mark of a link that is worse than the rest.
+    /// Returns the label beside the icon of a link that is worse than the rest.
     #[must_use]
     pub const fn bad_link(self) -> &'static str {
         choose!(self, "bad link", "jalur buruk")
     }
 
-    /// Beside the mark of a connection that carries nothing.
+    /// Returns the label beside the icon of a connection that carries nothing.
     #[must_use]
     pub const fn no_connection(self) -> &'static str {
         choose!(self, "not connected", "tak tersambung")
     }
 
-    /// Beside the mark of a server that waits for its disk.
+    /// Returns the label beside the icon of a server that is waiting for its disk.
     #[must_use]
     pub const fn saving(self) -> &'static str {
         choose!(self, "saving", "menyimpan")

@@ -205,7 +205,7 @@ mod tests {
         {
             assert!(text.contains(part), "{part}");
         }
-        assert!(!text.contains("class=") && !text.contains("var("), "nothing is left to a sheet");
+        assert!(!text.contains("class=") && !text.contains("var("), "needs no style sheet");
         assert!(!text.contains("NaN") && !text.contains("--"));
     }
 

@@ -1,11 +1,11 @@
 //! The timeline: the run as lanes, and its messages as slanted lines between them.
 //!
-//! Its state and what can happen to it are here, what that does in `update`, the card's parts in
-//! `view` and `controls`, what they say in `words`. All else is computed without a browser and
-//! knows no Yew: an [`Input`] goes in (the run, what stands out, and a
-//! [`TimelineData`](lockstep_core::analysis::timeline_data::TimelineData) of messages), and a [`Picture`] comes out: some tens
-//! of SVG paths, however much there is to see. An export writes it as a file; the page draws the
-//! same paths, and keeps those that stay as they are ([`Kept`]).
+//! This module has the state and the actions; `update` handles the actions, `view` and `controls`
+//! render the card, and `words` has its texts. Everything else is computed without a browser or
+//! Yew. It takes an [`Input`] (the run, the highlights, and a
+//! [`TimelineData`](lockstep_core::analysis::timeline_data::TimelineData) of messages) and returns
+//! a [`Picture`]: a few dozen SVG paths, however much there is to show. An export writes the
+//! picture to a file; the page draws the same paths and reuses the unchanged ones ([`Kept`]).
 //!
 //! - [`frame`]: which part of time is shown, and where times and nodes are in it.
 //! - [`mod@picture`]: what is drawn, made of [`strokes`] and [`lanes`].

@@ -192,8 +192,8 @@ pub fn picture(input: &Input<'_>) -> Picture {
     Picture { frame: input.frame, strokes, labels, dense: input.timeline_data.is_none() }
 }
 
-/// Whether messages are too dense for separate marks at their ends: then the ends are dots, and
-/// only lines tell kinds apart.
+/// Tells whether messages are too dense for separate icons at their ends. If so, the ends are dots,
+/// and only the lines distinguish message kinds.
 #[must_use]
 pub fn is_crowded(messages: usize, width: f64) -> bool {
     f64::from(u32::try_from(messages).unwrap_or(u32::MAX)) * CROWDED > width
@@ -266,8 +266,8 @@ pub fn ends(arrow: &Arrow, frame: &Frame, edge_us: u64) -> [(f64, f64); 2] {
     [(frame.x(arrow.sent_us), from_y), to]
 }
 
-/// Until when the messages on their way at the end of a sheet are known to be: up to the edge where
-/// nothing has happened since.
+/// Returns the time until which the messages in flight at the end of the timeline data are known to
+/// stay in flight: the branch's edge if nothing has happened since, or else the end of the data.
 #[must_use]
 pub fn known_until_us(session: &Session, timeline_data: &TimelineData) -> u64 {
     let branch = timeline_data.branch();
@@ -278,7 +278,7 @@ pub fn known_until_us(session: &Session, timeline_data: &TimelineData) -> u64 {
     }
 }
 
-/// Every message of a sheet that is drawn in a frame.
+/// Returns every message of the timeline data that is drawn in a frame.
 pub fn drawn<'a>(
     timeline_data: &'a TimelineData,
     frame: &'a Frame,
@@ -290,7 +290,7 @@ pub fn drawn<'a>(
     all.filter(move |arrow| filter.shows(arrow) && arrow.sent_us <= frame.to_us)
 }
 
-/// Every dot of a sheet that is drawn in a frame.
+/// Returns every dot of the timeline data that is drawn in a frame.
 pub fn dots<'a>(
     timeline_data: &'a TimelineData,
     frame: &'a Frame,

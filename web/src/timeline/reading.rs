@@ -1,9 +1,9 @@
 //! Reading: brings the messages of a window, when it is looked at.
 //!
-//! The index of the run says about which steps a window holds. If they are few enough to be drawn,
-//! a sheet is read that covers them and a margin on both sides, in slices, so that no frame takes
-//! long; the sheet before is shown meanwhile. A sheet that reaches into the window from the left
-//! is read on, so that a window which follows the edge costs only what is new.
+//! The run's index tells roughly which steps a window contains. If they are few enough to draw,
+//! timeline data is read for them plus a margin on both sides. It is read in slices, so that no
+//! frame takes long, and the previous data is shown meanwhile. Data that reaches into the window
+//! from the left is extended, so a window that follows the edge costs only the new steps.
 
 use lockstep_core::analysis::timeline_data::TimelineData;
 use lockstep_core::lab::Session;

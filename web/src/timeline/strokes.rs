@@ -1,4 +1,4 @@
-//! Paths, written: numbers with one decimal, and the small marks at the ends of lines.
+//! SVG path output: numbers with one decimal, and the small icons at the ends of lines.
 //!
 //! A path takes thousands of pieces. They are appended to one text, by whole-number arithmetic.
 
@@ -69,7 +69,7 @@ pub fn frame(path: &mut String, [left, top, right, bottom]: [f64; 4], open: bool
     }
 }
 
-/// A mark at a place: `shape` is drawn from there.
+/// Appends an icon to `path`: `shape`, drawn from the given point.
 pub fn mark(path: &mut String, (x, y): (f64, f64), shape: &str) {
     go(path, x, y);
     path.push_str(shape);
@@ -89,7 +89,7 @@ pub const JOINED: &str = "m-3 5a3 3 0 1 0 6 0a3 3 0 1 0-6 0zm2 0h2";
 /// A ring round whatever is selected.
 pub const RING: &str = "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z";
 
-/// The mark at the end of a message, where there is no room for more.
+/// The icon at the end of a message when there is no room for a larger one.
 pub const SMALL: &str = "m-1.3-1.3h2.6v2.6h-2.6z";
 
 #[cfg(test)]

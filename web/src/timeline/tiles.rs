@@ -49,7 +49,7 @@ impl Shared {
 /// Some messages, drawn as if the window began at `anchor_us`.
 #[derive(Clone, Debug)]
 pub struct Tile {
-    /// Which tile of its sheet.
+    /// The tile's index within its timeline data.
     pub number: usize,
     /// Where it is drawn from, in microseconds.
     pub anchor_us: u64,
@@ -66,7 +66,7 @@ pub struct Tile {
 struct Look {
     branch: usize,
     revision: u64,
-    /// The step with which the sheet began.
+    /// The first step of the timeline data.
     origin: u64,
     filter: Filter,
     span_us: u64,
@@ -79,7 +79,7 @@ struct Look {
     followed: Option<Transaction>,
 }
 
-/// The tiles of a sheet.
+/// The tiles of the timeline data.
 #[derive(Clone, Debug, Default)]
 pub struct Tiles {
     look: Option<Look>,
@@ -147,7 +147,8 @@ impl Tiles {
     }
 }
 
-/// Draws one tile: the messages at these places of the sheet, and the dots since the tile before.
+/// Draws one tile: the messages at these indices of the timeline data, and the dots since the
+/// previous tile.
 fn tile(
     input: &Input<'_>,
     timeline_data: &TimelineData,

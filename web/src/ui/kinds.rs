@@ -56,7 +56,7 @@ pub(crate) struct Look {
     pub body: &'static str,
     /// What stands on the body.
     pub sign: Option<&'static str>,
-    /// The mark on the timeline where a message arrives: the same shape, smaller.
+    /// The timeline icon where a message arrives: the body's shape, but smaller.
     pub tip: &'static str,
 }
 

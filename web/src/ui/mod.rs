@@ -27,7 +27,7 @@ pub struct Page<A> {
     pub dispatch: Callback<A>,
     /// Where goes what every view may do to the run.
     pub run: Callback<run::Action>,
-    /// Whether the desk is there: then all that says more with it is drawn anew.
+    /// Whether the lazy UI chunk has loaded. Views that show more with it are then redrawn.
     pub is_whole: bool,
 }
 

@@ -159,7 +159,8 @@ impl Language {
         }
     }
 
-    /// A bug is planted, or mended. Some are not named: they may have to be found.
+    /// Describes planting or fixing a bug. Some bugs are not named, as the user may have to find
+    /// them.
     fn planted(self, bug: u16, planted: bool) -> String {
         let named = AnyBug::numbered(bug).filter(|bug| words(bug.lab()).names_bugs());
         let rule = named.map(|bug| self.any_bug_rule(bug));
@@ -168,10 +169,10 @@ impl Language {
                 say!(self, "A bug is planted: {rule}.", "Sebuah bug ditanam: {rule}.")
             }
             (Some(rule), false) => {
-                say!(self, "A bug is mended: {rule}.", "Sebuah bug diperbaiki: {rule}.")
+                say!(self, "A bug is fixed: {rule}.", "Sebuah bug diperbaiki: {rule}.")
             }
             (None, true) => choose!(self, "A bug is planted.", "Sebuah bug ditanam.").to_owned(),
-            (None, false) => choose!(self, "A bug is mended.", "Sebuah bug diperbaiki.").to_owned(),
+            (None, false) => choose!(self, "A bug is fixed.", "Sebuah bug diperbaiki.").to_owned(),
         }
     }
 
@@ -293,7 +294,7 @@ impl Language {
         }
     }
 
-    /// The short mark of a choice in the tree of branches.
+    /// Returns the short label of a choice in the tree of branches.
     #[must_use]
     pub fn choice_icon(self, choice: &Choice) -> &'static str {
         match choice {

@@ -1,5 +1,5 @@
-//! What is wrong with a scenario file, where, and what would have been right. Only the clerk reads
-//! files, so the page is loaded without these words.
+//! Error messages for scenario files: what is wrong, where, and what was expected. Only the web
+//! worker reads files, so the page loads without these texts.
 
 use lockstep_core::encoding::NotText;
 use lockstep_core::scenario::{Kind, Position, Problem, Syntax, Wrong};

@@ -1,4 +1,4 @@
-//! What the desk says of one lab alone.
+//! The lab-specific texts of the lazy UI chunk.
 
 use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::{Ask, Own};
@@ -34,8 +34,9 @@ pub trait LabWords: Sync {
     /// "Who leads?", "n3 leads".
     fn query(&self, asked: &Asked<'_>) -> [String; 2];
 
-    /// What people usually fear, as [goals](lockstep_core::analysis::futures::Outcome). `…` stands for the
-    /// first name that the run has: of a key, say.
+    /// Returns common failures to search for, as
+    /// [goals](lockstep_core::analysis::futures::Outcome). `…` stands for the run's first name of
+    /// that kind, such as its first key.
     fn fears(&self) -> &'static [&'static str] {
         &[]
     }
@@ -126,10 +127,10 @@ pub trait LabWords: Sync {
     }
 }
 
-/// What the labs say of themselves. They come with the desk.
+/// The texts of each lab, loaded with the lazy UI chunk.
 pub static WORDS: Table<dyn LabWords> = Table::new();
 
-/// What is said of a lab. Part of the desk.
+/// Returns a lab's texts. Requires the lazy UI chunk.
 pub(crate) fn words(lab: Lab) -> &'static dyn LabWords {
     WORDS.of(lab)
 }

@@ -1,7 +1,8 @@
-//! The clerk plays futures ([`lockstep_core::analysis::futures`]), and says what it finds as it goes.
+//! Plays futures ([`lockstep_core::analysis::futures`]) in the web worker, and reports results as
+//! they come.
 //!
-//! Each [`Finding`] is all that is known so far, so whoever stops the clerk keeps an answer. A few
-//! futures show soon where a run was decided, and more of them then say it more exactly.
+//! Each [`Finding`] has everything known so far, so stopping the worker still leaves an answer. A
+//! few futures quickly show where a run was decided, and more of them refine the result.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -24,7 +25,7 @@ const POINTS: (usize, usize) = (4, 40);
 const ANSWERING: u64 = 150;
 /// How many futures a search tries before it asks whether to go on.
 const SEARCHED: u64 = 1_500;
-/// After how many of either the clerk says how far it is.
+/// The number of futures, of a query or a search, between the web worker's progress reports.
 const ROUND: u64 = 30;
 
 /// What is asked of a run, which ends at its cursor. A goal is the text of an [`Outcome`].
@@ -96,7 +97,7 @@ pub enum Shape {
     Jump(Box<Decision>),
 }
 
-/// A question or a finding as a text, for the way between page and clerk.
+/// Encodes a question or a finding as text, to send between the page and the web worker.
 #[must_use]
 pub fn pack(value: &impl Serialize) -> String {
     URL_SAFE_NO_PAD.encode(postcard::to_allocvec(value).expect("plain values can be written"))

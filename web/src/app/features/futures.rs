@@ -1,5 +1,5 @@
-//! Futures on the page: the clerk counts them, the side panel or a story shows what it finds, and a
-//! future that is opened grows as a branch.
+//! Futures on the page: the web worker counts them, the side panel or a story shows the results,
+//! and opening a future creates a branch.
 
 use lockstep_core::analysis::futures::Future;
 use lockstep_core::scenario::{Answer, Scenario, Wording};
@@ -79,7 +79,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
 /// What it takes to ask what the story asks at the cursor, unless that is done.
 fn question_of_story(model: &Model) -> Option<Vec<Action>> {
     let (run, session) = (&model.run, &model.run.session);
-    // The clerk has one question at a time, and a handout's comes first.
+    // The web worker handles one question at a time, and a handout's question has priority.
     let is_busy = model.author.writes() || model.answers.is_counting();
     let telling = model.story.as_ref().filter(|_| !is_busy)?;
     let question = telling.asked(run).filter(|_| !session.is_travelling())?;

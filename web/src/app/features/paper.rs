@@ -24,7 +24,7 @@ pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {
     Vec::new()
 }
 
-/// The clerk has found something for the handout.
+/// Handles a result that the web worker has computed for the handout.
 pub(crate) fn hear(model: &mut Model, action: futures::Action) -> Vec<Effect> {
     model.answers.hear(action);
     if model.answers.is_counting() { Vec::new() } else { print(model) }
@@ -46,7 +46,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
 pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
     let is_handout = model.story.is_some() && model.find.shown.is_none();
     if let Some(count) = is_handout.then(|| model.answers.next(&model.run)).flatten() {
-        // The clerk has one question at a time. The story will ask its own again.
+        // The web worker handles one question at a time. The story will ask its question again.
         model.futures.asked.take_if(|asked| matches!(asked.progress, Progress::Counting(_)));
         (model.dialog, model.notice) = (None, Some(Notice::Counting));
         return features::futures::carry_out(model, count);

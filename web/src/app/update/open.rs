@@ -32,7 +32,7 @@ use crate::worker::{Answer, Errand};
 /// What was asked for and has not begun.
 #[derive(Debug, Default)]
 pub struct Opening {
-    /// How many files the clerk has not read yet.
+    /// The number of files that the web worker has not read yet.
     pub reading: usize,
     /// A file is to be opened when it is read, and this is to be done then.
     pub then: Option<Vec<Play>>,
@@ -143,8 +143,8 @@ pub(crate) fn tell(model: &mut Model, short: ShortLink) -> Vec<Effect> {
     install(model, &short.scenario(), Origin::Gallery(short.story))
 }
 
-/// The clerk has read a file. It is opened if nothing else was opened since, and no other file is
-/// being read; then follows what was asked for in the meantime.
+/// Handles a file that the web worker has read. Opens it unless something else was opened since or
+/// another file is being read, then performs the actions queued in the meantime.
 fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
     model.opening.reading = model.opening.reading.saturating_sub(1);
     if model.opening.reading > 0 {

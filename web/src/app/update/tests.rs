@@ -36,7 +36,7 @@ pub(crate) fn of_lab(action: impl Into<labs::Action>) -> Action {
     action.into().into()
 }
 
-/// Opens a file, as the clerk would read it.
+/// Opens a file, reading it as the web worker would.
 pub(crate) fn open_file(model: &mut Model, text: &str) {
     for effect in act(model, [Action::Open(Open::File(text.into()))]) {
         let Effect::Ask(errand, language) = effect else { continue };

@@ -1,5 +1,5 @@
-//! The register of what can be found: each lab's place in the overview, its topics, and the weeks
-//! of the course. A new story needs a line in `topics`; a test says so where it has none.
+//! The registry of searchable content: each lab's place in the overview, its topics, and the weeks
+//! of the course. A new story needs a line in `topics`; a test fails if it has none.
 
 mod course;
 mod pictures;

@@ -28,7 +28,7 @@ const SLIM_BROKER: f64 = 112.0;
 /// Between two cards, and between the brokers and those beside them.
 const GAP: f64 = 8.0;
 const FLIGHT: f64 = 26.0;
-/// From the ring to the brokers, with the marks round it.
+/// The distance from the ring to the brokers, including the message icons around the ring.
 const ROUND_RING: f64 = 16.0;
 /// On a phone: what is left free at both sides.
 const MARGIN: f64 = 13.0;

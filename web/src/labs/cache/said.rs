@@ -1,4 +1,4 @@
-//! What the desk says of the cache lab.
+//! The cache lab's texts in the lazy UI chunk.
 
 use lockstep_core::check::{Check, Evidence, Failure};
 use lockstep_core::lab::machine::Own;

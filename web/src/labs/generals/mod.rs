@@ -1,5 +1,4 @@
-//! The page's part of the lab of the two generals: the smallest one, to be read first by whoever
-//! adds another.
+//! The page's part of the two generals lab.
 
 pub mod form;
 #[cfg(test)]

@@ -71,7 +71,7 @@ fn a_client_s_script_is_there_to_be_changed_and_a_wrong_one_is_not_run() {
     let before = model.run.session.choices().len();
     write(&mut model, CLIENT, "lock stock y");
     act(&mut model, [Action::Interventions(Act::Confirm), of_lab(Ordered::RunAfter)]);
-    assert!(model.interventions.tool.own::<ScriptForm>().is_some(), "it stays to be mended");
+    assert!(model.interventions.tool.own::<ScriptForm>().is_some(), "it stays open to be fixed");
     assert_eq!(model.run.session.choices().len(), before);
 }
 

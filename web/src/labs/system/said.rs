@@ -1,4 +1,4 @@
-//! What the desk says of the whole system.
+//! The whole-system lab's texts in the lazy UI chunk.
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::machine::Own;

@@ -67,7 +67,7 @@ fn give_script(run: &Run) -> Result<Deed, Reason> {
     if chosen.up { Ok(Deed::Ask(Tool::of_lab(form.client, form))) } else { Err(Reason::IsDown) }
 }
 
-/// The next timer of a [lodger](Timer::split) on the selected node runs out now.
+/// Fires the next timer of a co-located [layer](Timer::split) on the selected node.
 fn time_out(run: &Run, layer: usize) -> Result<Deed, Reason> {
     let node = selected_node(run)?;
     let own = run.session.timers(node).into_iter().filter(|(timer, _)| timer.split().0 == layer);

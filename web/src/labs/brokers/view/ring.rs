@@ -10,9 +10,9 @@ use crate::words::number::tenths;
 
 /// The whole circle: places on it are told in millionths.
 const WHOLE: u64 = 1_000_000;
-/// How long the mark of a message is, in these.
+/// The length of a message's icon, in millionths of the circle.
 const MARK: u64 = 7_000;
-/// From the middle of the ring to that of the marks round it.
+/// The distance from the ring's centre line to that of the message icons around it.
 const OUTSIDE: f64 = 10.5;
 
 /// The ring in the middle of the stage, if there is room for it.
@@ -82,7 +82,7 @@ fn marks(view: &QueueView, owner: NodeName) -> Vec<(u64, u64)> {
     for point in points {
         let from = point.min(WHOLE - MARK);
         match marks.last_mut() {
-            // Marks that touch are one.
+            // Merge icons that touch.
             Some((_, to)) if from <= *to => *to = from + MARK,
             _ => marks.push((from, from + MARK)),
         }

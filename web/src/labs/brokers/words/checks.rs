@@ -59,11 +59,11 @@ impl Language {
                 choose!(
                     self,
                     "Until the visibility timeout is over, a broker gives what a consumer has to \
-                     nobody else; in a calm, nor does another broker. It rests on what is on the \
-                     broker's disk.",
+                     nobody else; in a fault-free period, nor does another broker. It rests on \
+                     what is on the broker's disk.",
                     "Sebelum visibility timeout habis, broker tak memberikan pesan yang dipegang \
-                     consumer ke yang lain; saat tenang, broker lain pun tidak. Ini bertumpu pada \
-                     isi disk broker itu.",
+                     consumer ke yang lain; dalam periode tanpa gangguan, broker lain pun tidak. \
+                     Ini bertumpu pada isi disk broker itu.",
                 ),
             ],
             BrokerCheck::StaysDone => [
@@ -158,8 +158,10 @@ impl Language {
                 choose!(self, "Clients are answered", "Klien dijawab"),
                 choose!(
                     self,
-                    "In a calm, whoever puts a message or says that it is done is answered.",
-                    "Saat tenang, yang mengirim pesan atau melaporkannya selesai dijawab.",
+                    "In a fault-free period, whoever puts a message or says that it is done is \
+                     answered.",
+                    "Dalam periode tanpa gangguan, yang mengirim pesan atau melaporkannya selesai \
+                     dijawab.",
                 ),
             ],
             BrokerCheck::PutInOrder => [
@@ -198,10 +200,10 @@ impl Language {
                 choose!(self, "Time is extended", "Waktu diperpanjang"),
                 choose!(
                     self,
-                    "In a calm, where consumers ask for more time, nobody else is given what one \
-                     of them still works on.",
-                    "Saat tenang, bila consumer meminta tambahan waktu, pesan yang masih \
-                     dikerjakannya tak diberikan ke yang lain.",
+                    "In a fault-free period, where consumers ask for more time, nobody else is \
+                     given what one of them still works on.",
+                    "Dalam periode tanpa gangguan, bila consumer meminta tambahan waktu, pesan \
+                     yang masih dikerjakannya tak diberikan ke yang lain.",
                 ),
             ],
             BrokerCheck::EffectOnce => [

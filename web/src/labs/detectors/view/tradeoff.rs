@@ -1,5 +1,5 @@
-//! What other settings would cost: detection time against false alarms, one dot a setting, drawn as
-//! the clerk tries one after the other.
+//! The cost of other settings: detection time against false alarms, one dot per setting, drawn as
+//! the web worker tries each in turn.
 
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::sweep::Dot;

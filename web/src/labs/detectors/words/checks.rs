@@ -15,35 +15,36 @@ impl Language {
                 choose!(self, "Crashes are noticed", "Crash diketahui"),
                 choose!(
                     self,
-                    "In a calm, when for long enough nothing was cut, lost or paused, every \
-                     detector says of a node that is down that it has failed. φ may wait for as \
-                     long as it has learned to.",
-                    "Saat tenang, yaitu bila cukup lama tak ada yang putus, hilang atau beku, \
-                     setiap detektor menyatakan node yang mati sebagai gagal. φ boleh menunggu \
-                     selama yang telah dipelajarinya.",
+                    "In a fault-free period, when for long enough nothing was cut, lost or paused, \
+                     every detector says of a node that is down that it has failed. φ may wait for \
+                     as long as it has learned to.",
+                    "Dalam periode tanpa gangguan, yaitu bila cukup lama tak ada yang putus, \
+                     hilang atau beku, setiap detektor menyatakan node yang mati sebagai gagal. φ \
+                     boleh menunggu selama yang telah dipelajarinya.",
                 ),
             ],
             DetectorCheck::LivingTrusted => [
                 choose!(self, "The living are trusted", "Yang hidup dipercaya"),
                 choose!(
                     self,
-                    "In a calm, neither the fixed timeout nor SWIM nor Lifeguard suspects a node \
-                     that runs, or gives it up. It rests on at least three heartbeats in a \
-                     timeout, and on full syncs. φ does not promise it.",
-                    "Saat tenang, timeout tetap, SWIM dan Lifeguard tak mencurigai node yang \
-                     berjalan, dan tak menganggapnya gagal. Ini bertumpu pada setidaknya tiga \
-                     heartbeat dalam satu timeout, dan pada sinkronisasi penuh. φ tak \
-                     menjanjikannya.",
+                    "In a fault-free period, neither the fixed timeout nor SWIM nor Lifeguard \
+                     suspects a node that runs, or gives it up. It rests on at least three \
+                     heartbeats in a timeout, and on full syncs. φ does not promise it.",
+                    "Dalam periode tanpa gangguan, timeout tetap, SWIM dan Lifeguard tak \
+                     mencurigai node yang berjalan, dan tak menganggapnya gagal. Ini bertumpu pada \
+                     setidaknya tiga heartbeat dalam satu timeout, dan pada sinkronisasi penuh. φ \
+                     tak menjanjikannya.",
                 ),
             ],
             DetectorCheck::OneView => [
                 choose!(self, "One view", "Satu pandangan"),
                 choose!(
                     self,
-                    "In a calm, the nodes that run know each other's current incarnation numbers, \
-                     in SWIM and in Lifeguard. It rests on full syncs.",
-                    "Saat tenang, node yang berjalan saling mengetahui nomor inkarnasi yang \
-                     berlaku, di SWIM dan di Lifeguard. Ini bertumpu pada sinkronisasi penuh.",
+                    "In a fault-free period, the nodes that run know each other's current \
+                     incarnation numbers, in SWIM and in Lifeguard. It rests on full syncs.",
+                    "Dalam periode tanpa gangguan, node yang berjalan saling mengetahui nomor \
+                     inkarnasi yang berlaku, di SWIM dan di Lifeguard. Ini bertumpu pada \
+                     sinkronisasi penuh.",
                 ),
             ],
             DetectorCheck::OwnNumber => [

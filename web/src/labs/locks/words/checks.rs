@@ -142,26 +142,28 @@ impl Language {
                 choose!(self, "Clients and tables agree", "Klien dan tabel sepakat"),
                 choose!(
                     self,
-                    "In a calm, whoever asks is answered or queued, and whoever holds a lock \
-                     knows it.",
-                    "Saat tenang, yang meminta dijawab atau masuk antrean, dan pemegang lock \
-                     mengetahuinya.",
+                    "In a fault-free period, whoever asks is answered or queued, and whoever holds \
+                     a lock knows it.",
+                    "Dalam periode tanpa gangguan, yang meminta dijawab atau masuk antrean, dan \
+                     pemegang lock mengetahuinya.",
                 ),
             ],
             LockCheck::DeadFreed => [
                 choose!(self, "The dead are freed of locks", "Lock milik yang mati dilepas"),
                 choose!(
                     self,
-                    "In a calm, what a dead client held is free once its lease is over.",
-                    "Saat tenang, yang dipegang klien mati bebas setelah lease-nya habis.",
+                    "In a fault-free period, what a dead client held is free once its lease is \
+                     over.",
+                    "Dalam periode tanpa gangguan, yang dipegang klien mati bebas setelah \
+                     lease-nya habis.",
                 ),
             ],
             LockCheck::SessionKept => [
                 choose!(self, "The living keep sessions", "Yang hidup tetap bersesi"),
                 choose!(
                     self,
-                    "In a calm, a client that lives keeps its session.",
-                    "Saat tenang, klien yang hidup mempertahankan sesinya.",
+                    "In a fault-free period, a client that lives keeps its session.",
+                    "Dalam periode tanpa gangguan, klien yang hidup mempertahankan sesinya.",
                 ),
             ],
             LockCheck::WaitsAsAsked => [

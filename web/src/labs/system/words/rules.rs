@@ -54,8 +54,8 @@ impl Language {
                 choose!(self, "What is sold is shipped", "Yang terjual dikirim"),
                 choose!(
                     self,
-                    "When all is calm for long enough, every sold order is shipped.",
-                    "Bila keadaan tenang cukup lama, tiap pesanan yang terjual dikirim.",
+                    "In a long enough fault-free period, every sold order is shipped.",
+                    "Bila periode tanpa gangguan cukup lama, tiap pesanan yang terjual dikirim.",
                 ),
             ],
             ShopCheck::ShippedInTime => [
