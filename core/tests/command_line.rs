@@ -400,7 +400,8 @@ fn a_profiler_sees_only_the_work_that_is_asked_for() {
         assert_eq!(words, printed(arguments));
         words
     };
-    for lab in Lab::ALL {
+    // A declared lab may be idle until it gets a request.
+    for lab in Lab::ALL.into_iter().filter(|lab| lab.manifest().is_none()) {
         let words = same(&["bench", "--lab", lab.name(), "--steps", "4"]);
         assert!(words.starts_with("4 steps, digest "), "{words}");
     }

@@ -283,7 +283,10 @@ fn imports_of_others(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool)
         if content.trim_start().starts_with("mod ") && content.ends_with('{') {
             depth += 1;
         }
-        for (at, _) in content.match_indices("crate::") {
+        // In an exported macro, `$crate::` names other macros, which all lie in the crate's root.
+        let paths =
+            content.match_indices("crate::").filter(|(at, _)| !content[..*at].ends_with('$'));
+        for (at, _) in paths {
             let rest = &content[at + "crate::".len()..];
             let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
             let name = &rest[..rest.find(|letter| !is_name(letter)).unwrap_or(rest.len())];

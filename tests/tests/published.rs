@@ -13,7 +13,7 @@
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use lockstep_core::lab::{Choice, Session};
+use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::gallery::{CacheStory, LockStory, Story};
@@ -89,7 +89,8 @@ fn stories() -> impl Iterator<Item = Story> {
     Story::ALL.into_iter().filter(|story| match story {
         Story::Locks(story) => PUBLISHED_LOCKS.contains(story),
         Story::Cache(story) => PUBLISHED_CACHES.contains(story),
-        _ => true,
+        // The example is never released, and its index in links changes with each new lab.
+        story => story.section().lab() != Lab::Example,
     })
 }
 

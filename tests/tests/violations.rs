@@ -1,8 +1,8 @@
 //! Each planted bug, of any protocol, is detected by a named check in a small story of the gallery,
 //! and the same run without the bug passes.
 
-use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::check::{Check, Verdict};
+use lockstep_core::check::{Check, Kind, Verdict};
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::numbered::AnyBug;
@@ -100,11 +100,12 @@ fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
     let manual = include_str!("../../docs/scenario-files.md");
     let (_, table) = manual.split_once("\n## Checks\n").expect("it has that section");
     let stories: Vec<_> = told().map(|(bug, scenario)| (bug.name(), expected(&scenario))).collect();
-    // These two say that something has happened, and cannot fail.
-    let milestones = [RaftCheck::LeaderElected, RaftCheck::EntryCommitted].map(Check::Raft);
-    for check in Check::all().filter(|check| !milestones.contains(check)) {
+    // A coverage check says that something has happened, and cannot fail.
+    let can_fail = |check: &Check| check.kind() != Kind::Sometimes;
+    for check in Check::all().filter(|check| can_fail(check) && check.lab() != Lab::Example) {
         let start = format!("| `{}` |", check.name());
-        let row = table.lines().find(|row| row.starts_with(&start)).expect("each check has a row");
+        let row = table.lines().find(|row| row.starts_with(&start));
+        let row = row.unwrap_or_else(|| panic!("docs/scenario-files.md needs `{start} … | bug |`"));
         let is_shown = |(bug, failing): &(&str, Vec<Check>)| {
             row.ends_with(&format!("| `{bug}` |")) && failing.contains(&check)
         };

@@ -67,7 +67,7 @@ macro_rules! tables {
     };
 }
 
-crate::each_lab!(tables);
+crate::labs::each_lab!(tables);
 
 /// The history checker of each lab that has one.
 pub(crate) static HISTORIES: [&dyn Histories; 4] =

@@ -305,7 +305,7 @@ fn picked(run: &Run, operation_outcome: Option<&OperationOutcome>, page: &Page<A
             <code>{ page.language.operated(operation) }</code>
             { for [call].into_iter().chain(answer) }
             { from_when(Outcome::of(outcome, false), &page.of(Action::Futures)) }
-            { for operation_outcome.into_iter().map(|operation_outcome| became(run, page, operation, operation_outcome)) }
+            { for operation_outcome.into_iter().map(|it| became(run, page, operation, it)) }
         </div>
     }
 }

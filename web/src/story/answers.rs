@@ -57,8 +57,8 @@ fn nodes(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
 
 /// The answers that are not in the picture.
 fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
-    let of_run = |answer: &&str| {
-        let text = page.language.told_answer(answer);
+    let of_run = |answer: &&'static str| {
+        let text = page.language.told_option(run.scene.lab, answer);
         button(page, text, Action::Guess((*answer).to_owned()))
     };
     match telling.asked(run).map(|question| &question.answer) {

@@ -1,5 +1,7 @@
 //! What the page says around a story.
 
+use crate::words::words;
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 
 use crate::run::speed::Tempo;
@@ -145,6 +147,13 @@ impl Language {
     pub fn asked_at(self, question: &str, at_us: u64) -> String {
         let (question, time) = (question.trim_end_matches('?'), self.brief(at_us));
         say!(self, "{question} at {time} s?", "{question} di {time} s?")
+    }
+
+    /// Translates one of a query's possible answers, with a declared lab's own word if it has one.
+    #[must_use]
+    pub fn told_option(self, lab: Lab, answer: &'static str) -> String {
+        let own = lab.manifest().map(|_| words(lab).term(self, answer));
+        own.filter(|own| *own != answer).map_or_else(|| self.told_answer(answer), str::to_owned)
     }
 
     /// An answer that a query can have. Names are the same in every language.

@@ -78,7 +78,7 @@ macro_rules! declare {
 
         $crate::lab::declared::declare!(@extra $list);
 
-        const _: () = assert!($list::ROWS.len() <= u64::BITS as usize, "a list has 64 rows at most");
+        const _: () = assert!($list::ROWS.len() <= u64::BITS as usize, "at most 64 rows");
     )+ };
 }
 

@@ -4,15 +4,19 @@ use crate::lab::Lab;
 use crate::lab::declared::Stories;
 
 macro_rules! story_tables {
-    (typed $_typed:tt declared { $($lab:ident $_name:literal $_block:literal $folder:ident,)* }) => {
+    (
+        typed $_typed:tt
+        declared { $($lab:ident $_name:literal $_block:literal $folder:ident,)* }
+    ) => {
         /// The declared labs, each with the names of its stories.
-        pub(super) const LABS: &[(Lab, Stories)] = &[$((Lab::$lab, crate::labs::$folder::STORIES)),*];
+        pub(super) const LABS: &[(Lab, Stories)] =
+            &[$((Lab::$lab, crate::labs::$folder::STORIES)),*];
         /// The files of those stories.
         const FILES: &[&[&str]] = &[$(crate::labs::$folder::STORY_FILES),*];
     };
 }
 
-crate::each_lab!(story_tables);
+crate::labs::each_lab!(story_tables);
 
 /// The number of stories of all declared labs.
 const COUNT: usize = {

@@ -66,9 +66,9 @@ fn card(shelf: &'static Shelf, page: &Page<Action>) -> Html {
 fn other_labs(page: &Page<Action>) -> Html {
     let link = |group| {
         let name = page.language.group(group);
-        item(&name, to_search(page, "topic", &name))
+        item(&name, to_search(page, "button", &name))
     };
-    html! { <ul class="topics other-labs">{ for Group::unshelved().map(link) }</ul> }
+    html! { <ul class="other-labs">{ for Group::unshelved().map(link) }</ul> }
 }
 
 fn incidents(page: &Page<Action>) -> Html {

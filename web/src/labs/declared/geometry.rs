@@ -13,6 +13,8 @@ pub(super) const LINE: f64 = 16.0;
 pub(super) const MAX_FIELDS: u8 = 3;
 /// The space around the cards.
 const MARGIN: f64 = 4.0;
+/// The least space between the upper and the lower row of a wide ring.
+const ROW_GAP: f64 = 36.0;
 
 /// Lays out a lab whose nodes have at most `fields` fields.
 pub(super) fn layout(lab: Lab, names: Names, fields: usize, room: Room) -> Layout {
@@ -26,7 +28,7 @@ pub(super) fn layout(lab: Lab, names: Names, fields: usize, room: Room) -> Layou
         width: size.0,
         height: size.1,
         others: cards.into_iter().map(Area::card).collect(),
-        speakers: Some(names.servers.into()),
+        speakers: Some(names.count().into()),
         lab,
         ..Layout::frame(names.servers, room.form)
     }
@@ -43,33 +45,40 @@ fn side_by_side(names: Names, card_height: f64, room: Room) -> ((f64, f64), Vec<
     let beside = if names.clients > 0 { beside + (width - least_width) / 3.0 } else { 0.0 };
     let ring_width = (width - beside - 2.0 * MARGIN).min(columns * 300.0);
     let left = (width - beside - ring_width) / 2.0;
-    let ring = Area::new(left, MARGIN, ring_width, height - 2.0 * MARGIN);
+    // Each card is placed with space above and below it, so that the two rows never touch.
+    let ring = Area::new(left, MARGIN - ROW_GAP / 2.0, ring_width, height - 2.0 * MARGIN + ROW_GAP);
+    let servers = rows(names.servers, ring, (card_width, card_height + ROW_GAP));
     let card = (card_width, card_height);
     let client = |index: u8| {
         let y = height * (f64::from(index) + 0.5) / clients;
         Point::new(width - left - card_width / 2.0, y)
     };
-    let middles = rows(names.servers, ring, card).into_iter().chain((0..names.clients).map(client));
+    let middles = servers.into_iter().chain((0..names.clients).map(client));
     ((width, height), middles.map(|middle| Area::around(middle, card)).collect())
 }
 
+/// Places the servers clockwise in two columns, with an odd one on top, and the clients below.
 fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
-    let (width, card) = (Layout::frame(names.servers, Form::Narrow).width, (140.0, card_height));
-    let gap = if names.servers > 6 { 14.0 } else { 50.0 };
-    let (pitch, lines) = (card_height + gap, f64::from(in_a_row(names.servers)));
-    let below = f64::from(names.clients.div_ceil(2)) * pitch;
-    let height = (lines * pitch - gap + below + 2.0 * MARGIN).max(LOWEST_NARROW);
-    // The ring of a wide room, with its axes swapped.
-    let ring = Area::new(MARGIN, MARGIN, height - below - 2.0 * MARGIN, width - 2.0 * MARGIN);
-    let servers = rows(names.servers, ring, (card.1, card.0)).into_iter();
-    let client = |index: u8| {
-        let in_row = (names.clients - index / 2 * 2).min(2);
-        let x = width * (f64::from(index % 2) + 0.5) / f64::from(in_row);
-        let bottom = height - MARGIN - below + f64::from(index / 2 + 1) * pitch;
-        Point::new(x, bottom - card_height / 2.0)
+    let (width, card) = (Layout::frame(names.servers, Form::Narrow).width, (134.0, card_height));
+    let (on_top, in_column) = (names.servers % 2, names.servers / 2);
+    let lines = f64::from(on_top + in_column + names.clients.div_ceil(2));
+    let gap = if lines > 4.0 { 22.0 } else { 44.0 };
+    let height = (lines * (card_height + gap) - gap + 2.0 * MARGIN).max(LOWEST_NARROW);
+    let pitch = (height - 2.0 * MARGIN - card_height) / (lines - 1.0).max(1.0);
+    let (left, right) = (MARGIN + card.0 / 2.0, width - MARGIN - card.0 / 2.0);
+    let server = |index: u8| match index.checked_sub(on_top) {
+        None => (width / 2.0, 0),
+        Some(index) if index < in_column => (right, on_top + index),
+        Some(index) => (left, on_top + 2 * in_column - 1 - index),
     };
-    let middles = servers.map(|it| Point::new(it.y, it.x)).chain((0..names.clients).map(client));
-    ((width, height), middles.map(|middle| Area::around(middle, card)).collect())
+    let client = |index: u8| {
+        let is_alone = index + 1 == names.clients && names.clients % 2 == 1;
+        let x = if is_alone { width / 2.0 } else { [left, right][usize::from(index % 2)] };
+        (x, on_top + in_column + index / 2)
+    };
+    let places = (0..names.servers).map(server).chain((0..names.clients).map(client));
+    let middle = |(x, line)| Point::new(x, MARGIN + card_height / 2.0 + pitch * f64::from(line));
+    ((width, height), places.map(|place| Area::around(middle(place), card)).collect())
 }
 
 #[cfg(test)]

@@ -48,6 +48,7 @@ fn messages_and_events_have_the_labs_own_words() {
     let model = at(165_000);
     let kind = model.run.scene.view.messages[0].kind;
     assert_eq!(Language::Indonesian.message_kind_in(Lab::Example, kind), "tersimpan");
+    assert_eq!(Language::Indonesian.told_option(Lab::Example, "writing"), "menulis");
     let mut run = first_story(Lab::Example).scenario();
     let (names, choices) = (run.config.names(), std::mem::take(&mut run.choices));
     let mut run = run.config.begin(1, true);

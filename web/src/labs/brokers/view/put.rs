@@ -62,7 +62,9 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
                 |form, text| form.work = text,
             )) }
             { asking::choice(word(QueueWord::Consumer), form.work_outcome as u8, outcomes, chosen(
-                |form, nth| form.work_outcome = WorkOutcome::ALL[usize::from(nth) % WorkOutcome::ALL.len()],
+                |form, nth| {
+                    form.work_outcome = WorkOutcome::ALL[usize::from(nth) % WorkOutcome::ALL.len()];
+                },
             )) }
         </>
     };
