@@ -315,7 +315,7 @@ test("a history that is not linearizable fails the check: the window and the ope
     await page.getByText(/^Not linearizable: no order explains what was seen of x/).waitFor();
     assert.equal(await page.locator(".operation-bar.bad").count(), 2);
     assert.equal(await page.locator(".history-picture .window").count(), 1);
-    await shoot(page, "convicted");
+    await shoot(page, "violation");
     await assertAccessible(page);
     await page.locator(".operation-bar.bad").first().click();
     await page.getByRole("button", { name: "Go to its call" }).click();

@@ -216,7 +216,7 @@ fn every_condition_reads_back_from_texts_files_and_links() {
 #[test]
 fn a_condition_is_read_however_it_is_written() {
     let session = Story::FirstElection.scenario().open();
-    for (text, json_codec) in [
+    for (text, spelling) in [
         ("Leader", "leader"),
         ("role-change N2", "role_change n2"),
         ("LEADER  is N3 ", "leader is n3"),
@@ -229,7 +229,7 @@ fn a_condition_is_read_however_it_is_written() {
         ("value x is \"5 for 2s\"", "value x is \"5 for 2s\""),
         ("value x is \"not 5\"", "value x is \"not 5\""),
     ] {
-        assert_eq!(read(&session, text).text(session.names()), json_codec, "{text}");
+        assert_eq!(read(&session, text).text(session.names()), spelling, "{text}");
     }
 }
 

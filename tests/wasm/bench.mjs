@@ -7,9 +7,9 @@ import { load, seconds } from "./core.mjs";
 const RUNS = 5;
 const STEPS = 1_000_000;
 const SEEKS = 1_000;
-const MARK = 2_000_000;
-const MARK_SEEK_MS = 5;
-const MARK_MEMORY_MB = 32;
+const TARGET = 2_000_000;
+const TARGET_SEEK_MS = 5;
+const TARGET_MEMORY_MB = 32;
 
 const { core, memory } = await load(process.argv[2]);
 
@@ -40,14 +40,14 @@ console.log(`wasm in Node ${process.version}, medians of ${RUNS}: the same workl
 print("steps a second, checks on", whole(median(withChecks)));
 print("steps a second, checks off", whole(median(withoutChecks)));
 print("checks on / off", (median(withChecks) / median(withoutChecks)).toFixed(2));
-print("checks on / target of 2 M", (median(withChecks) / MARK).toFixed(2));
+print("checks on / target of 2 M", (median(withChecks) / TARGET).toFixed(2));
 print("the cache, checks on", whole(median(ofCaches)));
-print("the cache / target of 2 M", (median(ofCaches) / MARK).toFixed(2));
+print("the cache / target of 2 M", (median(ofCaches) / TARGET).toFixed(2));
 print("the queue, checks on", whole(median(ofQueues)));
 print("the queue / Raft", (median(ofQueues) / median(withChecks)).toFixed(2));
 print("seek in a million steps, median", `${seeks[SEEKS / 2].toFixed(2)} ms`);
 print("seek in a million steps, p99", `${p99.toFixed(2)} ms`);
-print("p99 / target of 5 ms", (p99 / MARK_SEEK_MS).toFixed(2));
+print("p99 / target of 5 ms", (p99 / TARGET_SEEK_MS).toFixed(2));
 print("memory before the run", `${(memoryBefore / 1e6).toFixed(1)} MB`);
 print("memory with the run", `${megabytes.toFixed(1)} MB`);
-print("memory / target of 32 MB", (megabytes / MARK_MEMORY_MB).toFixed(2));
+print("memory / target of 32 MB", (megabytes / TARGET_MEMORY_MB).toFixed(2));

@@ -193,8 +193,8 @@ pub enum Window {
     Low(bool),
     /// It has become broad, or is no longer.
     Broad(bool),
-    /// Its owner asks for less motion, or does no longer.
-    FaultFree(bool),
+    /// The user prefers reduced motion, or no longer does.
+    ReducedMotion(bool),
     /// The system's theme is dark, or no longer.
     Dark(bool),
     /// The page is about to be printed, or no longer.

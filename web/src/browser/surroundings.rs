@@ -108,7 +108,7 @@ pub fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     listeners.extend(watch(narrow(), dispatch, |narrow| Window::Form(form(narrow))));
     listeners.extend(watch(LOW, dispatch, Window::Low));
     listeners.extend(watch(BROAD, dispatch, Window::Broad));
-    listeners.extend(watch(REDUCED_MOTION, dispatch, Window::FaultFree));
+    listeners.extend(watch(REDUCED_MOTION, dispatch, Window::ReducedMotion));
     listeners.extend(watch(DARK, dispatch, Window::Dark));
     if let Some(window) = web_sys::window() {
         listeners.extend(keyboard(&window, dispatch));

@@ -90,8 +90,8 @@ impl<'a> Scope<'a> {
         match self.condition(&text)? {
             same if same == *condition => Ok(()),
             other => {
-                let json_codec = vec![other.text(self.config.names())];
-                Err(Problem::new("", Wrong::NoSuchName(shortened(&text))).instead(json_codec))
+                let spelling = vec![other.text(self.config.names())];
+                Err(Problem::new("", Wrong::NoSuchName(shortened(&text))).instead(spelling))
             }
         }
     }

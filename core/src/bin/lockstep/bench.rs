@@ -21,7 +21,7 @@ const RUNS: usize = 5;
 const STEPS: u64 = 1_000_000;
 const SEEKS: u64 = 1_000;
 /// The kernel's performance target, in steps per second.
-const MARK: f64 = 3_000_000.0;
+const TARGET: f64 = 3_000_000.0;
 
 pub(crate) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
     let (mut lab, mut steps, mut commits, mut checks) = (None, None, None, true);
@@ -78,9 +78,9 @@ fn measure() -> io::Result<()> {
     writeln!(output, "steps a second, checks on   {:>12.0}", with_checks)?;
     writeln!(output, "steps a second, checks off  {:>12.0}", without_checks)?;
     writeln!(output, "checks on / off             {:>12.2}", with_checks / without_checks)?;
-    writeln!(output, "checks on / mark of 3 M     {:>12.2}", with_checks / MARK)?;
+    writeln!(output, "checks on / target of 3 M   {:>12.2}", with_checks / TARGET)?;
     writeln!(output, "the same with all settings  {:>12.0}", full)?;
-    writeln!(output, "all settings / mark of 3 M  {:>12.2}", full / MARK)?;
+    writeln!(output, "all settings / target of 3 M{:>12.2}", full / TARGET)?;
     let mut session = bench::long_run();
     let mut seeks_ms: Vec<f64> = (0..SEEKS)
         .map(|number| {
@@ -175,7 +175,7 @@ fn caches(output: &mut impl Write) -> io::Result<()> {
     writeln!(output, "steps a second, checks on   {with_checks:>12.0}")?;
     writeln!(output, "steps a second, checks off  {without_checks:>12.0}")?;
     writeln!(output, "checks on / off             {:>12.2}", with_checks / without_checks)?;
-    writeln!(output, "checks on / mark of 3 M     {:>12.2}", with_checks / MARK)?;
+    writeln!(output, "checks on / target of 3 M   {:>12.2}", with_checks / TARGET)?;
     writeln!(output, "every interleaving of small caches, two values a line")?;
     for (name, model) in bench::caches::small_caches() {
         let start = Instant::now();

@@ -370,7 +370,7 @@ fn where_less_motion_is_asked_for_the_stage_steps() {
     let mut model = page();
     act(
         &mut model,
-        [Action::Page(Page::Window(Window::FaultFree(true))), Action::Play(Play::Start)],
+        [Action::Page(Page::Window(Window::ReducedMotion(true))), Action::Play(Play::Start)],
     );
     let mut times: Vec<u64> = (0..=120)
         .map(|frame| {

@@ -29,7 +29,7 @@ pub(crate) fn changed(model: &mut Model, change: Window) -> Vec<Effect> {
             model.run.window.broad = broad;
             return Vec::new();
         }
-        Window::FaultFree(reduced_motion) => {
+        Window::ReducedMotion(reduced_motion) => {
             model.run.window.reduced_motion = reduced_motion;
             return Vec::new();
         }
