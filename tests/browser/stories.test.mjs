@@ -161,7 +161,7 @@ test("a guess is compared with what the run does", () =>
     assert.equal(await page.locator(".sentence .wrong").count(), 0);
   }));
 
-test("a shared step opens as a story at this step, and its question stands before the address", () =>
+test("a shared step opens as a story at this step, and the clipboard holds only its address", () =>
   withPage({ ...projector, fresh: true, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page, { told: true });
     await openStory(page, told[3]);
@@ -170,8 +170,8 @@ test("a shared step opens as a story at this step, and its question stands befor
     await page.locator(".told .bar .primary").click();
     await waitFor(page, () => location.hash.length > 1);
     const copied = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(copied, /^What becomes of a write when the network splits\?\nhttp/);
-    const fragment = new URL(copied.split("\n")[1]).hash;
+    assert.match(copied, /^http\S+$/);
+    const fragment = new URL(copied).hash;
     await page.goto("about:blank");
     await open(page, { fragment, told: true });
     await waitFor(page, (text) => document.querySelector(".sentence")?.innerText === text, said);

@@ -60,6 +60,31 @@ fn counters_count_what_happened() {
 }
 
 #[test]
+fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash() {
+    let session = played(Story::LeaderCrash);
+    let events = session.events(0, session.steps());
+    let times_us = |is: fn(&What) -> bool| -> Vec<u64> {
+        events.iter().filter(|event| is(&event.what)).map(|event| event.time_us).collect()
+    };
+    let elected_us = times_us(|what| matches!(what, What::Noted(Note::BecameLeader { .. })));
+    let crashed_us = times_us(|what| matches!(what, What::Chosen(Choice::Crash(_))));
+    let until_elected_us = elected_us[0] + elected_us[1] - crashed_us[0];
+    let survey = measured(&session, u64::MAX);
+    let measured_us = series(&survey, "leaderless_time").now(0);
+    // After each election, the followers hear of their leader one network delay later.
+    let heard_us = 2 * u64::from(session.config().network.delay_max_us);
+    assert!(
+        (until_elected_us..until_elected_us + heard_us).contains(&measured_us),
+        "{measured_us}"
+    );
+    let committed = events.iter().filter_map(|event| match event.what {
+        What::Noted(Note::Committed { index, .. }) => Some(index),
+        _ => None,
+    });
+    assert_eq!(Some(series(&survey, "commit_index").now(0)), committed.max());
+}
+
+#[test]
 fn a_run_is_measured_alike_in_any_slices_and_wherever_one_begins_to_look() {
     for lab in Lab::ALL {
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);

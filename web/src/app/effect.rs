@@ -20,9 +20,8 @@ pub enum Effect {
     NextFrame,
     /// Call again with a frame in so many milliseconds: what is drawn changes slowly.
     LaterFrame(u32),
-    /// Put a fragment into the address bar, and the whole link into the clipboard; there, the
-    /// second text stands before it.
-    ShareLink(String, String),
+    /// Put a fragment into the address bar, and the whole link into the clipboard.
+    ShareLink(String),
     /// A request to the web worker, with the language for its answer.
     Ask(Errand, Language),
     /// Show the document in these preferences, and remember them.

@@ -1,7 +1,9 @@
 //! The figures of two branches beside each other, both at the cursor's moment.
 
+use lockstep_core::check::Verdict;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::Session;
+use lockstep_core::lab::session::CheckReport;
 use lockstep_core::lab::times::Times;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -26,6 +28,8 @@ pub struct Follower {
     goal: Option<Moment>,
     /// What it saw where it last arrived.
     view: Option<LabView>,
+    /// The number of checks that had failed there.
+    failed_checks: Option<usize>,
 }
 
 /// Takes the other branch towards the cursor's moment. `true`: it is not there yet.
@@ -33,7 +37,7 @@ pub(crate) fn follow(compared: &mut Compared, run: &Run) -> bool {
     let follower = compared.follower.get_or_insert_with(|| {
         let mut session = run.session.clone();
         session.switch(compared.other);
-        Follower { session, goal: None, view: None }
+        Follower { session, goal: None, view: None, failed_checks: None }
     });
     // Steps are counted differently there: only the time is shared.
     let moment = Moment::after(run.scene.moment.time_us);
@@ -45,8 +49,18 @@ pub(crate) fn follow(compared: &mut Compared, run: &Run) -> bool {
     let is_there = follower.session.work(FOLLOWED_STEPS);
     if is_there {
         follower.view = Some(follower.session.view(0));
+        follower.failed_checks = Some(count_failed(&follower.session.checks()));
     }
     !is_there
+}
+
+fn count_failed(checks: &[CheckReport]) -> usize {
+    checks.iter().filter(|report| matches!(report.verdict, Verdict::Fails(_))).count()
+}
+
+/// Returns the number of failed checks on the current and on the other branch, once it is known.
+pub(crate) fn failed_checks(compared: &Compared, run: &Run) -> Option<[usize; 2]> {
+    Some([count_failed(&run.scene.checks), compared.follower.as_ref()?.failed_checks?])
 }
 
 /// A figure of each fact.

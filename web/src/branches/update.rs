@@ -59,7 +59,9 @@ pub(crate) fn update(
             let other = other.filter(|other| *other != current);
             branches.compared = other.map(|other| begun(run, other));
         }
-        Action::CompareWith(setting, value) => return compare_with(branches, run, setting, value),
+        Action::CompareWith(setting, value) => {
+            return compare_with(branches, run, language, setting, value);
+        }
         Action::GoToDifference => {
             let time_us = branches.difference_us();
             return time_us.map(Request::Seek).into_iter().collect();
@@ -147,10 +149,11 @@ fn begun(run: &Run, other: usize) -> Compared {
     Compared { other, comparison, until_us, seen_us: 0, reading, kept, follower: None, valid }
 }
 
-/// Grows a branch that differs in one setting, goes there, and compares.
+/// Grows a branch that differs in one setting, names it after that, goes there, and compares.
 fn compare_with(
     branches: &mut Branches,
     run: &mut Run,
+    language: Language,
     setting: AnySetting,
     value: u64,
 ) -> Vec<Request> {
@@ -160,6 +163,11 @@ fn compare_with(
     let before = run.session.current_branch();
     run.player.playing = false;
     let grown = run.session.grow_with(setting, value);
+    let name = format!("{}: {}", language.setting(setting), language.setting_value(setting, value));
+    // Files refer to branches by name, so a second branch with this setting keeps its letter.
+    if !run.session.branch_names().contains(&name) {
+        run.session.rename(grown, name.chars().take(LONGEST_NAME).collect());
+    }
     playback::leave(run, grown);
     run.session.switch(grown);
     // It is drawn by its number before the cursor is there.

@@ -118,7 +118,7 @@ impl Runner {
     pub(crate) fn perform(&mut self, effect: Effect) {
         match effect {
             Effect::NextFrame | Effect::LaterFrame(_) | Effect::Dress(..) | Effect::Fetch(_) => {}
-            Effect::ShareLink(fragment, question) => self.share(&fragment, question),
+            Effect::ShareLink(fragment) => self.share(&fragment),
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
             Effect::DismissWorker => {
@@ -240,12 +240,12 @@ impl Runner {
         }
     }
 
-    fn share(&self, fragment: &str, question: String) {
+    fn share(&self, fragment: &str) {
         let Ok(link) = visits::show_link(fragment) else { return };
         let link = surroundings::for_others(link);
         let dispatch = self.dispatch.clone();
         spawn_local(async move {
-            let copied = files::to_clipboard(&(question + &link)).await.is_ok();
+            let copied = files::to_clipboard(&link).await.is_ok();
             dispatch.emit(Action::Copied { link, copied });
         });
     }

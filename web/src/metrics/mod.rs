@@ -1,18 +1,20 @@
 //! Metrics: the figures of a run as small charts, over the time that the timeline shows.
 //!
 //! What is drawn comes from a [`Survey`] of the core, which replays the run and measures it. That
-//! is done while the charts are open and nobody waits for anything else, a slice a frame; what
+//! is done while charts or totals are shown and the run is not seeking, a slice a frame; what
 //! has been measured is drawn already. Where the run becomes another (a choice in the past, another
 //! branch), the old survey is shown as far as it still holds, until the new one has caught up.
 //! Two branches that are compared are both measured, and their charts stand beside each other.
 //!
 //! - [`mod@chart`]: a figure, as paths;
+//! - `totals`: the result of a comparison, as a table;
 //! - `update`: what an action does, and how a run is measured;
 //! - `view`: what is drawn.
 
 pub mod chart;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod totals;
 pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
@@ -76,9 +78,6 @@ impl Metrics {
     /// Measures on, by at most `most` steps of the cursor's branch and of the `other` one. `true`:
     /// there is more to be measured.
     pub fn work(&mut self, session: &Session, other: Option<usize>, most: u64) -> bool {
-        if !self.is_open {
-            return false;
-        }
         let [own, compared] = &mut self.sides;
         let more = other.is_some_and(|other| compared.work(session, other, most));
         own.work(session, session.current_branch(), most) || more

@@ -8,8 +8,10 @@ use crate::app::update::tests::{act, page, seek, settle};
 use crate::branches;
 use crate::interventions::Command;
 use crate::metrics::Action as MetricsAction;
+use crate::metrics::totals::differences;
 use crate::run::Selection;
 use crate::timeline;
+use crate::words::Language;
 
 fn end_us(model: &Model) -> Option<u64> {
     model.metrics.measured(&model.run.session, model.run.scene.branch).map(|(_, end_us)| end_us)
@@ -83,4 +85,23 @@ fn both_branches_of_a_comparison_are_measured() {
     };
     assert_eq!(sent_by_n1(1), 0, "it has crashed there");
     assert!(sent_by_n1(0) > 0);
+}
+
+#[test]
+fn a_comparison_lists_the_totals_that_differ_at_the_cursor() {
+    let mut model = page();
+    seek(&mut model, 1_500_000);
+    seek(&mut model, 100_000);
+    act(&mut model, [Action::Select(Some(Selection::Node(NodeId(0))))]);
+    act(&mut model, [Action::from(Command::Crash)]);
+    seek(&mut model, 1_500_000);
+    act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
+    settle(&mut model);
+    let rows = |model: &Model| {
+        differences(&model.metrics, &model.run, 0, Language::English).expect("both are measured")
+    };
+    let crashes = ("Crashes".to_owned(), ["1", "0"].map(str::to_owned));
+    assert!(rows(&model).contains(&crashes), "{:?}", rows(&model));
+    seek(&mut model, 90_000);
+    assert_eq!(rows(&model), [], "before the crash, the branches are the same");
 }

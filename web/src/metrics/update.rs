@@ -30,10 +30,11 @@ pub(crate) fn update(
     None
 }
 
-/// Measures on, unless the run is on its way to somewhere: whoever waits for that comes first.
-/// `other`: the branch that the cursor's is compared with. `true`: there is more to be measured.
+/// Measures another slice if the charts are open or the run is compared with the branch `other`. A
+/// seek in progress has priority. Returns `true` if there is more to measure.
 pub(crate) fn measure(metrics: &mut Metrics, run: &Run, other: Option<usize>) -> bool {
-    if run.is_told() || run.session.is_travelling() {
+    let is_shown = metrics.is_open || other.is_some();
+    if !is_shown || run.is_told() || run.session.is_travelling() {
         return false;
     }
     metrics.work(&run.session, other, MEASURED_STEPS)

@@ -17,6 +17,10 @@ pub enum MetricWord {
     Measuring,
     /// Before a number, where several nodes are counted together.
     All,
+    /// The heading of a comparison's result.
+    DiffersSoFar,
+    /// The first row of a comparison's result.
+    FailedChecks,
 }
 
 impl Language {
@@ -32,6 +36,8 @@ impl Language {
             ),
             MetricWord::Measuring => choose!(self, "Measuring the run …", "Mengukur simulasi …"),
             MetricWord::All => choose!(self, "all", "semua"),
+            MetricWord::DiffersSoFar => choose!(self, "Differences so far", "Beda sejauh ini"),
+            MetricWord::FailedChecks => choose!(self, "Failed checks", "Uji yang dilanggar"),
         }
     }
 
@@ -53,6 +59,8 @@ impl Language {
             "disk_writes" => choose!(self, "Disk writes", "Penulisan ke disk"),
             "crashes" => choose!(self, "Crashes", "Crash"),
             "commit_latency" => choose!(self, "Commit latency", "Latensi commit"),
+            "commit_index" => choose!(self, "Commit index", "Indeks commit"),
+            "leaderless_time" => choose!(self, "Time without a leader", "Waktu tanpa leader"),
             "elections" => choose!(self, "Elections won", "Pemilihan dimenangi"),
             "election_duration" => choose!(self, "Election time", "Lama pemilihan"),
             "term" => choose!(self, "Term", "Term"),

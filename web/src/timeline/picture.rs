@@ -262,8 +262,21 @@ pub fn ends(arrow: &Arrow, frame: &Frame, edge_us: u64) -> [(f64, f64); 2] {
         End::Arrived => 1.0,
         End::Lost(_) | End::UnderWay | End::Held => fraction(arrow.sent_us, arrow.due_us, end_us),
     };
-    let to = (frame.x(end_us), from_y + (to_y - from_y) * share);
-    [(frame.x(arrow.sent_us), from_y), to]
+    let mut end_y = from_y + (to_y - from_y) * share;
+    if matches!(arrow.end, End::Lost(_)) && share > 0.0 && share < 1.0 {
+        end_y = between_lanes(end_y, from_y, to_y, f64::from(frame.pitch));
+    }
+    [(frame.x(arrow.sent_us), from_y), (frame.x(end_us), end_y)]
+}
+
+/// Moves the end of a lost message to the nearest gap between two lanes, and on a tie to the gap
+/// nearer its receiver. On a lane, the cross would seem to concern that lane's node.
+fn between_lanes(end_y: f64, from_y: f64, to_y: f64, pitch: f64) -> f64 {
+    let lanes = ((to_y - from_y).abs() / pitch).round();
+    // A message is lost halfway in whole microseconds, which may be just short of a lane.
+    let passed = ((end_y - from_y).abs() / pitch + 0.05).floor();
+    let offset = (passed + 0.5).min(lanes - 0.5).max(0.0);
+    from_y + (to_y - from_y).signum() * offset * pitch
 }
 
 /// Returns the time until which the messages in flight at the end of the timeline data are known to

@@ -87,8 +87,12 @@ fn what_is_lost_breaks_between_the_lanes_and_what_flies_has_come_as_far_as_now()
         assert!((from.1 - from_y).abs() < 1e-9 && to.0 >= from.0);
         match arrow.end {
             End::Arrived => assert!((share - 1.0).abs() < 1e-9),
-            // Chance breaks a message half way.
-            End::Lost(_) => assert!((share - 0.5).abs() < 0.01, "{share}"),
+            // A message is lost halfway. Where that is on a lane, it is drawn just past the lane.
+            End::Lost(_) => {
+                let lanes = f64::from(arrow.id.from.0.abs_diff(arrow.id.to.0));
+                let gap = (lanes / 2.0).floor() + 0.5;
+                assert!((share * lanes - gap).abs() < 1e-9, "{share} of {lanes} lanes");
+            }
             End::UnderWay => {
                 assert!((0.0..1.0).contains(&share));
                 assert!((to.0 - 1_000.0).abs() < 1e-6);

@@ -3,12 +3,17 @@
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, Note, What};
 use crate::raft::log::Index;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 static ELECTED: Metric = Metric::count("elections", "Elections that were won.");
 static ELECTION: Metric =
     Metric::duration("election_duration", "Time from becoming a candidate to leading.");
 static TERM: Metric = Metric::level("term", "The highest term that a server is in.");
+static COMMIT_INDEX: Metric =
+    Metric::level("commit_index", "The highest index that any server has committed.");
+static LEADERLESS: Metric =
+    Metric::age("leaderless_time", "Total time in which no leader was followed by a majority.");
 static COMMIT: Metric = Metric::duration(
     "commit_latency",
     "Time from an entry's being in the leader's log to its being committed.",
@@ -33,6 +38,12 @@ struct Server {
 #[derive(Debug, Default)]
 pub struct ClusterMeter {
     servers: Vec<Server>,
+    /// The highest commit index so far. A restarted server's own index starts again at zero.
+    commit_index: Index,
+    /// The end of the last closed bucket, in microseconds.
+    sampled_us: u64,
+    /// The time without a leader until then, in microseconds.
+    leaderless_us: u64,
 }
 
 impl ClusterMeter {
@@ -46,7 +57,7 @@ impl ClusterMeter {
 
 impl Meter for ClusterMeter {
     fn metrics(&self) -> Vec<&'static Metric> {
-        vec![&COMMIT, &ELECTED, &ELECTION, &TERM]
+        vec![&COMMIT, &COMMIT_INDEX, &ELECTED, &ELECTION, &LEADERLESS, &TERM]
     }
 
     fn see(&mut self, event: &Event, record: &mut Record) {
@@ -65,6 +76,8 @@ impl Meter for ClusterMeter {
                 self.server(event.node).proposed.push((*index, now_us));
             }
             What::Noted(Note::Committed { index, .. }) => {
+                self.commit_index = self.commit_index.max(*index);
+                record.set(&COMMIT_INDEX, 0, self.commit_index);
                 let proposed = &mut self.server(event.node).proposed;
                 let done = proposed.partition_point(|(proposed, _)| proposed <= index);
                 for (_, since_us) in proposed.drain(..done) {
@@ -79,11 +92,30 @@ impl Meter for ClusterMeter {
         }
     }
 
-    fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
+    fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
         let servers = run.world.nodes().iter().filter_map(|node| node.process.server());
         let term = servers.map(|server| server.current_term()).max();
         record.set(&TERM, 0, term.unwrap_or(0));
+        let since_us = if has_leader(run) { 0 } else { now_us.saturating_sub(self.sampled_us) };
+        record.set(&LEADERLESS, 0, self.leaderless_us + since_us);
+        // Only whole buckets accumulate, so the total does not depend on where a survey paused.
+        if now_us.is_multiple_of(record.width_us()) {
+            (self.sampled_us, self.leaderless_us) = (now_us, self.leaderless_us + since_us);
+        }
     }
+}
+
+/// Tells whether a leader is up and a majority of its cluster, itself included, follows it.
+fn has_leader(run: &Run) -> bool {
+    let up = run.world.nodes().iter().filter(|node| node.up);
+    let servers = up.filter_map(|node| node.process.server());
+    servers.clone().filter(|server| server.is_leader()).any(|leader| {
+        let followers = servers.clone().filter(|server| {
+            server.current_term() == leader.current_term() && server.leader() == Some(leader.id())
+        });
+        let followers: NodeSet = followers.map(|server| server.id()).collect();
+        leader.configuration().reached(followers.with(leader.id()))
+    })
 }
 
 /// The meter for the key-value store's clients.

@@ -23,8 +23,12 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
     let window = model.timeline.filter.messages.then(|| model.timeline.window_us(&model.run));
     let more = branches::update::keep_up(&mut model.branches, &model.run, window);
     branches::update::draw(&mut model.branches, &model.run, &model.timeline);
-    let compared = model.branches.compared.as_mut().filter(|_| model.tab == Tab::Clients);
-    let compared = compared.filter(|_| !model.run.session.config().lab().has_store());
+    let shows_other_branch = match model.tab {
+        Tab::Inspect => !model.run.is_told(),
+        Tab::Clients => !model.run.session.config().lab().has_store(),
+        _ => false,
+    };
+    let compared = model.branches.compared.as_mut().filter(|_| shows_other_branch);
     more | compared.is_some_and(|compared| branches::figures::follow(compared, &model.run))
 }
 

@@ -260,14 +260,8 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
         Ok(scenario) => {
             let scenario = features::author::from_its_beginning(model, scenario);
             model.saved.inside = Inside::of(&scenario);
-            // No chat can look behind the `#`: what a story asks stands before its address.
-            let story = model.story.as_ref().and_then(|telling| telling.story);
-            let asked = story.map(|story| model.preferences.language.story_question(story));
-            let title = model.preferences.language.text(&model.run.title);
-            let asked = asked.or(Some(title).filter(|title| !title.is_empty()));
-            let question = asked.map_or_else(String::new, |asked| format!("{asked}\n"));
             let short = short_link(model).map(|short| short.to_string());
-            vec![Effect::ShareLink(short.unwrap_or_else(|| scenario.encode()), question)]
+            vec![Effect::ShareLink(short.unwrap_or_else(|| scenario.encode()))]
         }
         Err(notice) => say(model, notice),
     }

@@ -69,7 +69,7 @@ fn leader(model: &Model) -> NodeId {
 
 pub(crate) fn fragment(effects: &[Effect]) -> String {
     let share = effects.iter().find_map(|effect| match effect {
-        Effect::ShareLink(fragment, _) => Some(fragment.clone()),
+        Effect::ShareLink(fragment) => Some(fragment.clone()),
         _ => None,
     });
     share.expect("a link is shared")

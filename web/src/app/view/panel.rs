@@ -11,6 +11,7 @@ use crate::branches::figures;
 use crate::futures;
 use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
 use crate::labs::LabPage;
+use crate::metrics::totals;
 use crate::quiz;
 use crate::run::Selection;
 use crate::run::history::Judged;
@@ -77,10 +78,15 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         },
         Tab::Clients => clients::list(run, search.operation_outcome.as_deref(), &own),
     };
-    let compared = model.branches.compared.as_ref().filter(|_| tab == Tab::Clients);
     let language = page.language;
-    let beside =
-        compared.map(|it| figures::table(it, run, language, &|view| lab.figures(language, view)));
+    let beside = model.branches.compared.as_ref().map(|compared| match tab {
+        Tab::Inspect => {
+            let failed_checks = figures::failed_checks(compared, run);
+            totals::table(&model.metrics, run, compared.other, failed_checks, language)
+        }
+        Tab::Clients => figures::table(compared, run, language, &|it| lab.figures(language, it)),
+        _ => Html::default(),
+    });
     let content = lab.panel(&shown, &of_labs, tab).unwrap_or_else(shared);
     html! { <>{ beside.unwrap_or_default() }{ content }</> }
 }
