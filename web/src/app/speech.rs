@@ -139,7 +139,7 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
         }
         if told.cuts != now.cuts {
             let cuts = now.cuts;
-            said.push(say!(language, "Cut links: {cuts}.", "Tautan putus: {cuts}."));
+            said.push(say!(language, "Cut links: {cuts}.", "Jalur putus: {cuts}."));
         }
     }
     for (check, text) in &now.failing {

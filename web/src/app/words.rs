@@ -20,8 +20,9 @@ impl Language {
         match notice {
             Notice::LinkCopied { characters } if *characters > SAFE_LINK => say!(
                 self,
-                "Link copied. Some programs cut {characters} characters short; a file comes whole.",
-                "Tautan disalin. Ada program yang memotong {characters} karakternya; berkas tidak.",
+                "Link copied. Some apps truncate links of {characters} characters; a file is \
+                 safer.",
+                "Tautan disalin. Tautan {characters} karakter bisa terpotong; berkas lebih aman.",
             ),
             Notice::LinkCopied { characters } => say!(
                 self,
@@ -50,23 +51,21 @@ impl Language {
             ),
             Notice::Unknown(Unknown::Step { step, steps, .. }) => say!(
                 self,
-                "This story has no step “{step}”: its last one is {steps}. Here is its first.",
-                "Cerita ini tidak punya langkah “{step}”: hanya sampai {steps}. Inilah awalnya.",
+                "This story has no step “{step}”: it ends at step {steps}. Showing step 1.",
+                "Cerita ini tidak punya langkah “{step}”: hanya sampai {steps}. Ini langkah 1.",
             ),
             Notice::BadFile(problem) | Notice::NotWritten(problem) if problem.is_empty() => {
                 choose!(
                     self,
-                    "The part of the program that reads and writes files could not be loaded. Try \
-                 again later.",
-                    "Bagian program yang membaca dan menulis berkas tidak dapat dimuat. Coba lagi \
-                 nanti.",
+                    "The code for reading and writing files could not be loaded. Try again later.",
+                    "Kode untuk membaca dan menulis berkas gagal dimuat. Coba lagi nanti.",
                 )
                 .to_owned()
             }
             Notice::NotWritten(problem) => say!(
                 self,
-                "This cannot be written as a file — {problem}.",
-                "Ini tidak dapat ditulis sebagai berkas — {problem}.",
+                "This run cannot be saved as a file — {problem}.",
+                "Simulasi ini tidak dapat disimpan sebagai berkas — {problem}.",
             ),
             Notice::BadFile(problem) => {
                 say!(
@@ -79,7 +78,7 @@ impl Language {
                 let problem = self.problem(problem);
                 say!(
                     self,
-                    "This run goes no further — {problem}.",
+                    "This run cannot continue — {problem}.",
                     "Simulasi ini tidak dapat berlanjut — {problem}.",
                 )
             }
@@ -87,21 +86,21 @@ impl Language {
                 let problem = self.problem(problem);
                 say!(
                     self,
-                    "No link can hold this run — {problem}. Begin a new one to share.",
-                    "Tautan tidak dapat memuat simulasi ini — {problem}. Mulai yang baru.",
+                    "This run does not fit in a link — {problem}. Start a new run to share.",
+                    "Simulasi ini tidak muat dalam tautan — {problem}. Mulai simulasi baru.",
                 )
             }
             Notice::Branched => choose!(
                 self,
-                "A branch grows here. The other future is kept: B goes there.",
-                "Cabang baru tumbuh di sini. Masa depan lama tersimpan: tekan B.",
+                "A new branch starts here. The old one is kept: press B to switch.",
+                "Cabang baru dimulai di sini. Cabang lama tetap ada: tekan B untuk pindah.",
             )
             .to_owned(),
             Notice::Broken => self.quiz(QuizWord::Broken).to_owned(),
             Notice::OlderRules => choose!(
                 self,
-                "Made with an earlier version: it runs by the rules of its time.",
-                "Dibuat dengan versi lama: simulasi ini memakai aturan pada masanya.",
+                "Made with an earlier version: this run uses that version's rules.",
+                "Dibuat dengan versi lama: simulasi ini memakai aturan versi itu.",
             )
             .to_owned(),
             Notice::Warning { problem, is_older } => {
@@ -110,7 +109,7 @@ impl Language {
                     (older.unwrap_or_default(), &problem.place, self.why_refused(problem));
                 say!(
                     self,
-                    "{older}This run is open, but has a mistake in {place}: {why}",
+                    "{older}This run opened, but has an error in {place}: {why}",
                     "{older}Simulasi ini terbuka, tetapi ada kesalahan di {place}: {why}",
                 )
             }
@@ -141,16 +140,20 @@ impl Language {
             Shortcut::NextTarget => {
                 choose!(
                     self,
-                    "To the next commit, or what is chosen",
-                    "Ke commit (atau pilihan) berikutnya"
+                    "Next commit, or other chosen event",
+                    "Ke commit atau peristiwa pilihan berikutnya"
                 )
             }
             Shortcut::PreviousTarget => {
-                choose!(self, "To the previous one", "Ke yang sebelumnya")
+                choose!(
+                    self,
+                    "Previous commit, or other chosen event",
+                    "Ke commit atau peristiwa pilihan sebelumnya"
+                )
             }
-            Shortcut::ToStart => choose!(self, "To the beginning", "Ke awal"),
+            Shortcut::ToStart => choose!(self, "Go to the start", "Ke awal"),
             Shortcut::ToEdge => {
-                choose!(self, "To the end of what was run", "Ke ujung yang sudah dijalankan")
+                choose!(self, "Go to the end of the run so far", "Ke akhir simulasi sejauh ini")
             }
             Shortcut::Faster => choose!(self, "Faster", "Lebih cepat"),
             Shortcut::Slower => choose!(self, "Slower", "Lebih lambat"),
@@ -167,10 +170,10 @@ impl Language {
             Shortcut::Write => self.branches(BranchWord::Write),
             Shortcut::NextNote => self.branches(BranchWord::Next),
             Shortcut::PreviousNote => self.branches(BranchWord::Previous),
-            Shortcut::PageOn => choose!(self, "Story: on", "Cerita: lanjut"),
+            Shortcut::PageOn => choose!(self, "Story: next", "Cerita: lanjut"),
             Shortcut::PageBack => choose!(self, "Story: back", "Cerita: kembali"),
             Shortcut::Again => {
-                choose!(self, "Story: this step once more", "Cerita: ulangi langkah ini")
+                choose!(self, "Story: replay this step", "Cerita: ulangi langkah ini")
             }
             Shortcut::Projector => self.word(Word::Projector),
             Shortcut::SelectServer => choose!(self, "Select a server", "Pilih server"),
@@ -188,7 +191,7 @@ impl Language {
             Shortcut::NewRun => self.word(Word::NewRun),
             Shortcut::Quiz => self.quiz(QuizWord::Title),
             Shortcut::NextTab => {
-                choose!(self, "Next page of details", "Halaman rincian berikutnya")
+                choose!(self, "Next tab of details", "Tab rincian berikutnya")
             }
             Shortcut::Language => choose!(self, "Bahasa Indonesia", "English"),
             Shortcut::Theme => choose!(self, "Light or dark", "Terang atau gelap"),

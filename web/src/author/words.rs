@@ -66,17 +66,17 @@ impl Language {
             AuthorWord::Undo => choose!(self, "Undo", "Urungkan"),
             AuthorWord::Title => choose!(self, "Title", "Judul"),
             AuthorWord::Hint => {
-                choose!(self, "Tap another moment to say more.", "Ketuk momen lain untuk menambah.")
+                choose!(self, "Tap a moment to add a caption.", "Ketuk momen untuk menambah teks.")
             }
             AuthorWord::Hung => {
-                choose!(self, "What you say, and when", "Kalimat Anda dan waktunya")
+                choose!(self, "Your captions and their times", "Teks Anda dan waktunya")
             }
             AuthorWord::Look => choose!(self, "Show me", "Tunjukkan"),
             AuthorWord::LookBack => choose!(self, "Back", "Kembali"),
             AuthorWord::AskNot => choose!(self, "Do not ask", "Jangan tanyakan"),
             AuthorWord::Own => choose!(self, "Write my own question", "Tulis pertanyaan sendiri"),
             AuthorWord::OfRun => {
-                choose!(self, "Ask what the run answers", "Tanyakan yang dijawab simulasi")
+                choose!(self, "Let the run give the answer", "Biarkan simulasi menjawab")
             }
             AuthorWord::Question => choose!(self, "Your question", "Pertanyaan Anda"),
             AuthorWord::More => choose!(self, "Another answer", "Jawaban lain"),
@@ -84,7 +84,7 @@ impl Language {
             AuthorWord::MarkRight => {
                 choose!(self, "Mark the right answer.", "Tandai jawaban yang benar.")
             }
-            AuthorWord::OnlyYou => choose!(self, "only you see this", "hanya Anda yang melihat"),
+            AuthorWord::OnlyYou => choose!(self, "hidden in the story", "tak tampil di cerita"),
             AuthorWord::When => choose!(self, "When the run answers", "Kapan simulasi menjawab"),
             AuthorWord::TapsServer => choose!(
                 self,

@@ -50,7 +50,7 @@ impl Language {
         match word {
             BranchWord::Branches => choose!(self, "Branches", "Cabang"),
             BranchWord::Rename => choose!(self, "Rename", "Ganti nama"),
-            BranchWord::Name => choose!(self, "Name of the branch", "Nama cabang"),
+            BranchWord::Name => choose!(self, "Branch name", "Nama cabang"),
             BranchWord::Delete => choose!(self, "Delete", "Hapus"),
             BranchWord::Keep => choose!(self, "Keep it", "Biarkan"),
             BranchWord::Save => choose!(self, "Save", "Simpan"),
@@ -65,8 +65,8 @@ impl Language {
             BranchWord::Previous => choose!(self, "Previous note", "Catatan sebelumnya"),
             BranchWord::NoNotes => choose!(
                 self,
-                "A note keeps a moment and what you say about it. Links carry them.",
-                "Catatan menyimpan momen dan kata-kata Anda. Tautan ikut membawanya.",
+                "A note bookmarks a moment with your comment. Shared links include notes.",
+                "Catatan menandai momen dengan komentar Anda, dan ikut dalam tautan.",
             ),
         }
     }
@@ -89,18 +89,22 @@ impl Language {
     ) -> String {
         let mut text = say!(
             self,
-            "Delete {name}? Its interventions go: {choices}.",
-            "Hapus {name}? Intervensinya ikut terhapus: {choices}.",
+            "Delete {name}? Interventions to be deleted: {choices}.",
+            "Hapus {name}? Intervensi yang ikut terhapus: {choices}.",
         );
         if notes > 0 {
-            text += &say!(self, " Its notes go: {notes}.", " Catatannya juga: {notes}.");
+            text += &say!(
+                self,
+                " Notes to be deleted: {notes}.",
+                " Catatan yang ikut terhapus: {notes}."
+            );
         }
         if !children.is_empty() {
             let stay = children.join(", ");
             text += &say!(
                 self,
-                " What grew from it stays: {stay}.",
-                " Yang tumbuh darinya tetap ada: {stay}.",
+                " Its child branches are kept: {stay}.",
+                " Cabang turunannya tetap ada: {stay}.",
             );
         }
         text
@@ -112,8 +116,8 @@ impl Language {
         let time = self.seconds(until_us);
         say!(
             self,
-            "Up to {time} s nothing has come of what was done differently.",
-            "Sampai {time} s, tindakan yang berbeda itu belum berakibat apa pun.",
+            "Up to {time} s, the different interventions have had no effect.",
+            "Sampai {time} s, perbedaan intervensi belum berpengaruh.",
         )
     }
 
@@ -159,7 +163,7 @@ impl Language {
         match ended.and_then(|event| Some((event.time_us, self.event(names, event)?))) {
             Some((time_us, told)) => {
                 let time = self.seconds(time_us);
-                say!(self, "Not then; at {time} s: {told}", "Belum; di {time} s: {told}")
+                say!(self, "Later, at {time} s: {told}", "Baru di {time} s: {told}")
             }
             None => choose!(self, "This does not happen.", "Ini tidak terjadi.").to_owned(),
         }
@@ -235,9 +239,6 @@ mod tests {
         let choice = format!(r#"{{ "at": "{at}", "delay": "{id}", "by": "20ms" }}"#);
         let [one, other] = told(&format!(r#"{{ "at": "{at}", "choices": [{choice}] }}"#));
         assert!(one.starts_with(&format!("{to} receives from")), "{one} / {other}");
-        assert!(
-            other.contains("takes 20 ms longer") && other.contains("Not then; at 0."),
-            "{other}"
-        );
+        assert!(other.contains("takes 20 ms longer") && other.contains("Later, at 0."), "{other}");
     }
 }

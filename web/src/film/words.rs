@@ -34,11 +34,11 @@ impl Language {
     #[must_use]
     pub const fn film(self, word: FilmWord) -> &'static str {
         match word {
-            FilmWord::Button => choose!(self, "Film…", "Film…"),
+            FilmWord::Button => choose!(self, "Export video…", "Ekspor video…"),
             FilmWord::About => choose!(
                 self,
-                "What the stage shows between two moments of the run, for chats and slides.",
-                "Yang tampak di panggung di antara dua saat, untuk obrolan dan salindia.",
+                "Record the stage between two moments of the run, for chats and slides.",
+                "Rekam panggung di antara dua momen simulasi, untuk chat dan slide.",
             ),
             FilmWord::From => choose!(self, "From second", "Dari detik"),
             FilmWord::To => choose!(self, "to second", "sampai detik"),
@@ -46,14 +46,14 @@ impl Language {
             FilmWord::Video => choose!(self, "Make a video", "Buat video"),
             FilmWord::Hint => choose!(
                 self,
-                "A GIF moves in every chat and slide. A video is smoother and smaller.",
-                "GIF bergerak di semua obrolan dan salindia. Video lebih halus dan lebih kecil.",
+                "A GIF plays in any chat or slide. A video is smoother and smaller.",
+                "GIF bisa diputar di chat dan slide mana pun. Video lebih halus dan lebih kecil.",
             ),
             FilmWord::Stop => choose!(self, "Stop", "Hentikan"),
             FilmWord::NoTimes => choose!(
                 self,
-                "It needs two times in seconds, the earlier one first.",
-                "Diperlukan dua waktu dalam detik, yang lebih awal lebih dulu.",
+                "Enter two times in seconds, the earlier one first.",
+                "Isi dua waktu dalam detik, mulai dari yang lebih awal.",
             ),
             FilmWord::NoVideo => choose!(
                 self,
@@ -63,7 +63,7 @@ impl Language {
                  Cobalah GIF.",
             ),
             FilmWord::NoGif => {
-                choose!(self, "The film could not be made.", "Film tidak dapat dibuat.")
+                choose!(self, "The GIF could not be made.", "GIF tidak dapat dibuat.")
             }
         }
     }

@@ -111,7 +111,10 @@ impl Group {
 
     /// The terms that find all its stories.
     pub(super) fn terms(self) -> Both {
-        let of_rules = ["bugs, rules, broken rules", "bug, aturan, aturan yang dilanggar"];
+        let of_rules = [
+            "planted bugs, bugs, rules, broken rules",
+            "bug yang ditanam, bug, aturan, aturan yang dilanggar",
+        ];
         self.topic().map_or(of_rules, |topic| topic.terms)
     }
 

@@ -107,12 +107,29 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
 }
 
 #[test]
+fn the_words_of_testing_and_exams_find_their_story_first() {
+    for (text, name) in [
+        ("chaos", "system-tour-7"),
+        ("nemesis", "system-tour-7"),
+        ("fault injection", "system-tour-7"),
+        ("invariant", "system-tour-9"),
+        ("trace", "system-tour-4"),
+        ("kuis", "system-tour-9"),
+        ("latihan ujian", "who-can-be-elected"),
+    ] {
+        assert_eq!(Hits::of(text).first().map(Story::name), Some(name), "{text}");
+    }
+}
+
+#[test]
 fn broken_rules_are_folded_away_unless_nothing_else_is_found() {
     let is_rules = |(group, _): &(Group, _)| matches!(group, Group::Rules(_));
     let twice = Hits::of("twice");
     assert!(!twice.best.iter().any(is_rules) && !twice.rules.is_empty());
-    let rules = Hits::of("broken rules");
-    assert_eq!(rules.best.iter().filter(|listed| is_rules(listed)).count(), SHELVES.len());
+    for text in ["planted bugs", "broken rules"] {
+        let rules = Hits::of(text);
+        assert_eq!(rules.best.iter().filter(|listed| is_rules(listed)).count(), SHELVES.len());
+    }
 }
 
 #[test]

@@ -59,12 +59,12 @@ impl Language {
                 choose!(self, "deadlock, twice, split brain …", "deadlock, dua kali, MESI …")
             }
             FindWord::Clear => choose!(self, "Clear the search", "Hapus pencarian"),
-            FindWord::All => choose!(self, "All questions", "Semua pertanyaan"),
+            FindWord::All => choose!(self, "All stories", "Semua cerita"),
             FindWord::ForCourse => choose!(self, "For a course", "Untuk kuliah"),
             FindWord::Reports => choose!(
                 self,
-                "Public reports, each as a run, with what would have helped",
-                "Laporan publik sebagai simulasi, dengan apa yang bisa menolong",
+                "Simulated from public reports, with what would have helped",
+                "Disimulasikan dari laporan publik, beserta cara mencegahnya",
             ),
             FindWord::Play => choose!(self, "Play", "Putar"),
             FindWord::CopyLink => choose!(self, "Copy link", "Salin tautan"),
@@ -72,7 +72,7 @@ impl Language {
             FindWord::Print => self.paper(PaperWord::Print),
             FindWord::PrintHandout => self.paper(PaperWord::PrintHandout),
             FindWord::Preview => choose!(self, "Preview", "Pratinjau"),
-            FindWord::TryInstead => choose!(self, "The nearest:", "Yang paling dekat:"),
+            FindWord::TryInstead => choose!(self, "Try instead:", "Coba cari:"),
             FindWord::Browse => choose!(
                 self,
                 "Choose a topic below, or set up a run of your own in the laboratory.",
@@ -83,11 +83,11 @@ impl Language {
             }
             FindWord::Week => choose!(self, "Week", "Minggu"),
             FindWord::Topic => choose!(self, "Topic", "Topik"),
-            FindWord::Questions => choose!(self, "Questions", "Pertanyaan"),
+            FindWord::Questions => choose!(self, "Stories", "Cerita"),
             FindWord::Books => choose!(
                 self,
-                "The numbers are the chapters and sections to read with each week:",
-                "Angkanya adalah bab dan subbab untuk dibaca pada minggu itu:",
+                "The numbers are each week's chapters and sections in these books:",
+                "Angka menunjukkan bab dan subbab bacaan tiap minggu dalam buku ini:",
             ),
         }
     }
@@ -114,7 +114,7 @@ impl Language {
             Group::Lab(lab) => self.lab_subject(lab).to_owned(),
             Group::Rules(shelf) => {
                 let lab = self.shelf(shelf);
-                say!(self, "{lab}: broken rules", "{lab}: aturan yang dilanggar")
+                say!(self, "{lab}: planted bugs", "{lab}: bug yang ditanam")
             }
         }
     }
@@ -128,37 +128,36 @@ impl Language {
     }
 
     pub(super) fn break_one_of(self, rules: usize) -> String {
-        say!(self, "Break one of {rules} rules", "Langgar 1 dari {rules} aturan")
+        say!(self, "Plant one of {rules} bugs", "Tanam 1 dari {rules} bug")
     }
 
     pub(super) fn found(self, stories: usize) -> String {
         match stories {
-            0 => choose!(self, "No story", "Tidak ada cerita").to_owned(),
+            0 => choose!(self, "No stories", "Tidak ada cerita").to_owned(),
             1 => choose!(self, "1 story", "1 cerita").to_owned(),
             _ => say!(self, "{stories} stories", "{stories} cerita"),
         }
     }
 
     pub(super) fn nothing_on(self, text: &str) -> String {
-        say!(self, "No exact match for “{text}”.", "Tidak ada yang persis “{text}”.")
+        say!(self, "No exact match for “{text}”.", "Tidak ada hasil yang persis untuk “{text}”.")
     }
 
     pub(super) fn more_mentions(self, stories: usize) -> String {
         match stories {
-            1 => choose!(self, "1 other question mentions it", "1 pertanyaan lain menyebutnya")
-                .to_owned(),
+            1 => choose!(self, "1 other story mentions it", "1 cerita lain menyebutnya").to_owned(),
             _ => say!(
                 self,
-                "{stories} other questions mention it",
-                "{stories} pertanyaan lain menyebutnya"
+                "{stories} other stories mention it",
+                "{stories} cerita lain menyebutnya"
             ),
         }
     }
 
     pub(super) fn more_rules(self, rules: usize) -> String {
         match rules {
-            1 => choose!(self, "1 rule to break", "1 aturan untuk dilanggar").to_owned(),
-            _ => say!(self, "{rules} rules to break", "{rules} aturan untuk dilanggar"),
+            1 => choose!(self, "1 planted bug", "1 bug yang ditanam").to_owned(),
+            _ => say!(self, "{rules} planted bugs", "{rules} bug yang ditanam"),
         }
     }
 
@@ -167,16 +166,15 @@ impl Language {
         if is_local(address) {
             return say!(
                 self,
-                "To play a story, open Lockstep's address followed by what stands below its \
-                 question. This copy's address, {address}, works only on the computer that \
-                 serves it.",
+                "To play a story, open Lockstep's address followed by the text below its question. \
+                 This copy's address, {address}, works only on the computer that serves it.",
                 "Untuk memutar cerita, buka alamat Lockstep diikuti teks di bawah pertanyaannya. \
                  Alamat salinan ini, {address}, hanya berfungsi di komputer yang menyajikannya.",
             );
         }
         say!(
             self,
-            "To play a story, open {address} followed by what stands below its question.",
+            "To play a story, open {address} followed by the text below its question.",
             "Untuk memutar cerita, buka {address} diikuti teks di bawah pertanyaannya.",
         )
     }

@@ -42,12 +42,16 @@ impl Language {
                 let question = self.question(session.config().lab(), query);
                 say!(
                     self,
-                    "{question} At {end} s, with other luck from {at} s on.",
-                    "{question} Pada {end} s, dengan nasib lain sejak {at} s.",
+                    "{question} At {end} s, reseeded from {at} s.",
+                    "{question} Pada {end} s, dengan seed lain sejak {at} s.",
                 )
             }
             Question::GoWrong { .. } => {
-                say!(self, "Feared, from {at} s on: {goal}", "Dikhawatirkan sejak {at} s: {goal}")
+                say!(
+                    self,
+                    "Failure to search for, from {at} s: {goal}",
+                    "Kegagalan yang dicari sejak {at} s: {goal}"
+                )
             }
             _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => say!(
                 self,
@@ -84,18 +88,18 @@ impl Language {
         match found.map(|found| (self.brief(found.future.end.time_us), found.needed.is_empty())) {
             None => say!(
                 self,
-                "Nothing in {tried} futures of these faults.",
-                "Tidak terjadi dalam {tried} masa depan dengan gangguan ini.",
+                "Not found in {tried} futures with these faults.",
+                "Tidak ditemukan dalam {tried} masa depan dengan gangguan ini.",
             ),
             Some((time, true)) => say!(
                 self,
-                "It takes no fault: it is so in your own run, by {time} s.",
+                "No fault is needed: it happens in your own run by {time} s.",
                 "Tak perlu gangguan: ini terjadi dalam simulasi Anda sendiri, hingga {time} s.",
             ),
             Some((time, false)) => say!(
                 self,
-                "It can happen, by {time} s (future no. {tried}). What it takes:",
-                "Bisa terjadi: pada {time} s di masa depan ke-{tried}. Yang diperlukan:",
+                "It can happen by {time} s (future no. {tried}). Steps to reproduce:",
+                "Bisa terjadi paling lambat di {time} s (masa depan ke-{tried}). Langkahnya:",
             ),
         }
     }
@@ -111,22 +115,23 @@ impl Language {
             },
             (Shape::Flat, Kind::Luck) => say!(
                 self,
-                "Luck had no part in it: all {all} futures of each moment end as this run does.",
-                "Bukan soal nasib: semua {all} masa depan tiap saat berakhir seperti simulasi ini.",
+                "Luck played no part: from every moment, all {all} futures end like this run.",
+                "Bukan kebetulan: dari tiap momen, semua {all} masa depan berakhir seperti ini.",
             ),
             (Shape::Flat, Kind::Faults) => say!(
                 self,
-                "Random faults change nothing: all {all} futures of each moment end the same.",
-                "Gangguan acak tak berpengaruh: semua {all} masa depan tiap saat berakhir sama.",
+                "Random faults change nothing: from every moment, all {all} futures end the same.",
+                "Gangguan acak tak berpengaruh: dari tiap momen, semua {all} masa depan berakhir \
+                 sama.",
             ),
             (Shape::Gradual, _) => say!(
                 self,
-                "No moment stands out. From the start, {first} futures end as this run does.",
-                "Tak ada satu saat penentu. Dari awal, {first} masa depan berakhir seperti ini.",
+                "No single moment decided it. From the start, {first} futures end like this run.",
+                "Tak ada satu momen penentu. Dari awal, {first} masa depan berakhir seperti ini.",
             ),
         };
         Some(match course.is_beyond_luck {
-            true => say!(self, "Luck had no part in it. {said}", "Bukan soal nasib. {said}"),
+            true => say!(self, "Luck played no part. {said}", "Bukan kebetulan. {said}"),
             false => said,
         })
     }
@@ -141,8 +146,8 @@ impl Language {
         let (before, after) = (self.share(before), after.hits);
         say!(
             self,
-            "At {time} s: {what} Before that, {before} futures end as this run does; after it, \
-             {after}.",
+            "At {time} s: {what} Before that, {before} futures end like this run; after it, \
+             {after} do.",
             "Pada {time} s: {what} Sebelumnya {before} masa depan berakhir seperti ini; \
              sesudahnya {after}.",
         )
@@ -160,11 +165,11 @@ impl Language {
         let (what, time) = (self.chance(names, decider.chance, events), self.seconds(jump.time_us));
         let ending = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
             (_, None) => {
-                say!(self, "left at {time} s and was lost", "dikirim pada {time} s dan hilang")
+                say!(self, "was sent at {time} s and lost", "dikirim pada {time} s dan hilang")
             }
             (Chance::Message(_), Some(length)) => say!(
                 self,
-                "left at {time} s and took {length}",
+                "was sent at {time} s and took {length}",
                 "dikirim pada {time} s dan butuh {length}",
             ),
             (Chance::Timer(..), Some(length)) => {
@@ -177,13 +182,17 @@ impl Language {
         let besides = if is_clear {
             ""
         } else {
-            choose!(self, " Other luck had a part, too.", " Nasib lain juga berperan.")
+            choose!(
+                self,
+                " Other random events mattered too.",
+                " Kejadian acak lain juga berperan."
+            )
         };
         let (had, other) = (self.other_side(decider), self.share(other));
         say!(
             self,
-            "{what} {ending}. {had}, it would have ended otherwise: in {other} futures.{besides}",
-            "{what} {ending}. {had}, akhirnya lain: dalam {other} masa depan.{besides}",
+            "{what} {ending}. {had}, the run ends differently in {other} futures.{besides}",
+            "{what} {ending}. {had}, hasilnya berbeda dalam {other} masa depan.{besides}",
         )
     }
 
@@ -212,10 +221,10 @@ impl Language {
     /// How a draw would have had to be.
     fn other_side(self, decider: Decider) -> String {
         match (decider.limit_us.map(|time_us| precise(self, time_us)), decider.was_shorter()) {
-            (Some(limit), true) => say!(self, "Over {limit}", "Di atas {limit}"),
-            (Some(limit), false) => say!(self, "Under {limit}", "Di bawah {limit}"),
-            (None, true) => say!(self, "Had it been lost", "Andai hilang"),
-            (None, false) => say!(self, "Had it arrived", "Andai sampai"),
+            (Some(limit), true) => say!(self, "If over {limit}", "Jika di atas {limit}"),
+            (Some(limit), false) => say!(self, "If under {limit}", "Jika di bawah {limit}"),
+            (None, true) => say!(self, "If it is lost", "Jika hilang"),
+            (None, false) => say!(self, "If it arrives", "Jika sampai"),
         }
     }
 
@@ -223,7 +232,7 @@ impl Language {
     pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
         let (own, (had, other)) = match jump.decider {
             Some(it) => {
-                (choose!(self, "As it was", "Yang terjadi"), (self.other_side(it), it.other_side()))
+                (choose!(self, "This run", "Simulasi ini"), (self.other_side(it), it.other_side()))
             }
             None => (
                 choose!(self, "After it", "Sesudahnya"),
@@ -254,8 +263,8 @@ impl Language {
         let step = grouped(jump.step);
         say!(
             self,
-            "In step {step} the curve jumps from {before} to {after}. Brackets and the pale band \
-             say how sure that is: with 95 % confidence.",
+            "At step {step} the curve jumps from {before} to {after}. The brackets and the pale \
+             band show 95 % confidence intervals.",
             "Pada langkah {step} kurva melompat dari {before} ke {after}. Kurung dan pita pucat \
              menunjukkan selang kepercayaan 95 %.",
         )
@@ -314,7 +323,11 @@ impl Language {
         Support { votes, voters, is_enough }: Support,
     ) -> String {
         match is_enough {
-            true => say!(self, "{name}'s log would allow it.", "Log {name} memungkinkannya."),
+            true => say!(
+                self,
+                "{name} could also win with its log.",
+                "Dengan log-nya, {name} juga bisa menang."
+            ),
             false => say!(
                 self,
                 "{name}'s log gets at most {votes} of {voters} votes.",
@@ -347,16 +360,20 @@ impl Language {
                 let what = self.choice(names, choice);
                 say!(
                     self,
-                    "This does not happen now: {what}",
+                    "This time, this is left out: {what}",
                     "Kali ini tanpa kejadian ini: {what}"
                 )
             }
             None if session.seed() != asked.run.seed => {
-                say!(self, "The same start, with other luck.", "Awal yang sama, dengan nasib lain.")
+                say!(
+                    self,
+                    "The same start, with a different seed.",
+                    "Awal yang sama, dengan seed lain."
+                )
             }
             None => say!(
                 self,
-                "The same run up to {time} s, and another future from there.",
+                "The same run up to {time} s, then a different future.",
                 "Simulasi yang sama sampai {time} s, lalu masa depan yang lain.",
             ),
         };
@@ -372,7 +389,7 @@ impl Language {
                 let goal = self.goal(session, outcome);
                 match outcome.condition().occasion {
                     Occasion::Fact(_) => {
-                        say!(self, "it was never so that {goal}", "tak pernah {goal}")
+                        say!(self, "it was never true that {goal}", "tak pernah {goal}")
                     }
                     Occasion::Happening(_) => say!(self, "no {goal}", "tidak ada {goal}"),
                 }

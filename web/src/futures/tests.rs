@@ -91,7 +91,7 @@ fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
 #[test]
 fn the_sentence_says_what_would_have_had_to_be_otherwise() {
     let near_miss = said(&told("lock-near-miss"));
-    let end = "took 2.78 ms. Over 2.81 ms, it would have ended otherwise: in 81 of 81 futures.";
+    let end = "took 2.78 ms. If over 2.81 ms, the run ends differently in 81 of 81 futures.";
     assert!(near_miss.starts_with("c1's") && near_miss.ends_with(end), "{near_miss}");
     let restart = said(&told("fatal-restart"));
     assert!(restart.starts_with("At 0.836 s: n2 is restarted."), "{restart}");
@@ -116,10 +116,11 @@ fn where_luck_had_no_part_random_faults_are_tried() {
     seek(&mut model, 1_200_000);
     let written = goal(&model, "outcome c1 1 is ok");
     asks(&mut model, [Action::FromWhen(written)]);
-    assert!(said(&model).starts_with("Luck had no part in it. At 0.9"), "{}", said(&model));
+    assert!(said(&model).starts_with("Luck played no part. At 0.9"), "{}", said(&model));
     seek(&mut model, 100_000);
     asks(&mut model, [Action::Kind(Kind::Luck)]);
-    assert!(said(&model).starts_with("Luck had no part in it: all 100"), "{}", said(&model));
+    let flat = "Luck played no part: from every moment, all 100";
+    assert!(said(&model).starts_with(flat), "{}", said(&model));
     assert!(asked(&model).course().is_some_and(|it| it.in_the_run), "it is about the same end");
 }
 
@@ -145,9 +146,9 @@ fn a_search_that_was_stopped_keeps_its_count_and_goes_on_from_there() {
     let part = |tried| Action::Part(pack(&Finding::Search(tried, None)), 9);
     let actions = [Action::Ask, part(60), Action::Stop, part(90)];
     assert!(act(&mut model, actions.map(PageAction::Futures)).contains(&Effect::StopFutures));
-    assert_eq!(said(&model), "Nothing in 60 futures of these faults.");
+    assert_eq!(said(&model), "Not found in 60 futures with these faults.");
     asks(&mut model, [Action::GoOn]);
-    assert_eq!(said(&model), "Nothing in 1\u{2009}560 futures of these faults.");
+    assert_eq!(said(&model), "Not found in 1\u{2009}560 futures with these faults.");
 }
 
 #[test]

@@ -80,16 +80,16 @@ impl Language {
     pub(crate) const fn futures(self, word: FutureWord) -> &'static str {
         match word {
             FutureWord::Futures => choose!(self, "Futures", "Masa depan"),
-            FutureWord::FromWhenOn => choose!(self, "From when on?", "Sejak kapan?"),
+            FutureWord::FromWhenOn => choose!(self, "When did it go wrong?", "Kapan mulai salah?"),
             FutureWord::WhenDecided => {
                 choose!(self, "When was it decided?", "Kapan ini ditentukan?")
             }
             FutureWord::FromWhenIntro => choose!(
                 self,
-                "Say what is so by now. A hundred futures of each earlier moment show when that \
-                 was decided.",
-                "Sebutkan apa yang terjadi sampai kini. Seratus masa depan dari tiap saat \
-                 sebelumnya menunjukkan kapan itu ditentukan."
+                "Choose an outcome of this run. Lockstep simulates 100 futures from each earlier \
+                 moment to find when it was decided.",
+                "Pilih satu hasil simulasi ini. Lockstep menjalankan 100 masa depan dari tiap \
+                 momen sebelumnya untuk mencari kapan hasil itu ditentukan."
             ),
             FutureWord::PlayFirst => choose!(
                 self,
@@ -98,31 +98,33 @@ impl Language {
             ),
             FutureWord::CanHappenIntro => choose!(
                 self,
-                "The run goes on from this moment many times, each time with other luck.",
-                "Simulasi dilanjutkan dari saat ini berkali-kali, tiap kali dengan nasib lain."
+                "Lockstep continues the run from here many times, each with a different seed.",
+                "Simulasi dilanjutkan dari sini berkali-kali, masing-masing dengan seed lain."
             ),
             FutureWord::GoWrongIntro => choose!(
                 self,
-                "What do you fear, and which faults may happen?",
-                "Apa yang Anda khawatirkan, dengan gangguan apa?"
+                "Choose a failure to search for, and the faults to inject.",
+                "Pilih kegagalan yang dicari dan gangguan yang boleh terjadi."
             ),
             FutureWord::AnyTime => {
                 choose!(self, "at any time, not only at the end", "kapan pun, bukan hanya di akhir")
             }
             FutureWord::Question => {
-                choose!(self, "What the futures are asked", "Pertanyaan untuk masa depan")
+                choose!(self, "Question to ask each future", "Pertanyaan untuk tiap masa depan")
             }
-            FutureWord::AnsweredWhen => choose!(self, "When they answer", "Kapan dijawab"),
-            FutureWord::Feared => choose!(self, "What you fear", "Yang Anda khawatirkan"),
+            FutureWord::AnsweredWhen => {
+                choose!(self, "When to check the answer", "Kapan jawaban diperiksa")
+            }
+            FutureWord::Feared => choose!(self, "Failure to search for", "Kegagalan yang dicari"),
             FutureWord::OtherFear => choose!(self, "Something else", "Hal lain"),
             FutureWord::Allowed => {
-                choose!(self, "Faults that are allowed", "Gangguan yang diizinkan")
+                choose!(self, "Allowed faults", "Gangguan yang diizinkan")
             }
-            FutureWord::Play => choose!(self, "Play the futures", "Mainkan masa depan"),
+            FutureWord::Play => choose!(self, "Play the futures", "Jalankan masa depan"),
             FutureWord::Search => choose!(self, "Look for it", "Cari"),
-            FutureWord::SearchOn => choose!(self, "Look further", "Cari terus"),
+            FutureWord::SearchOn => choose!(self, "Keep looking", "Cari terus"),
             FutureWord::FindAnother => choose!(self, "Find another", "Cari yang lain"),
-            FutureWord::Counting => choose!(self, "Playing futures…", "Memainkan masa depan…"),
+            FutureWord::Counting => choose!(self, "Playing futures…", "Menjalankan masa depan…"),
             FutureWord::Stop => choose!(self, "Stop", "Hentikan"),
             FutureWord::Stopped => choose!(
                 self,
@@ -132,7 +134,7 @@ impl Language {
             FutureWord::Failed => choose!(
                 self,
                 "The futures of this run could not be played.",
-                "Masa depan simulasi ini tidak bisa dimainkan."
+                "Masa depan simulasi ini gagal dijalankan."
             ),
             FutureWord::Outdated => choose!(
                 self,
@@ -142,20 +144,22 @@ impl Language {
             FutureWord::AskAgain => choose!(self, "Ask again", "Tanya lagi"),
             FutureWord::AskOther => choose!(self, "Change the question", "Ubah pertanyaan"),
             FutureWord::GoThere => choose!(self, "Go there", "Ke saat itu"),
-            FutureWord::ShowOther => choose!(self, "Show me the other end", "Tunjukkan akhir lain"),
+            FutureWord::ShowOther => {
+                choose!(self, "Show the other outcome", "Tampilkan hasil lain")
+            }
             FutureWord::ShowFound => choose!(self, "Show me", "Tunjukkan"),
             FutureWord::Link => choose!(self, "Copy link", "Salin tautan"),
             FutureWord::SeeOne => choose!(
                 self,
-                "Choose an answer to see such a future:",
+                "Choose an answer to see a future that ends that way:",
                 "Pilih jawaban untuk melihat masa depannya:"
             ),
             FutureWord::Return => choose!(self, "Back to your run", "Kembali ke simulasi Anda"),
             FutureWord::YourTap => choose!(self, "your guess", "tebakan Anda"),
             FutureWord::Honest => choose!(
                 self,
-                "Futures of this model: no probability, no proof.",
-                "Masa depan model ini: bukan peluang, bukan bukti."
+                "Counts from this model, not real odds or a proof.",
+                "Hitungan model ini, bukan peluang nyata atau bukti."
             ),
         }
     }
@@ -172,7 +176,7 @@ impl Language {
     /// What a curve asks.
     pub(crate) const fn future_kind(self, kind: Kind) -> &'static str {
         match kind {
-            Kind::Luck => choose!(self, "Was it bad luck?", "Apakah karena nasib?"),
+            Kind::Luck => choose!(self, "Was it bad luck?", "Apakah hanya kebetulan?"),
             Kind::Faults => choose!(self, "When did it become fragile?", "Sejak kapan rapuh?"),
         }
     }
@@ -181,12 +185,12 @@ impl Language {
     pub(crate) const fn family(self, family: Family) -> &'static str {
         match family {
             Family::Crashes => choose!(self, "crashes", "node mati"),
-            Family::Pauses => choose!(self, "pauses", "node beku"),
-            Family::Cuts => choose!(self, "cut links", "jaringan putus"),
+            Family::Pauses => choose!(self, "pauses", "node dijeda"),
+            Family::Cuts => choose!(self, "cut links", "jalur putus"),
             Family::Messages => choose!(self, "loss and delay", "hilang dan telat"),
-            Family::Clocks => choose!(self, "wrong clocks", "jam salah"),
-            Family::Members => choose!(self, "members change", "anggota berganti"),
-            Family::Requests => choose!(self, "more requests", "permintaan baru"),
+            Family::Clocks => choose!(self, "clock skew", "jam melenceng"),
+            Family::Members => choose!(self, "member changes", "anggota berganti"),
+            Family::Requests => choose!(self, "extra requests", "permintaan baru"),
             Family::Disks => choose!(self, "lost disks", "disk hilang"),
         }
     }

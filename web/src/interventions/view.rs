@@ -297,7 +297,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
                 } else {
                     { say!(
                         page.language,
-                        "Choose the servers of one side: click them, or press their numbers.",
+                        "Choose the servers on one side: click them, or press their numbers.",
                         "Pilih server di satu sisi: klik, atau tekan nomornya.",
                     ) }
                 }

@@ -30,10 +30,10 @@ impl Language {
             Command::Hold => return choose!(self, "Hold", "Tahan"),
             Command::Deliver => return choose!(self, "Deliver", "Antarkan"),
             Command::Network => return choose!(self, "Network", "Jaringan"),
-            Command::Luck => return choose!(self, "Other luck", "Nasib lain"),
+            Command::Luck => return choose!(self, "Reseed", "Ganti seed"),
             Command::Clock => return choose!(self, "Clock", "Jam"),
             Command::Settings => return choose!(self, "Settings", "Setelan"),
-            Command::Transfer => return choose!(self, "Hand over", "Alihkan"),
+            Command::Transfer => return choose!(self, "Transfer leadership", "Alihkan leader"),
             Command::Members => return choose!(self, "Members", "Anggota"),
         })
     }
@@ -44,41 +44,45 @@ impl Language {
         match command {
             Command::Crash => choose!(self, "Crash the selected node", "Matikan node terpilih"),
             Command::Restart => choose!(self, "Restart it", "Hidupkan kembali"),
-            Command::Pause => choose!(self, "Pause or resume it", "Bekukan atau cairkan"),
+            Command::Pause => choose!(self, "Pause or resume it", "Jeda atau lanjutkan node itu"),
             Command::TimeOut => {
-                choose!(self, "Let its timer run out now", "Habiskan timer-nya sekarang")
+                choose!(self, "Make its timer expire now", "Habiskan timer-nya sekarang")
             }
             Command::CutLink => {
-                choose!(self, "Cut a link of the selected node", "Putus tautan node terpilih")
+                choose!(self, "Cut a link of the selected node", "Putus jalur node terpilih")
             }
             Command::Partition => choose!(self, "Partition the network", "Partisi jaringan"),
-            Command::Heal => choose!(self, "Heal all links", "Pulihkan semua tautan"),
-            Command::Lose => choose!(self, "Lose the selected message", "Hilangkan pesan terpilih"),
+            Command::Heal => choose!(self, "Heal all links", "Pulihkan semua jalur"),
+            Command::Lose => choose!(self, "Drop the selected message", "Hilangkan pesan terpilih"),
             Command::Duplicate => choose!(self, "Duplicate it", "Gandakan pesan itu"),
             Command::Operate => {
-                choose!(self, "Let a client do an operation", "Minta klien melakukan operasi")
+                choose!(self, "Send a request from a client", "Kirim permintaan dari klien")
             }
             Command::Delay => choose!(self, "Delay the selected message", "Tunda pesan terpilih"),
-            Command::Hold => choose!(self, "Hold it, or let it go", "Tahan, atau lepaskan"),
+            Command::Hold => choose!(self, "Hold or release it", "Tahan, atau lepaskan"),
             Command::Deliver => choose!(self, "Deliver it now", "Antarkan sekarang"),
             Command::Network => {
-                choose!(self, "Change how all links behave", "Ubah perilaku semua tautan")
+                choose!(self, "Change how all links behave", "Ubah perilaku semua jalur")
             }
             Command::Luck => choose!(
                 self,
-                "Go on from here with other delays, losses and timers",
-                "Lanjutkan dari sini dengan penundaan, kehilangan, dan timer lain",
+                "Continue with a new seed: different delays, losses and timeouts",
+                "Lanjutkan dengan seed baru: latensi, pesan hilang, dan timeout berbeda",
             ),
             Command::Clock => {
                 choose!(self, "Change the selected node's clock", "Ubah jam node terpilih")
             }
             Command::Settings => choose!(
                 self,
-                "Switch a feature, or compare with the same run without it",
-                "Ubah fitur, atau bandingkan dengan simulasi yang sama tanpanya",
+                "Toggle a feature, or compare the run with and without it",
+                "Ubah fitur, atau bandingkan simulasi dengan dan tanpa fitur itu",
             ),
             Command::Transfer => {
-                choose!(self, "Let the leader hand over", "Minta leader mengalihkan jabatan")
+                choose!(
+                    self,
+                    "Transfer leadership to another server",
+                    "Alihkan peran leader ke server lain"
+                )
             }
             Command::Members => choose!(
                 self,
@@ -91,7 +95,7 @@ impl Language {
     /// Lets a held message go.
     #[must_use]
     pub const fn release(self) -> &'static str {
-        choose!(self, "Let go", "Lepaskan")
+        choose!(self, "Release", "Lepaskan")
     }
 
     /// Makes a timer run out now.
@@ -108,18 +112,15 @@ impl Language {
             self.list(&nodes)
         };
         match aim {
-            Aim::Nothing => choose!(
-                self,
-                "Let go here: nothing happens.",
-                "Lepas di sini: tidak terjadi apa-apa."
-            )
-            .to_owned(),
+            Aim::Nothing => {
+                choose!(self, "Release here to cancel.", "Lepas di sini untuk batal.").to_owned()
+            }
             Aim::Cut { from, to, both_ways } => {
                 let arrow = if *both_ways { "↔" } else { "→" };
                 let (from, to) = (names.name(*from), names.name(*to));
                 say!(
                     self,
-                    "Let go to cut {from} {arrow} {to}. Shift: one way.",
+                    "Release to cut {from} {arrow} {to}. Shift: one way.",
                     "Lepas untuk memutus {from} {arrow} {to}. Shift: satu arah.",
                 )
             }
@@ -127,19 +128,19 @@ impl Language {
                 let (one, other) = (side(one), side(other));
                 say!(
                     self,
-                    "Let go to part {one} from {other}.",
+                    "Release to partition {one} from {other}.",
                     "Lepas untuk memisahkan {one} dari {other}.",
                 )
             }
             Aim::Deliver(message) => {
                 let message = names.message(*message);
-                say!(self, "Let go to deliver {message}.", "Lepas untuk mengantarkan {message}.")
+                say!(self, "Release to deliver {message}.", "Lepas untuk mengantarkan {message}.")
             }
             Aim::Delay(message, by_us) => {
                 let (message, by) = (names.message(*message), self.duration(*by_us));
                 say!(
                     self,
-                    "Let go to delay {message} by {by}.",
+                    "Release to delay {message} by {by}.",
                     "Lepas untuk menunda {message} selama {by}.",
                 )
             }
@@ -161,7 +162,7 @@ impl Language {
     /// What the network tool is about.
     #[must_use]
     pub const fn all_links(self) -> &'static str {
-        choose!(self, "All links, from now on", "Semua tautan, mulai kini")
+        choose!(self, "All links, from now on", "Semua jalur, mulai sekarang")
     }
 
     /// The name of a timer.
@@ -170,16 +171,16 @@ impl Language {
         match timer {
             Timer::Election => choose!(self, "election timer", "timer pemilihan"),
             Timer::Heartbeat => choose!(self, "next heartbeat", "heartbeat berikutnya"),
-            Timer::RequestTimeout => choose!(self, "gives up", "menyerah"),
-            Timer::Retry => choose!(self, "tries again", "mencoba lagi"),
+            Timer::RequestTimeout => choose!(self, "request timeout", "timeout permintaan"),
+            Timer::Retry => choose!(self, "retry", "coba lagi"),
             Timer::Load => choose!(self, "next operation", "operasi berikutnya"),
-            Timer::Duty => choose!(self, "looks at leases", "memeriksa lease"),
-            Timer::Work => choose!(self, "goes on", "melanjutkan"),
-            Timer::Renewal => choose!(self, "renews its lease", "memperbarui lease-nya"),
-            Timer::Retransmission => choose!(self, "sends again", "mengirim ulang"),
-            Timer::Silence => choose!(self, "a silence is too long", "diam terlalu lama"),
-            Timer::Probe => choose!(self, "next in SWIM", "berikutnya di SWIM"),
-            Timer::OtherProbe => choose!(self, "next in Lifeguard", "berikutnya di Lifeguard"),
+            Timer::Duty => choose!(self, "lease check", "cek lease"),
+            Timer::Work => choose!(self, "next step", "langkah berikutnya"),
+            Timer::Renewal => choose!(self, "lease renewal", "perpanjangan lease"),
+            Timer::Retransmission => choose!(self, "resend", "kirim ulang"),
+            Timer::Silence => choose!(self, "detector timeout", "timeout detektor"),
+            Timer::Probe => choose!(self, "SWIM timer", "timer SWIM"),
+            Timer::OtherProbe => choose!(self, "Lifeguard timer", "timer Lifeguard"),
             Timer::Lodged(_) => self.running_timer(timer.split().1),
         }
     }
@@ -193,7 +194,7 @@ impl Language {
             Blank::Voters => self.voters()[0],
             // It stands in a row that says what it is.
             Blank::Own(_) => "",
-            Blank::DelayBy => choose!(self, "longer by", "lebih lama"),
+            Blank::DelayBy => choose!(self, "delay by", "tunda selama"),
             Blank::ClockRate => choose!(self, "runs at", "berjalan pada"),
             Blank::ClockJump => choose!(self, "jumps by", "melompat"),
         }
@@ -205,20 +206,20 @@ impl Language {
         match field {
             Field::Servers => choose!(self, "servers", "server"),
             Field::Clients => choose!(self, "clients", "klien"),
-            Field::ElectionMin => choose!(self, "election timeout from", "timeout pemilihan dari"),
-            Field::ElectionMax => choose!(self, "election timeout to", "timeout pemilihan sampai"),
-            Field::Heartbeat => choose!(self, "heartbeat every", "heartbeat tiap"),
-            Field::MostEntries => choose!(self, "entries a message", "entri per pesan"),
-            Field::DelayMin => choose!(self, "delay from", "jeda dari"),
-            Field::DelayMax => choose!(self, "delay to", "jeda sampai"),
+            Field::ElectionMin => choose!(self, "min election timeout", "timeout pemilihan min"),
+            Field::ElectionMax => choose!(self, "max election timeout", "timeout pemilihan maks"),
+            Field::Heartbeat => choose!(self, "heartbeat interval", "interval heartbeat"),
+            Field::MostEntries => choose!(self, "entries per message", "entri per pesan"),
+            Field::DelayMin => choose!(self, "min delay", "latensi min"),
+            Field::DelayMax => choose!(self, "max delay", "latensi maks"),
             Field::Loss => choose!(self, "lost", "hilang"),
-            Field::Duplicate => choose!(self, "doubled", "ganda"),
-            Field::Reorder => choose!(self, "overtaken", "disalip"),
-            Field::SyncMin => choose!(self, "disk sync from", "sinkronisasi disk dari"),
-            Field::SyncMax => choose!(self, "disk sync to", "sinkronisasi disk sampai"),
-            Field::RequestTimeout => choose!(self, "client waits", "klien menunggu"),
-            Field::Retry => choose!(self, "client tries again after", "klien mencoba lagi setelah"),
-            Field::Load => choose!(self, "client asks every", "klien meminta tiap"),
+            Field::Duplicate => choose!(self, "duplicated", "terduplikasi"),
+            Field::Reorder => choose!(self, "reordered", "tertukar"),
+            Field::SyncMin => choose!(self, "min disk sync", "sinkronisasi disk min"),
+            Field::SyncMax => choose!(self, "max disk sync", "sinkronisasi disk maks"),
+            Field::RequestTimeout => choose!(self, "client timeout", "timeout klien"),
+            Field::Retry => choose!(self, "client retry delay", "klien mencoba lagi setelah"),
+            Field::Load => choose!(self, "request interval", "interval permintaan"),
         }
     }
 
@@ -232,7 +233,8 @@ impl Language {
                 say!(self, "Must be {bounds}.", "Harus {bounds}.")
             }
             Fault::BelowItsLower => {
-                choose!(self, "Below its lower end.", "Di bawah batas bawahnya.").to_owned()
+                choose!(self, "Must be at least the minimum.", "Tidak boleh di bawah minimum.")
+                    .to_owned()
             }
             Fault::NotDealtOut(groups) => say!(
                 self,

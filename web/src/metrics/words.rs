@@ -31,8 +31,8 @@ impl Language {
             MetricWord::Metrics => choose!(self, "Metrics", "Metrik"),
             MetricWord::Opens => choose!(
                 self,
-                "Charts of this run, in the place of the stage",
-                "Grafik simulasi ini, menggantikan panggung",
+                "Show charts of this run instead of the stage",
+                "Tampilkan grafik simulasi ini sebagai ganti panggung",
             ),
             MetricWord::Measuring => choose!(self, "Measuring the run …", "Mengukur simulasi …"),
             MetricWord::All => choose!(self, "all", "semua"),
@@ -69,8 +69,8 @@ impl Language {
             "answered" => choose!(self, "answered", "dijawab"),
             "unknown" => choose!(self, "unknown", "tak diketahui"),
             // Why messages were lost.
-            "chance" => choose!(self, "by chance", "kebetulan"),
-            "cut" => choose!(self, "link cut", "tautan putus"),
+            "chance" => choose!(self, "at random", "acak"),
+            "cut" => choose!(self, "link cut", "jalur putus"),
             "choice" => choose!(self, "by hand", "oleh Anda"),
             "down" => choose!(self, "node down", "node mati"),
             "disconnected" => choose!(self, "disconnected", "koneksi tertutup"),

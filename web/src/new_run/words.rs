@@ -21,10 +21,10 @@ impl Language {
             choose!(self, "messages travel over", "pesan dikirim lewat"),
             choose!(
                 self,
-                "Streams keep what is sent between two nodes in order, as TCP does. Datagrams \
-                 fend for themselves: they overtake each other, and what is lost is lost.",
-                "Stream menjaga urutan pesan di antara dua node, seperti TCP. Datagram berjalan \
-                 sendiri-sendiri: bisa saling menyalip, dan yang hilang tetap hilang.",
+                "Streams deliver messages between two nodes in order, like TCP. Datagrams can be \
+                 reordered, and lost ones are not resent.",
+                "Stream menjaga urutan pesan di antara dua node, seperti TCP. Datagram bisa \
+                 tertukar urutannya, dan yang hilang tidak dikirim ulang.",
             ),
         ]
     }
@@ -43,8 +43,8 @@ impl Language {
     pub const fn begins_from(self) -> &'static str {
         choose!(
             self,
-            "This begins a new run, from the configuration of the one on the screen.",
-            "Ini memulai simulasi baru, dari konfigurasi yang sedang tampil.",
+            "Start a new run, based on the current run's configuration.",
+            "Mulai simulasi baru berdasarkan konfigurasi yang sedang tampil.",
         )
     }
 
@@ -60,8 +60,8 @@ impl Language {
         }
         say!(
             self,
-            "Keep this run's seed and the {kept} of its {all} interventions that make sense",
-            "Pertahankan seed dan {kept} dari {all} intervensi yang masih masuk akal",
+            "Keep this run's seed and the {kept} of its {all} interventions that still apply",
+            "Pertahankan seed dan {kept} dari {all} intervensi yang masih berlaku",
         )
     }
 
@@ -78,7 +78,7 @@ impl Language {
     /// The bugs' title.
     #[must_use]
     pub const fn bugs(self) -> &'static str {
-        choose!(self, "Rules to break", "Aturan yang dilanggar")
+        choose!(self, "Bugs to plant", "Bug yang ditanam")
     }
 
     /// All numbers as they are at first.
@@ -92,8 +92,8 @@ impl Language {
     pub fn unwise(self, count: usize) -> String {
         say!(
             self,
-            "⚠ {count}: the cluster will not do well. You may begin all the same.",
-            "⚠ {count}: klaster tidak akan sehat. Anda tetap boleh memulai.",
+            "⚠ {count}: the cluster may run poorly. You can still start it.",
+            "⚠ {count}: klaster bisa bermasalah. Anda tetap bisa memulai.",
         )
     }
 
@@ -112,7 +112,7 @@ impl Language {
     /// Something is wrong.
     #[must_use]
     pub const fn fix_first(self) -> &'static str {
-        choose!(self, "Fix what is marked first.", "Perbaiki dulu yang ditandai.")
+        choose!(self, "Fix the marked fields first.", "Perbaiki dulu isian yang ditandai.")
     }
 
     /// What a file gave servers to begin with.
@@ -120,7 +120,7 @@ impl Language {
     pub fn presets_come_along(self, servers: &str) -> String {
         say!(
             self,
-            "{servers} begin with the logs that this run's file gives them.",
+            "{servers} start with the logs from this run's file.",
             "{servers} mulai dengan log dari berkas simulasi ini.",
         )
     }
@@ -131,65 +131,73 @@ impl Language {
         match field {
             Field::Servers => choose!(
                 self,
-                "A majority of them must agree; the others may fail.",
+                "A majority must agree; the rest may fail.",
                 "Mayoritas harus sepakat; sisanya boleh gagal.",
             ),
             Field::Clients => {
-                choose!(self, "They ask the servers for things.", "Mereka meminta ke server.")
+                choose!(
+                    self,
+                    "Clients send requests to the servers.",
+                    "Klien mengirim permintaan ke server."
+                )
             }
             Field::ElectionMin => choose!(
                 self,
-                "A follower that hears nothing for so long begins an election.",
-                "Follower yang selama ini tak mendengar apa pun memulai pemilihan.",
+                "A follower starts an election after this long without a leader.",
+                "Jika leader tak terdengar selama waktu ini, follower memulai pemilihan.",
             ),
             Field::ElectionMax => choose!(
                 self,
-                "The wider the range, the rarer are split votes.",
+                "A wider range makes split votes rarer.",
                 "Makin lebar rentangnya, makin jarang suara terpecah.",
             ),
             Field::Heartbeat => choose!(
                 self,
-                "The leader tells the others so often that it lives.",
-                "Sesering inilah leader memberi tahu bahwa ia hidup.",
+                "How often the leader sends heartbeats.",
+                "Seberapa sering leader mengirim heartbeat.",
             ),
             Field::MostEntries => choose!(
                 self,
-                "More of them, and a follower far behind catches up faster.",
+                "Larger batches help a lagging follower catch up faster.",
                 "Makin banyak, makin cepat follower yang tertinggal menyusul.",
             ),
             Field::DelayMin | Field::DelayMax => self.delay_effect(field),
             Field::Loss => choose!(
                 self,
-                "So many messages never arrive; they are sent again later.",
-                "Sebanyak ini pesan tak pernah tiba; nanti dikirim lagi.",
+                "The share of messages that are lost.",
+                "Persentase pesan yang hilang.",
             ),
             Field::Duplicate => {
-                choose!(self, "So many messages arrive twice.", "Sebanyak ini pesan tiba dua kali.")
+                choose!(
+                    self,
+                    "The share of messages that arrive twice.",
+                    "Persentase pesan yang tiba dua kali."
+                )
             }
             Field::Reorder => choose!(
                 self,
-                "So many are held up, and others overtake them.",
-                "Sebanyak ini tertahan lalu disalip yang lain.",
+                "The share of messages delayed so that later ones arrive first.",
+                "Persentase pesan yang tertunda hingga urutannya tertukar.",
             ),
             Field::SyncMin | Field::SyncMax => choose!(
                 self,
-                "Nothing is answered before it is on disk, and that takes so long.",
-                "Tak ada jawaban sebelum tersimpan di disk; selama inilah itu.",
+                "Time for a disk write. Servers reply only after it finishes.",
+                "Lama penulisan ke disk. Server baru menjawab setelah selesai.",
             ),
             Field::RequestTimeout => choose!(
                 self,
-                "Then a client gives up; what became of its request is unknown.",
-                "Lalu klien menyerah; hasil permintaannya tidak diketahui.",
+                "A client gives up after this long; the outcome is then unknown.",
+                "Setelah waktu ini klien menyerah; hasilnya tidak diketahui.",
             ),
             Field::Retry => choose!(
                 self,
-                "A client that found no leader waits so long.",
-                "Klien yang tak menemukan leader menunggu selama ini.",
+                "How long a client waits to retry if it finds no leader.",
+                "Lama klien menunggu jika tidak menemukan leader.",
             ),
             Field::Load => choose!(
                 self,
-                "Mean pause of a client between operations; empty: only when told.",
-                "Jeda rata-rata klien antaroperasi; kosong: hanya bila diminta.",
+                "Mean time between a client's requests. Empty: manual only.",
+                "Selang rata-rata antarpermintaan klien. Kosong: hanya manual.",
             ),
         }
     }
@@ -198,13 +206,13 @@ impl Language {
         match field {
             Field::DelayMin => choose!(
                 self,
-                "The fastest message takes so long.",
-                "Pesan tercepat memerlukan waktu ini.",
+                "The shortest time a message takes.",
+                "Waktu tempuh pesan yang tercepat.",
             ),
             _ => choose!(
                 self,
-                "And the slowest; it must be far below the election timeout.",
-                "Dan yang terlambat; harus jauh di bawah timeout pemilihan.",
+                "The longest time; keep it far below the election timeout.",
+                "Waktu tempuh terlama; harus jauh di bawah timeout pemilihan.",
             ),
         }
     }
@@ -217,8 +225,8 @@ impl Language {
                 let time = self.duration(round_trip_us);
                 say!(
                     self,
-                    "Getting a vote takes {time}, too near the election timeout: elections take \
-                     several tries. Raft needs broadcast time ≪ election timeout (§5.6).",
+                    "Getting a vote takes {time}, too close to the election timeout: elections \
+                     take several tries. Raft needs broadcast time ≪ election timeout (§5.6).",
                     "Memperoleh suara butuh {time}, terlalu dekat dengan timeout pemilihan: \
                      pemilihan perlu diulang. Raft perlu waktu siaran ≪ timeout pemilihan (§5.6).",
                 )
@@ -228,7 +236,7 @@ impl Language {
                 say!(
                     self,
                     "Heartbeats can be {time} apart, longer than an election timeout: followers \
-                     depose a leader that lives.",
+                     will depose a healthy leader.",
                     "Jarak heartbeat bisa {time}, melebihi timeout pemilihan: follower menggeser \
                      leader yang masih hidup.",
                 )
@@ -237,34 +245,36 @@ impl Language {
                 let time = self.duration(enough_us);
                 say!(
                     self,
-                    "The election timeouts lie too close together: votes split. A range of {time} \
+                    "The election timeout range is too narrow: votes will split. A range of {time} \
                      is enough.",
-                    "Timeout pemilihan terlalu berdekatan: suara terpecah. Rentang {time} sudah \
-                     cukup.",
+                    "Rentang timeout pemilihan terlalu sempit: suara akan terpecah. Rentang {time} \
+                     sudah cukup.",
                 )
             }
             Warning::LossyLinks { a_minute } => say!(
                 self,
-                "Heartbeats are lost in a row some {a_minute} times a minute: leaders do not last.",
+                "Several heartbeats in a row are lost about {a_minute} times a minute: leaders \
+                 will not last.",
                 "Heartbeat hilang beruntun sekitar {a_minute} kali semenit: leader tak bertahan.",
             ),
             Warning::EvenServers { tolerated } => say!(
                 self,
-                "An even number: only {tolerated} may fail, as with one server less.",
-                "Jumlah genap: hanya {tolerated} boleh gagal, sama dengan kurang satu server.",
+                "An even number tolerates only {tolerated} down, the same as one server fewer.",
+                "Jumlah genap: hanya {tolerated} boleh gagal, sama seperti jika server dikurangi \
+                 satu.",
             ),
             Warning::ShortRequests { answer_us } => {
                 let time = self.duration(answer_us);
                 say!(
                     self,
-                    "An answer can take {time}: clients give up before it comes.",
-                    "Jawaban bisa memakan {time}: klien menyerah sebelum tiba.",
+                    "A reply can take {time}: clients will time out before it arrives.",
+                    "Jawaban bisa butuh {time}: klien keburu timeout.",
                 )
             }
             Warning::DoubledRequests => choose!(
                 self,
-                "A request that arrives twice is carried out twice: clients have no sessions.",
-                "Permintaan yang tiba dua kali dijalankan dua kali: tak ada sesi klien.",
+                "Without client sessions, a duplicated request is applied twice.",
+                "Tanpa sesi klien, permintaan yang terduplikasi dijalankan dua kali.",
             )
             .to_owned(),
             _ => self.settings_warning(warning).to_owned(),
@@ -276,17 +286,17 @@ impl Language {
         match warning {
             Warning::RepeatedRequests => choose!(
                 self,
-                "Clients ask again and have no sessions: a command may be carried out twice. \
-                 Session exactness has its assumption void.",
-                "Klien mengulang tanpa sesi: sebuah perintah bisa dijalankan dua kali. Asumsi \
-                 ketepatan sesi gugur.",
+                "Clients retry without sessions, so a command may be applied twice. The session \
+                 check is not applicable.",
+                "Klien mencoba lagi tanpa sesi, jadi perintah bisa dijalankan dua kali. Uji sesi \
+                 tidak berlaku.",
             ),
             Warning::UnguardedLease => choose!(
                 self,
-                "Reads trust a lease, but servers may elect another leader meanwhile. Read \
-                 freshness has its assumption void.",
-                "Pembacaan mempercayai lease, padahal server bisa memilih leader lain. Asumsi \
-                 kesegaran bacaan gugur.",
+                "Reads rely on a lease, but servers may elect another leader before it expires. \
+                 The read freshness check is not applicable.",
+                "Pembacaan mengandalkan lease, padahal server bisa memilih leader lain sebelum \
+                 lease habis. Uji kesegaran bacaan tidak berlaku.",
             ),
             _ => "",
         }

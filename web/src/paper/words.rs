@@ -32,7 +32,7 @@ impl Language {
             PaperWord::Print => choose!(self, "Print", "Cetak"),
             PaperWord::PlayIt => choose!(
                 self,
-                "Scan the code to play this story, and to break it.",
+                "Scan the code to play this story and try your own faults.",
                 "Pindai kodenya untuk memutar cerita ini dan mengutak-atiknya.",
             ),
             PaperWord::NoCodeForLocal => choose!(
@@ -44,19 +44,20 @@ impl Language {
             ),
             PaperWord::Cover => choose!(
                 self,
-                "Cover what follows until you have answered.",
-                "Tutup bagian berikutnya sampai Anda menjawab.",
+                "Cover the text below until you have answered.",
+                "Tutupi teks di bawah sampai Anda menjawab.",
             ),
             PaperWord::Answers => choose!(self, "Answers", "Jawaban"),
             PaperWord::Counting => choose!(
                 self,
                 "Playing futures for the handout's answers…",
-                "Memainkan masa depan untuk jawaban lembar kerja…",
+                "Menjalankan masa depan untuk jawaban lembar kerja…",
             ),
             PaperWord::FuturesAnswer => choose!(
                 self,
-                "This answer takes many futures. For it, print with the page's own printer button.",
-                "Jawaban ini perlu banyak masa depan. Cetaklah dengan tombol printer di halaman.",
+                "This answer needs many simulated runs. Use the page's print button to include it.",
+                "Jawaban ini perlu banyak simulasi. Gunakan tombol cetak di halaman agar ikut \
+                 tercetak.",
             ),
         }
     }
@@ -65,10 +66,10 @@ impl Language {
     pub(super) fn too_long_for_code(self, length: usize) -> String {
         say!(
             self,
-            "This link has {length} characters, and a code that phones can read holds {LONGEST}. \
-             Hand out the link itself, or the run as a file.",
-            "Tautan ini {length} karakter, sedangkan kode yang terbaca ponsel memuat {LONGEST}. \
-             Bagikan tautannya saja, atau simulasinya sebagai berkas.",
+            "This link has {length} characters, but a scannable QR code holds only {LONGEST}. \
+             Share the link itself, or the run as a file.",
+            "Tautan ini {length} karakter, sedangkan kode QR yang bisa dipindai hanya memuat \
+             {LONGEST}. Bagikan tautannya saja, atau simulasinya sebagai berkas.",
         )
     }
 }

@@ -34,13 +34,13 @@ impl Language {
     pub const fn quiz(self, word: QuizWord) -> &'static str {
         match word {
             QuizWord::Title => choose!(self, "Find the planted bug", "Temukan bug yang ditanam"),
-            QuizWord::Which => choose!(self, "What do they do?", "Apa yang mereka lakukan?"),
+            QuizWord::Which => choose!(self, "Which bug is it?", "Bug yang mana?"),
             QuizWord::Choose => choose!(self, "choose…", "pilih…"),
-            QuizWord::Answer => choose!(self, "That is it", "Itu dia"),
+            QuizWord::Answer => choose!(self, "Submit", "Jawab"),
             QuizWord::Hint => choose!(self, "Hint", "Petunjuk"),
             QuizWord::GiveUp => choose!(self, "Give up", "Menyerah"),
             QuizWord::Again => choose!(self, "Another bug", "Bug lain"),
-            QuizWord::Name => choose!(self, "Name the rule", "Sebut aturannya"),
+            QuizWord::Name => choose!(self, "Name the bug", "Tebak bug-nya"),
             QuizWord::Broken => {
                 choose!(self, "A check fails: something is broken.", "Ada uji yang dilanggar.",)
             }
@@ -68,7 +68,7 @@ impl Language {
                 let mut text =
                     say!(self, "{check} fails at {time} s.", "{check} dilanggar di {time} s.");
                 if quiz.wrong.is_some() {
-                    text += choose!(self, " No, it is another.", " Bukan, ada yang lain.");
+                    text += choose!(self, " No, it is a different bug.", " Bukan bug itu.");
                 }
                 if tries > 0 {
                     text += &say!(self, " Tries: {tries}.", " Percobaan: {tries}.");
@@ -84,6 +84,6 @@ impl Language {
         let areas = words(bug.lab()).areas(self);
         let area =
             areas.into_iter().find(|(_, bugs)| bugs.contains(&bug)).map_or("", |(area, _)| area);
-        say!(self, "It is about: {area}.", "Ini tentang: {area}.")
+        say!(self, "Look at: {area}.", "Perhatikan: {area}.")
     }
 }

@@ -24,30 +24,30 @@ impl Language {
             }
             Reason::SelectMessage => choose!(
                 self,
-                "Select a message on its way first.",
-                "Pilih pesan yang sedang berjalan dahulu.",
+                "Select a message in flight first.",
+                "Pilih dulu pesan yang sedang dikirim.",
             ),
             Reason::MessageGone => choose!(
                 self,
-                "This message is no longer on its way.",
-                "Pesan ini sudah tidak dalam perjalanan.",
+                "This message is no longer in flight.",
+                "Pesan ini sudah tiba atau hilang.",
             ),
             Reason::IsDown => {
-                choose!(self, "It is down: restart it.", "Sedang mati: hidupkan dulu.")
+                choose!(self, "This node is down: restart it.", "Node ini mati: hidupkan dulu.")
             }
-            Reason::IsUp => choose!(self, "It is up already.", "Sudah hidup."),
+            Reason::IsUp => choose!(self, "This node is already up.", "Node ini sudah hidup."),
             Reason::IsPaused => {
-                choose!(self, "It is paused: resume it.", "Sedang beku: cairkan dulu.")
+                choose!(self, "This node is paused: resume it.", "Node ini dijeda: lanjutkan dulu.")
             }
             Reason::NoTimer => choose!(
                 self,
-                "No timer runs on this server.",
+                "No timer is running on this server.",
                 "Tidak ada timer yang berjalan di server ini.",
             ),
             Reason::NobodyElse => {
                 choose!(self, "There is no other node.", "Tidak ada node lain.")
             }
-            Reason::NothingCut => choose!(self, "No link is cut.", "Tidak ada tautan yang putus."),
+            Reason::NothingCut => choose!(self, "No link is cut.", "Tidak ada jalur yang putus."),
             Reason::NoClients => {
                 choose!(self, "This cluster has no client.", "Klaster ini tidak punya klien.")
             }
@@ -63,15 +63,15 @@ impl Language {
                 choose!(self, "This is the beginning.", "Ini awal simulasi.")
             }
             Reason::NobodyLeads => {
-                choose!(self, "No server leads now.", "Kini tak ada leader.")
+                choose!(self, "There is no leader now.", "Saat ini tidak ada leader.")
             }
             Reason::NoAmount => choose!(
                 self,
-                "What is added is a whole number from 0 to 4 294 967 295.",
-                "Yang ditambahkan harus bilangan bulat dari 0 sampai 4 294 967 295.",
+                "The amount must be a whole number from 0 to 4 294 967 295.",
+                "Jumlahnya harus bilangan bulat dari 0 sampai 4 294 967 295.",
             ),
             Reason::NoNote => {
-                choose!(self, "No note lies this way.", "Tidak ada catatan ke arah ini.")
+                choose!(self, "No more notes in this direction.", "Tidak ada catatan ke arah ini.")
             }
             Reason::NothingAhead => choose!(
                 self,
@@ -91,7 +91,7 @@ impl Language {
     #[must_use]
     pub const fn linearizability_verdict(self, verdict: Option<&Verdict>) -> &'static str {
         match verdict {
-            None => choose!(self, "judging…", "menilai…"),
+            None => choose!(self, "checking…", "menguji…"),
             Some(Verdict::Linearizable) => choose!(self, "holds", "terpenuhi"),
             Some(Verdict::NotLinearizable(_)) => choose!(self, "fails", "dilanggar"),
             Some(Verdict::Undecided) => choose!(self, "undecided", "belum terjawab"),
@@ -103,7 +103,7 @@ impl Language {
     pub const fn linearizability_meaning(self) -> &'static str {
         choose!(
             self,
-            "Each operation seems to happen at one instant between its call and its answer.",
+            "Each operation appears to take effect at one instant between its call and reply.",
             "Tiap operasi seolah terjadi pada satu saat antara panggilan dan jawabannya.",
         )
     }
@@ -121,16 +121,16 @@ impl Language {
             ),
             Verdict::Undecided => say!(
                 self,
-                "Undecided: the budget was spent on {count} operations.",
-                "Belum terjawab: anggaran habis untuk {count} operasi.",
+                "Undecided: the search hit its limit on {count} operations.",
+                "Belum terjawab: pencarian mencapai batasnya pada {count} operasi.",
             ),
             Verdict::NotLinearizable(found) => {
                 let key = found.key.as_deref().unwrap_or("?");
                 let (from, to) = (self.seconds(found.from), self.seconds(found.to));
                 say!(
                     self,
-                    "Not linearizable: no order explains what was seen of {key} from {from} s to \
-                     {to} s. These operations cannot be ordered:",
+                    "Not linearizable: no order explains what clients saw of {key} from {from} s \
+                     to {to} s. These operations cannot be ordered:",
                     "Tidak linearizable: tak ada urutan yang menjelaskan {key} dari {from} s \
                      sampai {to} s. Operasi ini tidak dapat diurutkan:",
                 )
@@ -163,8 +163,9 @@ impl Language {
                 let servers = self.list(servers);
                 return say!(
                     self,
-                    "Not committed: {servers} stored it, and {majority} of {voters} are needed.",
-                    "Belum ter-commit: {servers} menyimpannya, dan perlu {majority} dari {voters}.",
+                    "Not committed: {servers} stored it, but {majority} of {voters} are needed.",
+                    "Belum di-commit: {servers} menyimpannya, padahal perlu {majority} dari \
+                     {voters}.",
                 );
             }
             State::Lost(Holders { servers, majority, voters }) => {
@@ -189,13 +190,13 @@ impl Language {
             State::Committed => choose!(
                 self,
                 "Committed: a majority has stored it.",
-                "Ter-commit: mayoritas sudah menyimpannya.",
+                "Sudah di-commit: mayoritas menyimpannya.",
             ),
             State::NotTaken if outcome == OutcomeView::Ok => {
-                choose!(self, "Answered without an entry.", "Dijawab tanpa entri di log.")
+                choose!(self, "Answered without a log entry.", "Dijawab tanpa entri di log.")
             }
             State::NotTaken => {
-                choose!(self, "No leader has taken it.", "Belum ada leader yang menerimanya.")
+                choose!(self, "No leader has accepted it.", "Belum ada leader yang menerimanya.")
             }
         };
         text.to_owned()
@@ -208,7 +209,7 @@ impl Language {
             Turn::Parted(choice) => self.choice(names, choice),
             Turn::Taken { leader, index, term } => say!(
                 self,
-                "{leader} takes it into its log: entry {index}, term {term}.",
+                "{leader} appends it to its log: entry {index}, term {term}.",
                 "{leader} memasukkannya ke log: entri {index}, term {term}.",
             ),
             Turn::Committed { leader } => {
@@ -217,26 +218,27 @@ impl Language {
             Turn::Saw { client: Some(client), write } => {
                 say!(
                     self,
-                    "It sees what {client} wrote: {write}.",
-                    "Yang dibaca ditulis {client}: {write}."
+                    "The read returns {client}'s write: {write}.",
+                    "Nilai yang dibaca ditulis oleh {client}: {write}."
                 )
             }
             Turn::Saw { client: None, write } => say!(
                 self,
-                "It sees what stood in the log from the beginning: {write}.",
-                "Yang dibaca sudah ada di log sejak awal: {write}.",
+                "The read returns a value from the initial log: {write}.",
+                "Nilai yang dibaca sudah ada di log sejak awal: {write}.",
             ),
             Turn::SawNothing => {
-                choose!(self, "Nobody had written there.", "Belum ada yang menulisnya.").to_owned()
+                choose!(self, "The key had not been written yet.", "Key ini belum pernah ditulis.")
+                    .to_owned()
             }
             Turn::Overtaken { leader, term } => say!(
                 self,
-                "{leader} leads in term {term}, and does not have it.",
+                "{leader} becomes leader in term {term} without this entry.",
                 "{leader} menjadi leader term {term}, tanpa entri ini.",
             ),
             Turn::Removed { server, leader: Some(leader) } => say!(
                 self,
-                "{server} removes it, to agree with {leader}.",
+                "{server} removes it to match {leader}'s log.",
                 "{server} menghapusnya, mengikuti log {leader}.",
             ),
             Turn::Removed { server, leader: None } => {
@@ -244,8 +246,8 @@ impl Language {
             }
             Turn::Forgotten { server } => say!(
                 self,
-                "{server} had not put it on its disk before it crashed.",
-                "{server} mati sebelum entri ini ada di disk.",
+                "{server} crashed before writing it to disk.",
+                "{server} crash sebelum menulisnya ke disk.",
             ),
         }
     }

@@ -73,25 +73,25 @@ impl Language {
     pub const fn saved(self, word: SavedWord) -> &'static str {
         match word {
             SavedWord::Button => choose!(self, "Save…", "Simpan…"),
-            SavedWord::InBrowser => choose!(self, "Keep in this browser", "Simpan di peramban ini"),
+            SavedWord::InBrowser => choose!(self, "Save in this browser", "Simpan di peramban ini"),
             SavedWord::InBrowserHint => choose!(
                 self,
-                "On this machine only: nobody else sees it. Some browsers delete what a site kept \
-                 after a week without a visit: a file is the safe copy.",
-                "Hanya di mesin ini: tidak terlihat oleh orang lain. Sebagian peramban menghapus \
-                 simpanan situs yang seminggu tidak dikunjungi: berkas adalah salinan yang aman.",
+                "Saved on this device only. Some browsers delete a site's data after a week \
+                 without a visit, so save a file to be safe.",
+                "Hanya tersimpan di perangkat ini. Sebagian peramban menghapus data situs yang \
+                 seminggu tidak dikunjungi, jadi simpan juga sebagai berkas.",
             ),
             SavedWord::Name => choose!(self, "Name", "Nama"),
             SavedWord::Save => choose!(self, "Save", "Simpan"),
             SavedWord::Overwrite => choose!(self, "Overwrite", "Timpa"),
             SavedWord::NothingKept => {
-                choose!(self, "No run is kept yet.", "Belum ada simulasi yang disimpan.")
+                choose!(self, "No saved runs yet.", "Belum ada simulasi yang disimpan.")
             }
-            SavedWord::LastRuns => choose!(self, "Last runs", "Simulasi terakhir"),
+            SavedWord::LastRuns => choose!(self, "Recent runs", "Simulasi terakhir"),
             SavedWord::LastRunsHint => choose!(
                 self,
-                "Kept by themselves, until newer ones take their place.",
-                "Tersimpan sendiri, sampai digantikan yang lebih baru.",
+                "Autosaved until newer runs replace them.",
+                "Tersimpan otomatis sampai digantikan yang lebih baru.",
             ),
             SavedWord::Rename => choose!(self, "Rename", "Ganti nama"),
             SavedWord::Delete => choose!(self, "Delete", "Hapus"),
@@ -99,8 +99,8 @@ impl Language {
             SavedWord::Files => choose!(self, "Scenario files", "Berkas skenario"),
             SavedWord::DropHint => choose!(
                 self,
-                "A file can also be dropped anywhere on the page.",
-                "Berkas juga dapat dijatuhkan di mana saja pada halaman.",
+                "You can also drop a file anywhere on the page.",
+                "Anda juga bisa menyeret berkas ke halaman ini.",
             ),
             SavedWord::Exports => {
                 choose!(self, "Export this run up to here", "Ekspor simulasi sampai di sini")
@@ -119,21 +119,22 @@ impl Language {
             ),
             SavedWord::CopyYourself => choose!(
                 self,
-                "The browser would not copy it: select the link and copy it yourself.",
+                "The browser blocked copying. Select the link and copy it yourself.",
                 "Peramban menolak menyalin: pilih tautan ini lalu salin sendiri.",
             ),
             SavedWord::TooLong => choose!(
                 self,
-                "Some programs cut links of this length. Send the file instead.",
-                "Sebagian program memotong tautan sepanjang ini. Kirim berkasnya saja.",
+                "Some apps truncate links this long. Send the file instead.",
+                "Sebagian aplikasi memotong tautan sepanjang ini. Kirim berkasnya saja.",
             ),
             SavedWord::Embed => {
-                choose!(self, "For slides and course pages", "Untuk salindia dan laman kuliah")
+                choose!(self, "For slides and course pages", "Untuk slide dan laman kuliah")
             }
             SavedWord::EmbedHint => choose!(
                 self,
-                "After ?embed may follow &play and &controls=play,step,speed,branch,act.",
-                "Setelah ?embed boleh ada &play dan &controls=play,step,speed,branch,act.",
+                "After ?embed you can add &play and &controls=play,step,speed,branch,act.",
+                "Setelah ?embed, Anda bisa menambah &play dan \
+                 &controls=play,step,speed,branch,act.",
             ),
             SavedWord::OpenAlone => choose!(self, "Open in Lockstep", "Buka di Lockstep"),
         }
@@ -146,7 +147,7 @@ impl Language {
             Said::Kept => choose!(self, "Saved in this browser.", "Tersimpan di peramban ini."),
             Said::Refused => choose!(
                 self,
-                "The browser keeps no more for this page. Delete a run, or save a file.",
+                "Browser storage is full or blocked. Delete a run, or save a file.",
                 "Peramban tidak dapat menyimpan lagi. Hapus simulasi lain, atau simpan berkas.",
             ),
             Said::NameTaken => {
@@ -154,7 +155,7 @@ impl Language {
             }
             Said::Copied => choose!(self, "Copied.", "Disalin."),
             Said::NotCopied => {
-                choose!(self, "The browser would not copy it.", "Peramban menolak menyalin.",)
+                choose!(self, "The browser blocked copying.", "Peramban menolak menyalin.",)
             }
         }
     }
@@ -165,7 +166,7 @@ impl Language {
         let [characters, most] = [characters, LONGEST_LINK].map(|count| grouped(count as u64));
         say!(
             self,
-            "{characters} characters; up to {most} travel everywhere.",
+            "{characters} characters; up to {most} is safe to send anywhere.",
             "{characters} karakter; sampai {most} aman dikirim ke mana saja.",
         )
     }
@@ -176,8 +177,8 @@ impl Language {
         let Inside { choices, branches, notes } = inside;
         say!(
             self,
-            "Inside: interventions {choices}, branches {branches}, notes {notes}.",
-            "Isinya: intervensi {choices}, cabang {branches}, catatan {notes}.",
+            "Interventions: {choices}, branches: {branches}, notes: {notes}.",
+            "Intervensi: {choices}, cabang: {branches}, catatan: {notes}.",
         )
     }
 

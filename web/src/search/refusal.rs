@@ -18,7 +18,11 @@ impl Language {
                 "“{event}” tidak pernah terjadi di lab ini",
             ),
             Wrong::NotComparable(query) => {
-                say!(self, "the answer to “{query}” is no number", "jawaban “{query}” bukan angka")
+                say!(
+                    self,
+                    "the answer to “{query}” is not a number",
+                    "jawaban “{query}” bukan angka"
+                )
             }
             Wrong::AfterCondition(rest) => {
                 say!(

@@ -33,7 +33,7 @@ impl Language {
         match relation {
             Relation::Is => self.statement(lab, query, answer),
             Relation::IsNot if answer == NOBODY => {
-                self.statement(lab, query, choose!(self, "somebody", "seseorang"))
+                self.statement(lab, query, choose!(self, "some node", "suatu node"))
             }
             Relation::IsNot => {
                 let statement = self.statement(lab, query, answer);

@@ -205,7 +205,7 @@ fn why_a_server_campaigned_is_told_to_the_end() {
     };
     let crashed = told(Story::LeaderCrash, 1_200_000);
     assert!(crashed.contains(" has heard nothing from the leader, n2, since 1."), "{crashed}");
-    assert!(crashed.ends_with(" s, because n2 was crashed."), "{crashed}");
+    assert!(crashed.ends_with(" s, because n2 crashed."), "{crashed}");
     let cut = told(Story::MinorityLeader, 800_000);
     assert!(cut.contains("since 0.") && cut.contains(" s, because the link n4 → n"), "{cut}");
 }

@@ -107,19 +107,23 @@ impl Language {
             SearchWord::Next => choose!(self, "Next", "Berikutnya"),
             SearchWord::Breakpoints => choose!(self, "Breakpoints", "Titik henti"),
             SearchWord::BreakpointsIntro => {
-                choose!(self, "Playing stops there.", "Pemutaran berhenti di sana.")
+                choose!(
+                    self,
+                    "Playback stops at each breakpoint.",
+                    "Pemutaran berhenti di tiap titik henti."
+                )
             }
             SearchWord::AddBreakpoint => choose!(self, "Stop at…", "Berhenti di…"),
             SearchWord::OtherCondition => choose!(self, "Other condition…", "Kondisi lain…"),
             SearchWord::Condition => choose!(self, "Condition", "Kondisi"),
             SearchWord::What => choose!(self, "What", "Apa"),
-            SearchWord::IsSo => choose!(self, "What is so", "Yang sedang berlaku"),
-            SearchWord::Happens => choose!(self, "What happens", "Yang terjadi"),
-            SearchWord::About => choose!(self, "Of", "Tentang"),
+            SearchWord::IsSo => choose!(self, "States", "Keadaan"),
+            SearchWord::Happens => choose!(self, "Events", "Peristiwa"),
+            SearchWord::About => choose!(self, "About", "Tentang"),
             SearchWord::Relation => choose!(self, "Relation", "Hubungan"),
             SearchWord::Answer => choose!(self, "Answer", "Jawaban"),
-            SearchWord::ForLong => choose!(self, "for so many ms", "selama (ms)"),
-            SearchWord::Times => choose!(self, "so many times", "sebanyak (kali)"),
+            SearchWord::ForLong => choose!(self, "lasting (ms)", "selama (ms)"),
+            SearchWord::Times => choose!(self, "occurrence no.", "kejadian ke-"),
             SearchWord::StopThere => choose!(self, "Stop there", "Berhenti di sana"),
             SearchWord::Remove => choose!(self, "Remove", "Hapus"),
             SearchWord::StopWhenFails => {
@@ -136,14 +140,18 @@ impl Language {
             SearchWord::Earlier => choose!(self, "Earlier", "Lebih awal"),
             SearchWord::Later => choose!(self, "Later", "Lebih akhir"),
             SearchWord::NoneListed => {
-                choose!(self, "No such event up to here.", "Tidak ada sampai sini.")
+                choose!(self, "No matching events so far.", "Belum ada peristiwa yang cocok.")
             }
             SearchWord::Why => choose!(self, "Why?", "Mengapa?"),
             SearchWord::WhyRole => choose!(self, "Why this role?", "Mengapa peran ini?"),
             SearchWord::Longer => {
-                choose!(self, "It began even earlier.", "Awalnya lebih jauh lagi.")
+                choose!(
+                    self,
+                    "The chain of causes goes back further.",
+                    "Rantai sebabnya masih lebih panjang."
+                )
             }
-            SearchWord::Majority => choose!(self, "Who was counted", "Yang dihitung"),
+            SearchWord::Majority => choose!(self, "Servers counted", "Server yang dihitung"),
             SearchWord::Also => choose!(self, "and", "dan"),
             SearchWord::Cone => choose!(self, "Cause and effect", "Sebab dan akibat"),
             SearchWord::Clocks => choose!(self, "Clocks", "Jam logis"),
@@ -152,10 +160,10 @@ impl Language {
             SearchWord::Code => choose!(self, "code", "kode"),
             SearchWord::RulesIntro => choose!(
                 self,
-                "Raft's rules (figure 2). What just fired is lit; press a rule to go to its next \
-                 firing.",
-                "Aturan Raft (gambar 2). Yang baru berlaku menyala; tekan aturan untuk ke saat \
-                 berikutnya.",
+                "Raft's rules (figure 2 of the paper). Rules that just fired are highlighted. \
+                 Click one to go to its next firing.",
+                "Aturan Raft (gambar 2 di makalahnya). Aturan yang baru terpicu disorot. Klik \
+                 aturan untuk melompat ke pemicuan berikutnya.",
             ),
         }
     }
@@ -165,7 +173,7 @@ impl Language {
     pub fn wrong_expression(self, why: &str) -> String {
         say!(
             self,
-            "Not a regular expression ({why}): nothing is left out.",
+            "Invalid regular expression ({why}): showing everything.",
             "Regex salah ({why}): semua tetap ditampilkan.",
         )
     }
@@ -243,7 +251,7 @@ impl Language {
                 let (to, what) = (names.name(id.to), self.kind_of(message));
                 say!(self, "{node} sends to {to}: {what}.", "{node} mengirim ke {to}: {what}.")
             }
-            _ => say!(self, "{node} begins to write to disk.", "{node} mulai menulis ke disk."),
+            _ => say!(self, "{node} starts writing to disk.", "{node} mulai menulis ke disk."),
         }
     }
 
@@ -255,7 +263,7 @@ impl Language {
         match silence.awaited {
             Awaited::Leader(_) if silence.obstacles.iter().any(is_ignored) => say!(
                 self,
-                "{node}'s timer has not been set anew since {since} s,",
+                "{node}'s timer has not been reset since {since} s,",
                 "Timer {node} tidak disetel ulang sejak {since} s,",
             ),
             Awaited::Leader(leader) => {
@@ -270,7 +278,7 @@ impl Language {
                 let candidate = names.name(candidate);
                 say!(
                     self,
-                    "{node} voted for {candidate} at {since} s and has heard of no leader since,",
+                    "{node} voted for {candidate} at {since} s and has heard from no leader since,",
                     "{node} memilih {candidate} pada {since} s, dan belum mendengar leader,",
                 )
             }
@@ -281,15 +289,15 @@ impl Language {
             ),
             Awaited::Nobody => say!(
                 self,
-                "{node} has heard of no leader since {since} s: there was none.",
+                "{node} has heard from no leader since {since} s: there was none.",
                 "{node} tidak mendengar leader sejak {since} s: memang belum ada.",
             ),
             Awaited::Sign(silent) => {
                 let silent = names.name(silent);
                 say!(
                     self,
-                    "{node} has seen no sign of life of {silent} since {since} s,",
-                    "{node} tidak melihat tanda kehidupan {silent} sejak {since} s,",
+                    "{node} has heard nothing from {silent} since {since} s,",
+                    "{node} tidak mendengar apa pun dari {silent} sejak {since} s,",
                 )
             }
             Awaited::Answer(server) => {
@@ -310,56 +318,56 @@ impl Language {
         let count = obstacle.messages;
         match obstacle.kind {
             Hindrance::Crashed => {
-                say!(self, "because {from} was crashed.", "karena {from} dimatikan.")
+                say!(self, "because {from} crashed.", "karena {from} crash.")
             }
             Hindrance::Paused => {
-                say!(self, "because {from} was paused.", "karena {from} dibekukan.")
+                say!(self, "because {from} was paused.", "karena {from} dijeda.")
             }
             Hindrance::Cut => say!(
                 self,
                 "because the link {from} → {to} is cut.",
-                "karena tautan {from} → {to} diputus.",
+                "karena jalur {from} → {to} diputus.",
             ),
             Hindrance::Disconnected => say!(
                 self,
-                "because the connection of {from} and {to} broke.",
-                "karena sambungan {from} dan {to} putus.",
+                "because the connection between {from} and {to} broke.",
+                "karena koneksi antara {from} dan {to} putus.",
             ),
             Hindrance::Lost => say!(
                 self,
-                "because the network lost what {from} sent to {to} (messages: {count}).",
-                "karena jaringan menghilangkan kiriman {from} ke {to} (pesan: {count}).",
+                "because the network lost {count} of {from}'s messages to {to}.",
+                "karena {count} pesan {from} ke {to} hilang di jaringan.",
             ),
             Hindrance::LostByHand => say!(
                 self,
-                "because somebody lost what {from} sent to {to} (messages: {count}).",
-                "karena kiriman {from} ke {to} sengaja dihilangkan (pesan: {count}).",
+                "because an intervention dropped {count} of {from}'s messages to {to}.",
+                "karena {count} pesan {from} ke {to} sengaja dihilangkan.",
             ),
             Hindrance::Late => say!(
                 self,
-                "because what {from} sent to {to} was still on its way (messages: {count}).",
-                "karena kiriman {from} ke {to} masih dalam perjalanan (pesan: {count}).",
+                "because {from}'s messages to {to} were still in flight ({count} in all).",
+                "karena {count} pesan {from} ke {to} belum tiba.",
             ),
             Hindrance::Held => say!(
                 self,
-                "because what {from} sent to {to} was held back (messages: {count}).",
-                "karena kiriman {from} ke {to} ditahan (pesan: {count}).",
+                "because an intervention held back {count} of {from}'s messages to {to}.",
+                "karena {count} pesan {from} ke {to} ditahan.",
             ),
             Hindrance::Unread => say!(
                 self,
-                "because {to} was paused itself, and has not read what {from} sent.",
-                "karena {to} sendiri dibekukan, dan belum membaca kiriman {from}.",
+                "because {to} itself was paused and has not read {from}'s messages.",
+                "karena {to} sendiri dijeda dan belum membaca pesan {from}.",
             ),
             Hindrance::Ignored => say!(
                 self,
-                "though {from} sent heartbeats: they did not count (messages: {count}).",
-                "padahal {from} mengirim heartbeat: tidak dihitung (pesan: {count}).",
+                "because it ignored {count} of {from}'s heartbeats.",
+                "karena {count} heartbeat dari {from} diabaikan.",
             ),
             Hindrance::SteppedDown => {
                 say!(
                     self,
-                    "because {from} does not lead any more.",
-                    "karena {from} tidak lagi memimpin."
+                    "because {from} is no longer the leader.",
+                    "karena {from} bukan leader lagi."
                 )
             }
             Hindrance::NotElected => {
@@ -402,8 +410,8 @@ impl Language {
             }
             Finding::Nothing { backwards: false } => choose!(
                 self,
-                "None after this, as far as was looked.",
-                "Tidak ada setelah ini, sejauh dicari.",
+                "None found in the range searched.",
+                "Tidak ditemukan dalam rentang yang dicari.",
             )
             .to_owned(),
             Finding::Found(event) => {
@@ -430,10 +438,10 @@ impl Language {
         let Counts { past, future, concurrent } = counts;
         say!(
             self,
-            "Of what is shown here: {past} events can have led to it, {future} can follow from \
-             it, {concurrent} are concurrent.",
-            "Dari yang tampak di sini: {past} peristiwa dapat menyebabkannya, {future} dapat \
-             diakibatkannya, {concurrent} terjadi bersamaan.",
+            "Of the events shown, {past} happened before this one, {future} causally follow it, \
+             and {concurrent} are concurrent.",
+            "Dari peristiwa yang tampak, {past} mungkin menjadi sebabnya, {future} mungkin menjadi \
+             akibatnya, dan {concurrent} konkuren.",
         )
     }
 }

@@ -71,7 +71,7 @@ impl Language {
     /// What the numbers in a long log mean.
     #[must_use]
     pub const fn entry_terms(self) -> &'static str {
-        choose!(self, "Numbers in a log: the terms of its entries", "Angka di log: term tiap entri")
+        choose!(self, "Each number in a log is that entry's term", "Angka di log: term tiap entri")
     }
 
     /// A link behaves otherwise than the network at large.
@@ -80,8 +80,8 @@ impl Language {
         let arrow = if both_ways { "↔" } else { "→" };
         say!(
             self,
-            "{from} {arrow} {to} is slower or worse than the rest",
-            "{from} {arrow} {to} lebih lambat atau lebih buruk dari yang lain",
+            "{from} {arrow} {to} is slower or less reliable than other links",
+            "{from} {arrow} {to} lebih lambat atau kurang andal dibanding jalur lain",
         )
     }
 
@@ -91,14 +91,14 @@ impl Language {
         if opens {
             say!(
                 self,
-                "The connection of {one} and {other} is being opened anew",
-                "Sambungan {one} dan {other} sedang dibuka lagi",
+                "{one} and {other} are reconnecting",
+                "{one} dan {other} sedang menyambung ulang",
             )
         } else {
             say!(
                 self,
-                "The connection of {one} and {other} is broken",
-                "Sambungan {one} dan {other} putus",
+                "The connection between {one} and {other} is broken",
+                "Koneksi antara {one} dan {other} putus",
             )
         }
     }

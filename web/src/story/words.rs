@@ -95,25 +95,25 @@ impl Language {
             TellWord::Back => choose!(self, "Back", "Kembali"),
             TellWord::Steps => choose!(self, "Steps", "Langkah"),
             TellWord::OrAsk => choose!(self, "Or begin with a question", "Atau pilih pertanyaan"),
-            TellWord::All => choose!(self, "Questions", "Pertanyaan"),
+            TellWord::All => choose!(self, "Stories", "Cerita"),
             TellWord::Guess => choose!(self, "Your guess:", "Tebakan Anda:"),
             TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),
             TellWord::TapClient => choose!(self, "Tap a client, or", "Ketuk sebuah klien, atau"),
             TellWord::TapTimeline => {
                 choose!(self, "Tap the timeline.", "Ketuk lini masa.")
             }
-            TellWord::ShowOther => choose!(self, "Show me the other end", "Tunjukkan akhir lain"),
+            TellWord::ShowOther => choose!(self, "Show the other outcome", "Tampilkan hasil lain"),
             TellWord::MarkAll => {
                 choose!(self, "Mark all that are possible.", "Tandai semua yang mungkin.")
             }
             TellWord::Check => choose!(self, "Check my guess", "Periksa tebakan"),
             TellWord::ShowMe => choose!(self, "Just show me", "Tunjukkan saja"),
             TellWord::Now => choose!(self, "now", "sekarang"),
-            TellWord::NextStory => choose!(self, "Next question", "Pertanyaan berikutnya"),
+            TellWord::NextStory => choose!(self, "Next story", "Cerita berikutnya"),
             TellWord::OwnWay => choose!(
                 self,
-                "You have changed the run. The story stays as it was.",
-                "Anda mengubah jalannya. Ceritanya tetap seperti semula.",
+                "You changed the run. The original story is unchanged.",
+                "Anda mengubah simulasi. Cerita aslinya tidak berubah.",
             ),
             TellWord::Return => choose!(self, "Back to the story", "Kembali ke cerita"),
             TellWord::GoOn => choose!(self, "Go on", "Teruskan"),
@@ -131,7 +131,7 @@ impl Language {
             }
             TellWord::Branch => choose!(self, "Branch", "Cabang"),
             TellWord::Report => choose!(self, "Report", "Laporan"),
-            TellWord::Committed => choose!(self, "committed", "ter-commit"),
+            TellWord::Committed => choose!(self, "committed", "di-commit"),
         }
     }
 
@@ -139,7 +139,7 @@ impl Language {
     #[must_use]
     pub fn tempo(self, tempo: Tempo) -> String {
         let tempo = tempo.text();
-        say!(self, "Tempo: {tempo}", "Tempo: {tempo}")
+        say!(self, "Speed: {tempo}", "Kecepatan: {tempo}")
     }
 
     /// A question that is answered later, and when: "Who leads at 2 s?"
@@ -167,7 +167,7 @@ impl Language {
             "more" => choose!(self, "more", "lebih"),
             "down" => choose!(self, "down", "mati"),
             "up" => choose!(self, "up", "menyala"),
-            "paused" => choose!(self, "paused", "beku"),
+            "paused" => choose!(self, "paused", "dijeda"),
             "cut off" => choose!(self, "cut off", "terputus"),
             "waiting" => choose!(self, "waiting", "menunggu"),
             "alive" => choose!(self, "alive", "hidup"),
@@ -197,7 +197,7 @@ impl Language {
         if !verdict.is_of_run {
             return say!(
                 self,
-                "✕ You said {said}. Right is: {found}.",
+                "✕ You said {said}. The answer: {found}.",
                 "✕ Anda menjawab {said}. Yang benar: {found}.",
             );
         }

@@ -49,15 +49,15 @@ impl Language {
             TimelineWord::PanBack => choose!(self, "Earlier on the timeline", "Geser ke awal"),
             TimelineWord::PanForward => choose!(self, "Later on the timeline", "Geser ke akhir"),
             TimelineWord::EventBefore => {
-                choose!(self, "Event before, on this lane", "Kejadian sebelumnya di jalur ini")
+                choose!(self, "Previous event in this lane", "Peristiwa sebelumnya di lajur ini")
             }
             TimelineWord::EventAfter => {
-                choose!(self, "Next event, on this lane", "Kejadian berikutnya di jalur ini")
+                choose!(self, "Next event in this lane", "Peristiwa berikutnya di lajur ini")
             }
             TimelineWord::Dense => choose!(
                 self,
-                "Too many messages to draw each: columns show how much happened. Zoom in.",
-                "Terlalu banyak pesan: kolom menunjukkan banyaknya kejadian. Perbesar.",
+                "Too many messages to draw: the bars show activity. Zoom in to see them.",
+                "Pesan terlalu banyak: batang menunjukkan aktivitas. Perbesar untuk melihatnya.",
             ),
         }
     }
@@ -96,8 +96,8 @@ impl Language {
             }
             End::UnderWay | End::Held => say!(
                 self,
-                "{name}, {what}: sent at {sent} s, on its way.",
-                "{name}, {what}: dikirim {sent} s, masih di jalan.",
+                "{name}, {what}: sent at {sent} s, in flight.",
+                "{name}, {what}: sedang dikirim sejak {sent} s.",
             ),
         }
     }

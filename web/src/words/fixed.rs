@@ -32,8 +32,8 @@ macro_rules! words {
 
 words! {
     // The header.
-    Tagline: "A laboratory for distributed synchronization",
-        "Laboratorium sinkronisasi terdistribusi";
+    Tagline: "A simulator of distributed systems",
+        "Simulator sistem terdistribusi";
     Labs: "Laboratory", "Laboratorium";
     Scenario: "Scenario", "Skenario";
     FromLink: "From a link", "Dari tautan";
@@ -55,9 +55,9 @@ words! {
     Follower: "follower", "follower";
     Candidate: "candidate", "candidate";
     Leader: "leader", "leader";
-    PreCandidate: "pre-candidate", "pra-kandidat";
+    PreCandidate: "pre-candidate", "pre-candidate";
     Down: "down", "mati";
-    Paused: "paused", "beku";
+    Paused: "paused", "dijeda";
     Client: "client", "klien";
     Server: "server", "server";
     Term: "term", "term";
@@ -68,8 +68,8 @@ words! {
     // Interventions.
     Crash: "Crash", "Matikan";
     Restart: "Restart", "Hidupkan";
-    PauseNode: "Pause", "Bekukan";
-    ResumeNode: "Resume", "Cairkan";
+    PauseNode: "Pause", "Jeda";
+    ResumeNode: "Resume", "Lanjutkan";
     TimeOut: "Time out", "Timeout";
     CutLink: "Cut link", "Putus";
     Partition: "Partition", "Partisi";
@@ -102,7 +102,7 @@ words! {
     ReplayVerified: "Replay verified", "Pemutaran ulang cocok";
     ReplayDiffers: "Replay differs", "Pemutaran ulang berbeda";
     OtherEngine: "Made by another engine version", "Dibuat oleh versi mesin lain";
-    TodaysRules: "By today's rules", "Dengan aturan terkini";
+    TodaysRules: "Use current rules", "Pakai aturan terkini";
     Replaying: "Replaying…", "Memutar ulang…";
     Digest: "digest", "digest";
 
@@ -130,14 +130,14 @@ words! {
     Never: "never", "belum";
     Store: "Store", "Isi penyimpanan";
     Votes: "votes", "suara";
-    Target: "asks", "bertanya ke";
+    Target: "sends to", "mengirim ke";
     Now: "now", "sekarang";
     Waiting: "waiting", "menunggu";
     Last: "last", "terakhir";
-    OnItsWay: "on its way", "dalam perjalanan";
+    OnItsWay: "in flight", "sedang dikirim";
     WillBreak: "will be lost", "akan hilang";
     Held: "held back", "ditahan";
-    Gone: "No longer on its way.", "Sudah tidak dalam perjalanan.";
+    Gone: "No longer in flight.", "Sudah tiba atau hilang.";
     Sent: "sent", "dikirim";
     Due: "due", "tiba";
     About: "About this scenario", "Tentang skenario ini";
@@ -145,13 +145,13 @@ words! {
     Hint: "Select a server, a client or a message to look inside.",
         "Pilih server, klien, atau pesan untuk melihat isinya.";
     ElectionTimeout: "election timeout", "timeout pemilihan";
-    HeartbeatInterval: "heartbeat every", "heartbeat tiap";
-    Delay: "message delay", "jeda pesan";
-    Committed: "committed", "ter-commit";
-    NotCommitted: "not committed", "belum ter-commit";
+    HeartbeatInterval: "heartbeat interval", "interval heartbeat";
+    Delay: "message delay", "latensi pesan";
+    Committed: "committed", "di-commit";
+    NotCommitted: "not committed", "belum di-commit";
     Missing: "missing", "tidak ada";
     NoEntries: "No server has an entry yet.", "Belum ada server yang memiliki entri.";
-    NoOperations: "No client has asked for anything yet.", "Belum ada klien yang meminta apa pun.";
+    NoOperations: "No client has sent a request yet.", "Belum ada permintaan dari klien.";
     NoEvents: "Nothing has happened yet. Press play, or step forward.",
         "Belum ada yang terjadi. Tekan putar, atau maju satu peristiwa.";
     ChecksIntro: "Checked after every step, from outside the nodes.",
@@ -159,7 +159,7 @@ words! {
     Holds: "holds", "terpenuhi";
     Fails: "fails", "dilanggar";
     NotReached: "not reached", "belum tercapai";
-    AssumptionVoid: "assumption void", "asumsi gugur";
+    AssumptionVoid: "not applicable", "tidak berlaku";
     ShowFailure: "Show the moment", "Lihat momennya";
     Pending: "pending", "berjalan";
     Unknown: "unknown", "tidak diketahui";
@@ -169,16 +169,16 @@ words! {
 
     // Dialogs and notices.
     Close: "Close", "Tutup";
-    Dismiss: "Dismiss", "Tutup pesan";
+    Dismiss: "Dismiss", "Abaikan";
     Loading: "Loading …", "Memuat …";
-    NotLoaded: "A part of the page could not be loaded. Is there a network?",
-        "Sebagian halaman tidak dapat dimuat. Apakah ada jaringan?";
+    NotLoaded: "Part of the page could not be loaded. Check your connection.",
+        "Sebagian halaman gagal dimuat. Periksa koneksi Anda.";
     TryAgain: "Try again", "Coba lagi";
     KeysTitle: "Keys", "Tombol pintas";
     KeysWatch: "Watch", "Mengamati";
     KeysAct: "Intervene", "Mengintervensi";
     KeysPage: "Page", "Halaman";
-    FilmTitle: "A film of five seconds", "Film lima detik";
+    FilmTitle: "Export a five-second video", "Ekspor video lima detik";
     Code: "QR code", "Kode QR";
     ShareTitle: "A link to this moment", "Tautan ke momen ini";
     Link: "Link", "Tautan";
@@ -187,21 +187,21 @@ words! {
     Seed: "seed", "seed";
     OtherSeed: "Another seed", "Seed lain";
     Begin: "Begin", "Mulai";
-    TableTitle: "The table of transitions", "Tabel transisi";
-    SettingsTitle: "Same seed, one switch", "Seed sama, satu sakelar";
-    HandOver: "Hand over to", "Alihkan kepada";
+    TableTitle: "Transition table", "Tabel transisi";
+    SettingsTitle: "Same seed, one change", "Seed sama, satu perubahan";
+    HandOver: "Transfer to", "Alihkan ke";
     Member: "member", "anggota";
     Learner: "learner", "learner";
     Outside: "outside", "di luar";
-    Joining: "joins", "masuk";
-    Leaving: "leaves", "keluar";
+    Joining: "joining", "masuk";
+    Leaving: "leaving", "keluar";
     Members: "members", "anggota";
     Snapshot: "snapshot", "snapshot";
-    BlankEntry: "blank", "kosong";
+    BlankEntry: "no-op", "no-op";
     Lease: "lease", "lease";
     HeldReads: "reads held", "baca tertahan";
-    WaitsFor: "then members", "lalu anggota";
-    Effects: "commands done", "perintah jalan";
+    WaitsFor: "next members", "anggota berikut";
+    Effects: "commands run", "perintah selesai";
     SessionTable: "Sessions", "Sesi";
     CutIt: "Cut", "Putus";
     Clog: "Slow down", "Perlambat";

@@ -318,7 +318,7 @@ fn a_link_that_was_not_copied_is_shown() {
     let (lab, names) = (model.run.scene.lab, model.run.session.names());
     let said =
         |characters| Language::English.notice(lab, names, &Notice::LinkCopied { characters });
-    assert!(!said(2_000).contains("file") && said(2_001).contains("a file comes whole"));
+    assert!(!said(2_000).contains("file") && said(2_001).contains("a file is safer"));
 }
 
 #[test]

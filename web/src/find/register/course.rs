@@ -28,23 +28,23 @@ pub(in crate::find) static WEEKS: [Week; 13] = [
         chapters: ["5.3", "8"],
     },
     Week {
-        name: ["Leader election", "Pemilihan leader"],
+        name: ["Consensus: leader election", "Konsensus: pemilihan leader"],
         topics: &[&ELECTION],
         chapters: ["5.4", "9"],
     },
     Week { name: ["Partitions", "Partisi"], topics: &[&SPLIT_BRAIN], chapters: ["8.2", "8, 9"] },
     Week {
-        name: ["Replicated log", "Replikasi log"],
+        name: ["Consensus: log replication", "Konsensus: replikasi log"],
         topics: &[&REPLICATION],
         chapters: ["8.2", "5, 9"],
     },
     Week {
-        name: ["Changing members", "Pergantian anggota"],
+        name: ["Membership changes", "Perubahan keanggotaan"],
         topics: &[&MEMBERSHIP],
         chapters: ["8.2", ""],
     },
     Week {
-        name: ["Retries and duplicates", "Pengulangan dan duplikat"],
+        name: ["Retries and duplicates", "Retry dan duplikat"],
         topics: &[&DUPLICATES],
         chapters: ["8.3", "11"],
     },

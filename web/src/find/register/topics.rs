@@ -37,7 +37,10 @@ pub(super) static ELECTION: Topic = Topic {
         ),
         (
             Story::WhoCanBeElected,
-            ["election restriction, up-to-date log", "syarat terpilih, log terbaru"],
+            [
+                "election restriction, up-to-date log, exam practice",
+                "syarat terpilih, log terbaru, latihan ujian",
+            ],
         ),
     ],
 };
@@ -98,7 +101,7 @@ pub(super) static REPLICATION: Topic = Topic {
 };
 
 pub(super) static MEMBERSHIP: Topic = Topic {
-    name: ["Servers come and go", "Server masuk dan keluar"],
+    name: ["Membership changes", "Perubahan keanggotaan"],
     terms: ["membership, reconfiguration", "keanggotaan, rekonfigurasi"],
     stories: &[
         (
@@ -168,7 +171,7 @@ pub(super) static PREVENTION: Topic = Topic {
 };
 
 pub(super) static LEASES: Topic = Topic {
-    name: ["Lease and fencing", "Lease dan fencing"],
+    name: ["Leases and fencing", "Lease dan fencing"],
     terms: [
         "lease, fencing, fencing token, distributed lock, Redlock",
         "lease, fencing, fencing token, lock terdistribusi, Redlock",
@@ -189,7 +192,7 @@ pub(super) static LEASES: Topic = Topic {
 };
 
 pub(super) static WAITING: Topic = Topic {
-    name: ["Waiting time", "Lama menunggu"],
+    name: ["Waiting time", "Waktu tunggu"],
     terms: ["fairness, contention", "keadilan, giliran, perebutan"],
     stories: &[
         (
@@ -266,7 +269,7 @@ pub(super) static RACES: Topic = Topic {
 };
 
 pub(super) static NODE_FAILS: Topic = Topic {
-    name: ["A node fails", "Node yang gagal"],
+    name: ["Node failures", "Kegagalan node"],
     terms: ["node failure, recovery", "node mati, pemulihan"],
     stories: &[
         (
@@ -283,7 +286,7 @@ pub(super) static NODE_FAILS: Topic = Topic {
 // Queue: "exactly once" answers the question that the first story leaves.
 
 pub(super) static DUPLICATES: Topic = Topic {
-    name: ["Done more than once", "Dikerjakan berulang"],
+    name: ["Duplicate processing", "Pemrosesan ganda"],
     terms: [
         "twice, duplicate, redelivery, at least once",
         "dua kali, ganda, dobel, duplikat, at least once",
@@ -292,8 +295,8 @@ pub(super) static DUPLICATES: Topic = Topic {
         (
             Story::Brokers(BrokerStory::FiftyRuns),
             [
-                "worked on twice, prefetch, visibility timeout, backpressure",
-                "dikerjakan ulang, prefetch, visibility timeout",
+                "processed twice, prefetch, visibility timeout, backpressure, worked on twice",
+                "diproses ulang, prefetch, visibility timeout, dikerjakan ulang",
             ],
         ),
         (
@@ -462,7 +465,7 @@ pub(super) static GENERALS: Topic = Topic {
 // The whole system: the parts of the tour, in their order.
 
 pub(super) static START: Topic = Topic {
-    name: ["Start and election", "Mulai dan pemilihan"],
+    name: ["Startup and election", "Startup dan pemilihan"],
     terms: ["tour, whole system, overview", "tur, seluruh sistem, gambaran umum"],
     stories: &[
         (
@@ -478,7 +481,10 @@ pub(super) static MESSAGES: Topic = Topic {
     name: ["Nodes and clients", "Node dan klien"],
     terms: ["tour, whole system", "tur, seluruh sistem"],
     stories: &[
-        (Story::of_tour(TourPart::Communication), ["communication, logging", "komunikasi, log"]),
+        (
+            Story::of_tour(TourPart::Communication),
+            ["communication, logging, trace", "komunikasi, log, trace"],
+        ),
         (Story::of_tour(TourPart::Client), ["client timeout, RPC", "timeout klien, RPC"]),
     ],
 };
@@ -497,18 +503,27 @@ pub(super) static LAYERS: Topic = Topic {
 };
 
 pub(super) static FAILURES: Topic = Topic {
-    name: ["Failures and figures", "Kegagalan dan angka"],
+    name: ["Failures and metrics", "Kegagalan dan metrik"],
     terms: ["tour, whole system", "tur, seluruh sistem"],
     stories: &[
         (
             Story::of_tour(TourPart::Failure),
-            ["failure scenario, leader's machine", "skenario kegagalan"],
+            [
+                "failure scenario, leader's machine, fault injection, chaos, nemesis",
+                "skenario kegagalan, injeksi gangguan, chaos, nemesis",
+            ],
         ),
         (
             Story::of_tour(TourPart::Figures),
             ["metrics, monitoring, benchmark", "metrik, pemantauan, benchmark"],
         ),
-        (Story::of_tour(TourPart::Tests), ["testing, planted bug", "pengujian, bug yang ditanam"]),
+        (
+            Story::of_tour(TourPart::Tests),
+            [
+                "testing, planted bug, invariant, quiz",
+                "pengujian, bug yang ditanam, invarian, kuis",
+            ],
+        ),
         (
             Story::of_tour(TourPart::Conclusion),
             ["conclusion, claims and limits", "kesimpulan, klaim dan batasnya"],
@@ -523,7 +538,7 @@ pub(super) static FAILURES: Topic = Topic {
 // What has happened, from the simplest mechanism on.
 
 pub(in crate::find) static INCIDENTS: Topic = Topic {
-    name: ["It has happened", "Ini pernah terjadi"],
+    name: ["Real outages", "Insiden nyata"],
     terms: ["incident, outage, postmortem", "insiden, gangguan layanan, postmortem"],
     stories: &[
         (
