@@ -13,10 +13,10 @@ mod words;
 
 use lockstep_core::scenario::gallery::TourPart;
 
-/// Matches the events in which a node is given up or trusted again. It has every language, so the
-/// list stays the same when the language changes.
+/// Matches the events in which a node is declared failed or trusted again. It has every language,
+/// so the list stays the same when the language changes.
 pub(crate) const FAILED_OR_RECOVERED: &str =
-    "gives n. up:|trusts n. again|menganggap n. (gagal|hidup)";
+    "declares n. failed:|trusts n. again|menganggap n. (gagal|hidup)";
 
 /// Where a person is in the tour.
 #[derive(Clone, Debug, Default)]

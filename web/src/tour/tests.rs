@@ -68,7 +68,7 @@ fn part_4_leads_to_failures_and_recoveries_in_every_language() {
     settle(&mut model);
     assert!(model.story.is_none() && model.tab == Tab::Events);
     let (listing, names) = (&model.search.listing, model.run.session.names());
-    for words in ["n3 gives n1 up", "n3 trusts n1 again"] {
+    for words in ["n3 declares n1 failed", "n3 trusts n1 again"] {
         let says = |event| Language::English.sentence(names, event).contains(words);
         assert!(listing.rows().iter().any(says), "{words}");
     }

@@ -24,7 +24,7 @@ impl Language {
     /// The way from a part into the laboratory.
     pub(super) const fn tour_offer(self, action: Action) -> &'static str {
         match action {
-            Action::Events => choose!(self, "Show the log", "Lihat log"),
+            Action::Events => choose!(self, "Show the events", "Lihat peristiwa"),
             Action::Metrics => choose!(self, "Show the metrics", "Lihat metrik"),
             Action::Quiz => self.quiz(QuizWord::Title),
         }
@@ -37,33 +37,33 @@ impl Language {
                 choose!(self, "It tolerates faults", "Tahan gangguan"),
                 choose!(
                     self,
-                    "A machine may crash, but not the only store",
+                    "Any one machine may crash, but not the store",
                     "Satu mesin boleh mati, tetapi store tidak"
                 ),
             ],
             TourPart::StartUp => [
-                choose!(self, "All nodes are up", "Semua node menyala"),
+                choose!(self, "Up means working", "Hidup berarti berfungsi"),
                 choose!(
                     self,
-                    "A majority must also reach each other",
-                    "Mayoritas juga harus saling terhubung"
+                    "Only if a majority can communicate",
+                    "Hanya jika mayoritas saling terhubung"
                 ),
             ],
             TourPart::Election => [
-                choose!(self, "It elects a leader by itself", "Leader dipilih otomatis"),
-                choose!(self, "Yes, sometimes without need", "Ya, kadang tanpa perlu"),
+                choose!(self, "It elects a leader automatically", "Leader dipilih otomatis"),
+                choose!(self, "Yes, sometimes needlessly", "Ya, kadang padahal tidak perlu"),
             ],
             TourPart::Communication => [
                 choose!(self, "Heartbeats detect failures", "Heartbeat mendeteksi kegagalan"),
-                choose!(self, "A pause or a cut looks the same", "Beku atau terputus tampak sama"),
-            ],
-            TourPart::Client => [
-                choose!(self, "A timeout means no", "Timeout berarti gagal"),
                 choose!(
                     self,
-                    "The request may have been carried out",
-                    "Permintaannya mungkin sudah dijalankan"
+                    "A pause or a cut link looks like a crash",
+                    "Jeda atau jalur putus tampak seperti crash"
                 ),
+            ],
+            TourPart::Client => [
+                choose!(self, "A timeout means failure", "Timeout berarti gagal"),
+                choose!(self, "The request may have succeeded", "Permintaannya mungkin berhasil"),
             ],
             TourPart::Deadlock => [
                 choose!(self, "Deadlock is prevented", "Deadlock dicegah"),
@@ -86,14 +86,14 @@ impl Language {
                 choose!(
                     self,
                     "Yes: a write invalidates all other copies",
-                    "Ya: penulisan membatalkan semua salinan lain"
+                    "Ya: penulisan menginvalidasi semua salinan lain"
                 ),
             ],
             TourPart::Failure => [
                 choose!(self, "No data is lost", "Tidak ada data hilang"),
                 choose!(
                     self,
-                    "A write that only one cache has can be lost",
+                    "A write held in only one cache can be lost",
                     "Data yang hanya ada di satu cache bisa hilang"
                 ),
             ],
@@ -101,17 +101,13 @@ impl Language {
                 choose!(self, "It is fast and available", "Cepat dan selalu tersedia"),
                 choose!(
                     self,
-                    "In a partition, the smaller side is not served",
-                    "Saat partisi, sisi yang kecil tidak dilayani"
+                    "In a partition, the minority is not served",
+                    "Saat partisi, sisi minoritas tidak dilayani"
                 ),
             ],
             TourPart::Tests => [
                 choose!(self, "All tests pass", "Semua tes lolos"),
-                choose!(
-                    self,
-                    "A rule can be broken all the same",
-                    "Tetap bisa ada aturan yang dilanggar"
-                ),
+                choose!(self, "There can still be a bug", "Tetap bisa ada bug"),
             ],
             TourPart::Conclusion => return None,
         })

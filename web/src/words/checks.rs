@@ -25,15 +25,15 @@ impl Language {
                 choose!(self, "Election safety", "Keamanan pemilihan"),
                 choose!(
                     self,
-                    "At most one leader in a term. §5.2",
-                    "Paling banyak satu leader dalam satu term. §5.2",
+                    "Each term has at most one leader. §5.2",
+                    "Setiap term punya paling banyak satu leader. §5.2",
                 ),
             ],
             RaftCheck::LeaderAppendOnly => [
                 choose!(self, "Leader append-only", "Leader hanya menambah"),
                 choose!(
                     self,
-                    "A leader never overwrites or deletes entries of its log. §5.3",
+                    "A leader never overwrites or deletes entries in its log. §5.3",
                     "Leader tidak pernah menimpa atau menghapus entri log-nya. §5.3",
                 ),
             ],
@@ -41,8 +41,8 @@ impl Language {
                 choose!(self, "Log matching", "Kecocokan log"),
                 choose!(
                     self,
-                    "Logs with the same entry agree in all entries before it. §5.3",
-                    "Log dengan entri yang sama cocok di semua entri sebelumnya. §5.3",
+                    "If two logs share an entry, all earlier entries match too. §5.3",
+                    "Jika dua log punya entri yang sama, semua entri sebelumnya juga sama. §5.3",
                 ),
             ],
             RaftCheck::LeaderCompleteness => [
@@ -50,87 +50,91 @@ impl Language {
                 choose!(
                     self,
                     "A committed entry is in the log of every later leader. §5.4",
-                    "Entri ter-commit ada di log setiap leader sesudahnya. §5.4",
+                    "Entri yang sudah di-commit ada di log setiap leader berikutnya. §5.4",
                 ),
             ],
             RaftCheck::StateMachineSafety => [
-                choose!(self, "State machine safety", "Keamanan mesin keadaan"),
+                choose!(self, "State machine safety", "Keamanan state machine"),
                 choose!(
                     self,
-                    "No two servers apply different entries at one index. §5.4.3",
-                    "Tak ada dua server yang menerapkan entri berbeda di satu indeks. §5.4.3",
+                    "No two servers apply different entries at the same index. §5.4.3",
+                    "Tidak ada dua server yang menerapkan entri berbeda pada indeks yang sama. \
+                     §5.4.3",
                 ),
             ],
             RaftCheck::LeaderElected => [
                 choose!(self, "A leader was elected", "Leader terpilih"),
                 choose!(
                     self,
-                    "Without this, the others say little.",
-                    "Tanpa ini, uji lainnya tidak banyak berarti.",
+                    "Without a leader, the other checks prove little.",
+                    "Tanpa leader, uji lainnya tidak banyak berarti.",
                 ),
             ],
             RaftCheck::EntryCommitted => [
-                choose!(self, "An entry was committed", "Ada entri ter-commit"),
-                choose!(self, "Something was agreed on.", "Ada sesuatu yang disepakati."),
+                choose!(self, "An entry was committed", "Ada entri di-commit"),
+                choose!(
+                    self,
+                    "The cluster agreed on at least one entry.",
+                    "Kluster menyepakati setidaknya satu entri."
+                ),
             ],
             RaftCheck::LeaderStickiness => [
                 choose!(self, "Leader stickiness", "Kesetiaan pada leader"),
                 choose!(
                     self,
-                    "While a leader is in touch with a majority, nobody else is elected, unless \
-                     it hands over. Dissertation §4.2.3",
-                    "Selama leader terhubung dengan mayoritas, tak ada yang lain terpilih, \
-                     kecuali ia menyerahkan peran leader. Disertasi §4.2.3",
+                    "While a leader can reach a majority, no other server is elected, except by \
+                     leadership transfer. Dissertation §4.2.3",
+                    "Selama leader terhubung dengan mayoritas, server lain tidak terpilih, kecuali \
+                     lewat pengalihan leader. Disertasi §4.2.3",
                 ),
             ],
             RaftCheck::CommitMonotonic => [
                 choose!(self, "Commit index never goes back", "Indeks commit tak pernah mundur"),
                 choose!(
                     self,
-                    "A server that runs never knows less to be committed than before. Figure 2",
-                    "Server yang berjalan tak pernah mengetahui lebih sedikit yang ter-commit \
-                     daripada sebelumnya. Gambar 2",
+                    "A server's commit index never decreases while the server is up. Figure 2",
+                    "Indeks commit sebuah server tidak pernah turun selama server itu hidup. \
+                     Gambar 2",
                 ),
             ],
             RaftCheck::SessionExactness => [
                 choose!(self, "Session exactness", "Ketepatan sesi"),
                 choose!(
                     self,
-                    "No command of a client is carried out twice, and none is passed over. \
-                     Dissertation §6.3",
-                    "Tak ada perintah klien yang dijalankan dua kali, dan tak ada yang terlewat. \
-                     Disertasi §6.3",
+                    "No client command is applied twice or skipped. Dissertation §6.3",
+                    "Tidak ada perintah klien yang diterapkan dua kali atau terlewat. Disertasi \
+                     §6.3",
                 ),
             ],
             RaftCheck::ReadFreshness => [
-                choose!(self, "Read freshness", "Kesegaran bacaan"),
+                choose!(self, "Read freshness", "Pembacaan mutakhir"),
                 choose!(
                     self,
-                    "A read answered outside the log saw everything committed before it was \
-                     begun. Dissertation §6.4",
-                    "Bacaan yang dijawab di luar log melihat semua yang ter-commit sebelum bacaan \
-                     itu dimulai. Disertasi §6.4",
+                    "A read that bypasses the log sees everything committed before the read began. \
+                     Dissertation §6.4",
+                    "Pembacaan yang tidak melalui log melihat semua yang di-commit sebelum \
+                     pembacaan itu dimulai. Disertasi §6.4",
                 ),
             ],
             RaftCheck::ConfigurationSafety => [
                 choose!(self, "Configuration safety", "Keamanan konfigurasi"),
                 choose!(
                     self,
-                    "Who is elected or commits has a quorum that meets every quorum of the latest \
+                    "Every quorum that elects or commits overlaps every quorum of the latest \
                      committed configuration. Dissertation §4",
-                    "Yang terpilih atau meng-commit memiliki kuorum yang bertemu setiap kuorum \
-                     dari konfigurasi ter-commit terbaru. Disertasi §4",
+                    "Setiap kuorum yang memilih atau meng-commit beririsan dengan setiap kuorum \
+                     dari konfigurasi yang terakhir di-commit. Disertasi §4",
                 ),
             ],
             RaftCheck::Liveness => [
-                choose!(self, "Liveness", "Kelangsungan"),
+                choose!(self, "Liveness", "Liveness"),
                 choose!(
                     self,
-                    "Once faults stop and every member runs, all follow one leader that commits, \
-                     within 30 election timeouts. While a member is down, nothing is said. §5.6",
-                    "Setelah gangguan berhenti dan semua anggota berjalan, semua mengikuti satu \
-                     leader yang meng-commit, dalam 30 timeout pemilihan. Selama ada anggota yang \
-                     mati, tak ada yang dinilai. §5.6",
+                    "Once faults stop and all members are up, within 30 election timeouts they all \
+                     follow one leader that commits. Not checked while a member is down. §5.6",
+                    "Setelah gangguan berhenti dan semua anggota hidup, dalam 30 timeout pemilihan \
+                     semuanya mengikuti satu leader yang meng-commit. Tidak diuji selama ada \
+                     anggota yang mati. §5.6",
                 ),
             ],
             RaftCheck::LinearizableHistory => {
@@ -140,119 +144,122 @@ impl Language {
                 choose!(self, "A majority decides", "Mayoritas memutuskan"),
                 choose!(
                     self,
-                    "Who is elected has the votes of a majority, and what is committed is on the \
-                     disks of a majority. §5.2, §5.3",
-                    "Yang terpilih memiliki suara mayoritas, dan yang ter-commit tersimpan di \
-                     disk mayoritas. §5.2, §5.3",
+                    "Every leader has a majority of the votes, and every committed entry is on a \
+                     majority of the disks. §5.2, §5.3",
+                    "Setiap leader mendapat suara mayoritas, dan setiap entri yang di-commit \
+                     tersimpan di mayoritas disk. §5.2, §5.3",
                 ),
             ],
             RaftCheck::LeaderStays => [
                 choose!(self, "The leader stays", "Leader bertahan"),
                 choose!(
                     self,
-                    "Once all follow a leader and nothing is lost, nobody else is elected. §5.2",
-                    "Setelah semua mengikuti satu leader dan tak ada pesan yang hilang, tak ada \
-                     yang lain terpilih. §5.2",
+                    "Once all servers follow one leader and no messages are lost, no other server \
+                     is elected. §5.2",
+                    "Setelah semua server mengikuti satu leader dan tidak ada pesan yang hilang, \
+                     server lain tidak terpilih. §5.2",
                 ),
             ],
             RaftCheck::ChangeFinished => [
-                choose!(self, "Changes are finished", "Perubahan diselesaikan"),
+                choose!(self, "Member changes finish", "Perubahan anggota tuntas"),
                 choose!(
                     self,
-                    "Once the cluster has settled, a change of members is finished, and a joint \
-                     configuration is left. Dissertation §4.3",
-                    "Setelah kluster tenang, perubahan anggota diselesaikan, dan konfigurasi \
-                     gabungan ditinggalkan. Disertasi §4.3",
+                    "Once the cluster is stable, every membership change completes and the joint \
+                     configuration ends. Dissertation §4.3",
+                    "Setelah kluster stabil, setiap perubahan anggota selesai dan konfigurasi \
+                     gabungan berakhir. Disertasi §4.3",
                 ),
             ],
             RaftCheck::AllApply => [
-                choose!(self, "All apply what is committed", "Semua menerapkan yang ter-commit"),
+                choose!(self, "Committed entries are applied", "Entri yang di-commit diterapkan"),
                 choose!(
                     self,
-                    "Once the cluster has settled, whoever stores what is committed applies it. \
-                     Figure 2",
-                    "Setelah kluster tenang, yang menyimpan entri ter-commit menerapkannya. \
-                     Gambar 2",
+                    "Once the cluster is stable, every server that stores a committed entry \
+                     applies it. Figure 2",
+                    "Setelah kluster stabil, setiap server yang menyimpan entri yang sudah \
+                     di-commit menerapkannya. Gambar 2",
                 ),
             ],
             RaftCheck::RequestsAnswered => [
                 choose!(self, "Requests are answered", "Permintaan dijawab"),
                 choose!(
                     self,
-                    "Once the cluster has settled and nothing is lost, every client is answered. \
-                     §8",
-                    "Setelah kluster tenang dan tak ada pesan yang hilang, setiap klien mendapat \
-                     jawabannya. §8",
+                    "Once the cluster is stable and no messages are lost, every client gets an \
+                     answer. §8",
+                    "Setelah kluster stabil dan tidak ada pesan yang hilang, setiap klien mendapat \
+                     jawaban. §8",
                 ),
             ],
             RaftCheck::PromisesStored => [
                 choose!(self, "Promises are on disk", "Janji tersimpan di disk"),
                 choose!(
                     self,
-                    "A vote that a server gives, and entries that it confirms, are on its disk by \
-                     then. Figure 2",
-                    "Suara yang diberikan server, dan entri yang dikonfirmasinya, saat itu sudah \
-                     ada di disknya. Gambar 2",
+                    "A server writes its vote to disk before granting it, and entries before \
+                     acknowledging them. Figure 2",
+                    "Server menulis suaranya ke disk sebelum memberikannya, dan menulis entri \
+                     sebelum mengonfirmasinya. Gambar 2",
                 ),
             ],
             RaftCheck::ReadConfirmed => [
-                choose!(self, "Reads are confirmed", "Bacaan dikonfirmasi"),
+                choose!(self, "Reads are confirmed", "Pembacaan dikonfirmasi"),
                 choose!(
                     self,
-                    "A read outside the log is answered only if a majority has followed the \
-                     leader since it was begun, or within a lease. Dissertation §6.4",
-                    "Bacaan di luar log dijawab hanya jika mayoritas mengikuti leader sejak \
-                     bacaan itu dimulai, atau selama lease berlaku. Disertasi §6.4",
+                    "A read that bypasses the log is answered only under a lease, or after a \
+                     majority has confirmed the leader since the read began. Dissertation §6.4",
+                    "Pembacaan yang tidak melalui log hanya dijawab selama lease berlaku, atau \
+                     setelah mayoritas mengonfirmasi leader sejak pembacaan itu dimulai. Disertasi \
+                     §6.4",
                 ),
             ],
             RaftCheck::TimeoutsKept => [
-                choose!(self, "Timeouts are kept", "Timeout dipatuhi"),
+                choose!(self, "Timeouts are obeyed", "Timeout dipatuhi"),
                 choose!(
                     self,
-                    "A leader sends heartbeats to every member. An election timer begins anew \
-                     when its server hears the leader or gives a vote, and only then. §5.2",
-                    "Leader mengirim heartbeat ke setiap anggota. Timer pemilihan diulang saat \
-                     servernya mendengar leader atau memberi suara, dan hanya saat itu. §5.2",
+                    "A leader sends heartbeats to every member. A server resets its election timer \
+                     when it hears from the leader or grants a vote, and only then. §5.2",
+                    "Leader mengirim heartbeat ke setiap anggota. Server me-reset timer \
+                     pemilihannya saat menerima pesan leader atau memberi suara, dan hanya saat \
+                     itu. §5.2",
                 ),
             ],
             RaftCheck::PreVoteFirst => [
                 choose!(self, "No term without a campaign", "Tak ada term tanpa kampanye"),
                 choose!(
                     self,
-                    "A term begins only with a campaign; with pre-vote, only if a majority would \
-                     vote. Dissertation §9.6",
-                    "Term dimulai hanya dengan kampanye; dengan pre-vote, hanya jika mayoritas \
-                     mau memilih. Disertasi §9.6",
+                    "A new term starts only with a campaign. With PreVote, a majority must first \
+                     be willing to vote. Dissertation §9.6",
+                    "Term baru hanya dimulai dengan kampanye. Dengan PreVote, mayoritas harus \
+                     lebih dulu bersedia memberi suara. Disertasi §9.6",
                 ),
             ],
             RaftCheck::LeaderResigns => [
                 choose!(self, "The leader steps down", "Leader mundur"),
                 choose!(
                     self,
-                    "A leader steps down when it is no voter any more, and with check quorum when \
-                     it has lost touch with a majority. Dissertation §4.2.2, §6.2",
-                    "Leader mundur bila bukan pemilih lagi, dan dengan check quorum bila tak lagi \
-                     terhubung dengan mayoritas. Disertasi §4.2.2, §6.2",
+                    "A leader steps down when it is no longer a voter or, with CheckQuorum, when \
+                     it cannot reach a majority. Dissertation §4.2.2, §6.2",
+                    "Leader mundur bila bukan pemilih lagi, atau, dengan CheckQuorum, bila tidak \
+                     bisa menghubungi mayoritas. Disertasi §4.2.2, §6.2",
                 ),
             ],
             RaftCheck::TransferEnds => [
-                choose!(self, "Transfers end", "Alih peran berakhir"),
+                choose!(self, "Transfers end", "Pengalihan berakhir"),
                 choose!(
                     self,
-                    "Who is to take over has the log and campaigns at once; else the leader gives \
-                     the transfer up. Dissertation §3.10",
-                    "Yang akan mengambil alih punya log-nya dan langsung berkampanye; bila tidak, \
-                     leader membatalkan alih peran. Disertasi §3.10",
+                    "In a leadership transfer, the successor has the full log and campaigns at \
+                     once, or the leader aborts the transfer. Dissertation §3.10",
+                    "Dalam pengalihan leader, penggantinya punya log lengkap dan langsung \
+                     berkampanye, atau leader membatalkan pengalihan itu. Disertasi §3.10",
                 ),
             ],
             RaftCheck::ChangeAsAsked => [
                 choose!(self, "Members change as asked", "Anggota berubah sesuai permintaan"),
                 choose!(
                     self,
-                    "The members become those that were asked for. With catch-up, a newcomer \
+                    "The cluster ends up with the requested members. With catch-up, a new server \
                      votes only once it has the log. Dissertation §4.2.1",
-                    "Anggotanya menjadi yang diminta. Dengan catch-up, pendatang baru memilih \
-                     setelah punya log. Disertasi §4.2.1",
+                    "Anggota kluster akhirnya sesuai permintaan. Dengan catch-up, server baru ikut \
+                     memilih hanya setelah punya log. Disertasi §4.2.1",
                 ),
             ],
             RaftCheck::MajoritySuffices => [
@@ -276,64 +283,66 @@ impl Language {
         match assumption {
             Assumption::SessionsOff => choose!(
                 self,
-                "It rests on client sessions, which were off.",
-                "Uji ini bertumpu pada sesi klien, yang sedang mati.",
+                "This check needs client sessions, which were off.",
+                "Uji ini memerlukan sesi klien, tetapi fitur itu nonaktif.",
             ),
             Assumption::KnownOrdersOff => choose!(
                 self,
-                "It rests on a store that knows orders by their numbers, which was off.",
-                "Uji ini bertumpu pada gudang yang mengenali nomor pesanan, yang sedang mati.",
+                "This check needs the store to recognize repeated orders, and that was off.",
+                "Uji ini memerlukan store yang mengenali pesanan berulang, tetapi fitur itu \
+                 nonaktif.",
             ),
             Assumption::EffectsOnceOff => choose!(
                 self,
-                "It rests on a post that knows orders by their numbers, which was off.",
-                "Uji ini bertumpu pada pos yang mengenali nomor pesanan, yang sedang mati.",
+                "This check needs the post office to recognize repeated orders, and that was off.",
+                "Uji ini memerlukan pos yang mengenali pesanan berulang, tetapi fitur itu \
+                 nonaktif.",
             ),
             Assumption::OrderAbandoned => choose!(
                 self,
-                "An order ended between its sale and its message: its shop crashed or gave up.",
-                "Pesanan terhenti di antara penjualan dan pesannya: tokonya mati atau menyerah.",
+                "An order was sold but never queued: its shop crashed or gave up.",
+                "Sebuah pesanan terjual tetapi tidak masuk antrean: tokonya crash atau menyerah.",
             ),
             Assumption::DeadLetter => choose!(
                 self,
-                "The queue gave a message up after too many deliveries.",
-                "Antrean menyerah pada sebuah pesan yang terlalu sering diberikan.",
+                "The queue gave up on a message after too many deliveries.",
+                "Antrean berhenti mengirim sebuah pesan karena sudah terlalu sering dikirim ulang.",
             ),
             Assumption::SettingsChanged => choose!(
                 self,
-                "It applies only with the default settings.",
+                "This check applies only with the default settings.",
                 "Uji ini hanya berlaku dengan pengaturan bawaan.",
             ),
             Assumption::TooManyFaults => choose!(
                 self,
-                "More has failed than it allows for.",
-                "Kegagalan melebihi batas uji ini.",
+                "There were more faults than this check allows.",
+                "Jumlah gangguan melebihi batas uji ini.",
             ),
             Assumption::OtherWork => choose!(
                 self,
-                "Other work was in the way of orders.",
-                "Pekerjaan lain menghalangi pesanan.",
+                "Other work held up the orders.",
+                "Pekerjaan lain menghambat pesanan.",
             ),
             Assumption::CheckQuorumOff => choose!(
                 self,
-                "It rests on check quorum, which was off.",
-                "Uji ini bertumpu pada check quorum, yang sedang mati.",
+                "This check needs CheckQuorum, which was off.",
+                "Uji ini memerlukan CheckQuorum, tetapi fitur itu nonaktif.",
             ),
             Assumption::ClocksStray => choose!(
                 self,
-                "It rests on clocks, and one jumped or strayed further than is allowed for, or a \
-                 timer was made to run out early.",
-                "Uji ini bertumpu pada jam, dan ada jam yang melompat atau terlalu menyimpang, \
-                 atau timer yang dibuat habis terlalu dini.",
+                "This check needs accurate clocks, but a clock jumped or drifted too far, or a \
+                 timer was forced to expire early.",
+                "Uji ini memerlukan jam yang akurat, tetapi ada jam yang melompat atau terlalu \
+                 menyimpang, atau timer yang dipaksa habis lebih awal.",
             ),
             Assumption::NetworkLossy => choose!(
                 self,
                 "The network loses or reorders too many messages.",
-                "Jaringan terlalu sering menghilangkan pesan atau mengacak urutannya.",
+                "Terlalu banyak pesan yang hilang atau tertukar urutannya.",
             ),
             Assumption::NetworkSlow => choose!(
                 self,
-                "The network is too slow: messages can arrive after the time allowed for them.",
+                "The network is too slow: messages can miss their deadlines.",
                 "Jaringan terlalu lambat: pesan bisa tiba setelah batas waktunya lewat.",
             ),
             Assumption::DisksSlow => choose!(
@@ -349,35 +358,39 @@ impl Language {
             ),
             Assumption::FencingOff => choose!(
                 self,
-                "It rests on fencing, which was off.",
-                "Uji ini bertumpu pada pemagaran token, yang sedang mati.",
+                "This check needs fencing, which was off.",
+                "Uji ini memerlukan fencing, tetapi fitur itu nonaktif.",
             ),
             Assumption::GraphsApart => choose!(
                 self,
-                "It rests on one graph; here parts of it are gathered at different times.",
-                "Uji ini bertumpu pada satu graf; di sini bagian-bagiannya dikumpulkan pada waktu \
-                 yang berbeda.",
+                "This check needs a single wait-for graph, but its parts are collected at \
+                 different times.",
+                "Uji ini memerlukan satu graf tunggu yang utuh, tetapi bagian-bagiannya \
+                 dikumpulkan pada waktu yang berbeda.",
             ),
             Assumption::NoDetection => choose!(
                 self,
-                "It rests on cycles being looked for; here deadlock is dealt with otherwise.",
-                "Uji ini bertumpu pada pencarian siklus; di sini deadlock ditangani dengan cara \
-                 lain.",
+                "This check needs cycle detection, but this run handles deadlocks another way.",
+                "Uji ini memerlukan deteksi siklus, tetapi simulasi ini menangani deadlock dengan \
+                 cara lain.",
             ),
             Assumption::CollectorGone => choose!(
                 self,
-                "A deadlock over two tables lasts: the collector is down, frozen or cut off.",
-                "Deadlock lintas dua tabel bertahan: kolektornya mati, beku, atau terputus.",
+                "A deadlock across two lock tables persists: the collector is down, paused or cut \
+                 off.",
+                "Deadlock di dua tabel lock tidak teratasi: kolektornya mati, dijeda, atau \
+                 terputus.",
             ),
             Assumption::DisksDestroyed => choose!(
                 self,
-                "A disk was destroyed, with all that its node had promised to remember.",
-                "Sebuah disk hancur, bersama semua yang dijanjikan node-nya untuk diingat.",
+                "A disk was destroyed, so its node lost data that it had promised to keep.",
+                "Sebuah disk hancur, sehingga node-nya kehilangan data yang seharusnya tetap \
+                 tersimpan.",
             ),
             Assumption::NoMajority => choose!(
                 self,
-                "A deadlock lasts: no majority runs that could break it.",
-                "Deadlock bertahan: tak ada mayoritas yang bisa memutusnya.",
+                "A deadlock persists: no majority is available to break it.",
+                "Deadlock tidak teratasi: tidak ada mayoritas yang bisa memutusnya.",
             ),
             _ => self.further_assumption(assumption),
         }
@@ -388,12 +401,12 @@ impl Language {
         match assumption {
             Assumption::LinksDisorderly => choose!(
                 self,
-                "It rests on links that lose nothing and keep the order of messages.",
-                "Uji ini bertumpu pada tautan yang tak kehilangan pesan dan menjaga urutannya.",
+                "This check needs links that neither lose nor reorder messages.",
+                "Uji ini memerlukan jalur yang tidak menghilangkan pesan atau menukar urutannya.",
             ),
             Assumption::NodesFailed => choose!(
                 self,
-                "A node that was needed crashed, was paused or was cut off.",
+                "A required node crashed, was paused or was cut off.",
                 "Node yang dibutuhkan crash, dijeda, atau terputus.",
             ),
             Assumption::ConnectionBroken => choose!(
@@ -403,76 +416,77 @@ impl Language {
             ),
             Assumption::OffRing => choose!(
                 self,
-                "Only brokers that were off the ring knew of the message.",
+                "Only brokers that were off the ring knew about the message.",
                 "Hanya broker di luar ring yang mengetahui pesan itu.",
             ),
             Assumption::LinesLost => choose!(
                 self,
-                "What a lost node had written was given up, and its home said so.",
-                "Yang ditulis node yang hilang dilepaskan, dan rumahnya melaporkannya.",
+                "A failed node's writes were lost, and the line's home reported the loss.",
+                "Data yang ditulis node yang gagal sudah hilang, dan home baris itu melaporkannya.",
             ),
             Assumption::LeasesShort => choose!(
                 self,
-                "It rests on leases that last longer than the network needs to renew them.",
-                "Uji ini bertumpu pada lease yang lebih lama daripada waktu jaringan untuk \
-                 memperbaruinya.",
+                "This check needs leases that last longer than a renewal takes.",
+                "Uji ini memerlukan lease yang lebih lama daripada waktu untuk memperbaruinya.",
             ),
             Assumption::LeasesSwitched => choose!(
                 self,
-                "It rests on leases that are not switched on or off while something is under way.",
-                "Uji ini bertumpu pada lease yang tidak dinyalakan atau dimatikan selagi ada yang \
-                 sedang berjalan.",
+                "This check does not allow switching leases on or off during an operation.",
+                "Uji ini tidak berlaku bila lease diaktifkan atau dinonaktifkan di tengah operasi.",
             ),
             Assumption::SyncLate => choose!(
                 self,
-                "It rests on writes that reach the disk before anybody is answered.",
-                "Uji ini bertumpu pada tulisan yang sampai ke disk sebelum ada jawaban.",
+                "This check needs writes to reach the disk before they are acknowledged.",
+                "Uji ini mensyaratkan data sampai ke disk sebelum dikonfirmasi.",
             ),
             Assumption::RingOutdated => choose!(
                 self,
-                "A broker used an old ring: the new one had not reached it, or not its disk.",
-                "Sebuah broker memakai ring lama: ring baru belum sampai padanya atau ke disknya.",
+                "A broker used an old ring: it had not yet received the new one, or not saved it \
+                 to disk.",
+                "Sebuah broker memakai ring lama: ring baru belum diterimanya, atau belum \
+                 tersimpan di disk.",
             ),
             Assumption::OrderOff => choose!(
                 self,
-                "It rests on groups that keep their order all the time.",
-                "Uji ini bertumpu pada grup yang selalu menjaga urutannya.",
+                "This check needs ordering within groups to stay on for the whole run.",
+                "Uji ini mensyaratkan urutan dalam grup dijaga sepanjang simulasi.",
             ),
             Assumption::LoadsBounded => choose!(
                 self,
-                "With bounded loads, a message may be at a broker where nobody looks for it.",
-                "Dengan beban terbatas, pesan bisa berada di broker yang tak ditanyai siapa pun.",
+                "With bounded loads, a message can end up on a broker where no node looks for it.",
+                "Dengan beban terbatas, pesan bisa berada di broker yang tidak diperiksa node mana \
+                 pun.",
             ),
             Assumption::AgeIgnored => choose!(
                 self,
-                "It rests on a policy that spares the oldest; here it may be aborted as well.",
-                "Uji ini bertumpu pada kebijakan yang melindungi yang tertua; di sini ia pun bisa \
-                 dibatalkan.",
+                "This check needs a policy that never aborts the oldest transaction. This policy \
+                 may abort it.",
+                "Uji ini memerlukan kebijakan yang tidak pernah meng-abort transaksi tertua. \
+                 Kebijakan ini bisa meng-abort-nya.",
             ),
             Assumption::PlacedByCount => choose!(
                 self,
-                "Messages were placed by how many brokers there are (modulo, jump): when one came \
-                 or left, messages of others moved as well.",
-                "Pesan ditempatkan menurut jumlah broker (modulo, jump): saat satu datang atau \
-                 pergi, pesan broker lain ikut pindah.",
+                "Placement depended on the number of brokers (modulo, jump): when one joined or \
+                 left, other brokers' messages moved too.",
+                "Penempatan bergantung pada jumlah broker (modulo, jump): saat satu broker masuk \
+                 atau keluar, pesan broker lain ikut pindah.",
             ),
             Assumption::NoFullSyncs => choose!(
                 self,
-                "It rests on full syncs, which were off: two nodes that have given each other up \
-                 never find out that both run.",
-                "Uji ini bertumpu pada sinkronisasi penuh, yang sedang mati: dua node yang saling \
-                 menganggap gagal tak pernah tahu bahwa keduanya berjalan.",
+                "This check needs full syncs, which were off: two nodes that have declared each \
+                 other failed never learn that both are up.",
+                "Uji ini memerlukan sinkronisasi penuh, tetapi fitur itu nonaktif: dua node yang \
+                 saling menganggap gagal tidak pernah tahu bahwa keduanya hidup.",
             ),
             Assumption::BeatsRare => choose!(
                 self,
-                "It rests on three heartbeats within the timeout; here fewer were sent.",
-                "Uji ini bertumpu pada tiga heartbeat dalam satu timeout; di sini yang dikirim \
-                 lebih sedikit.",
+                "This check needs three heartbeats per timeout, but fewer were sent.",
+                "Uji ini memerlukan tiga heartbeat per timeout, tetapi yang dikirim lebih sedikit.",
             ),
             Assumption::Unpromised => choose!(
                 self,
-                "Nothing ran that promises it.",
-                "Tak ada yang berjalan yang menjanjikannya.",
+                "Nothing in this run guarantees this property.",
+                "Tidak ada komponen dalam simulasi ini yang menjamin sifat ini.",
             ),
             _ => "",
         }

@@ -40,17 +40,17 @@ impl Language {
             }
             What::Queued => say!(
                 self,
-                "Something came for {node}, which is paused: it waits.",
-                "Ada yang datang untuk {node} yang sedang beku: harus menunggu.",
+                "{node} is paused, so an incoming event has to wait.",
+                "{node} sedang dijeda, jadi peristiwa yang masuk harus menunggu.",
             ),
             What::TimedOut(timer) => {
                 let timer = self.timer(*timer);
-                say!(self, "{node}'s {timer} runs out.", "{timer} {node} habis.")
+                say!(self, "{node}'s {timer} expires.", "{timer} {node} habis.")
             }
             What::Synced => say!(
                 self,
                 "{node}'s writes have reached its disk.",
-                "Tulisan {node} sudah sampai di disk.",
+                "Data yang ditulis {node} sudah tersimpan di disk.",
             ),
             What::Chosen(choice) => self.choice(names, choice),
             What::Ignored(choice, refusal) => {
@@ -75,7 +75,7 @@ impl Language {
                 let peer = names.name(*peer);
                 say!(
                     self,
-                    "{node} is connected to {peer} again.",
+                    "{node} reconnects to {peer}.",
                     "{node} kembali tersambung dengan {peer}.",
                 )
             }
@@ -83,16 +83,16 @@ impl Language {
                 let peer = names.name(*peer);
                 say!(
                     self,
-                    "{node} finds its connection with {peer} broken.",
-                    "{node} mendapati sambungannya dengan {peer} putus.",
+                    "{node} notices that its connection to {peer} is broken.",
+                    "{node} mendapati koneksinya ke {peer} putus.",
                 )
             }
             What::Unanswered { peer } => {
                 let peer = names.name(*peer);
                 say!(
                     self,
-                    "{node} calls {peer} in vain and tries again.",
-                    "{node} memanggil {peer} tanpa hasil dan mencoba lagi.",
+                    "{node} fails to connect to {peer} and retries.",
+                    "{node} gagal tersambung ke {peer} dan mencoba lagi.",
                 )
             }
             _ => return None,
@@ -106,7 +106,7 @@ impl Language {
         match choice {
             Choice::Crash(node) => {
                 let node = name(node);
-                say!(self, "{node} is crashed.", "{node} dimatikan.")
+                say!(self, "{node} crashes.", "{node} dimatikan.")
             }
             Choice::DestroyDisk(node) => {
                 let node = name(node);
@@ -114,24 +114,25 @@ impl Language {
             }
             Choice::Luck(seed) => say!(
                 self,
-                "From here on, other luck: delays, losses and timers follow from seed {seed}.",
-                "Dari sini nasib lain: penundaan, kehilangan, dan timer mengikuti seed {seed}.",
+                "Reseeded: from here on, delays, losses and timers use seed {seed}.",
+                "Seed diganti: mulai dari sini, penundaan, pesan hilang, dan timer mengikuti seed \
+                 {seed}.",
             ),
             Choice::Restart(node) => {
                 let node = name(node);
-                say!(self, "{node} is restarted.", "{node} dihidupkan kembali.")
+                say!(self, "{node} restarts.", "{node} hidup lagi.")
             }
             Choice::Pause(node) => {
                 let node = name(node);
-                say!(self, "{node} is paused.", "{node} dibekukan.")
+                say!(self, "{node} is paused.", "{node} dijeda.")
             }
             Choice::Resume(node) => {
                 let node = name(node);
-                say!(self, "{node} is resumed.", "{node} dicairkan.")
+                say!(self, "{node} resumes.", "{node} aktif lagi.")
             }
             Choice::Fire { node, .. } => {
                 let node = name(node);
-                say!(self, "{node}'s timer is made to run out.", "Timer {node} dibuat habis.")
+                say!(self, "{node}'s timer is forced to expire.", "Timer {node} dipaksa habis.")
             }
             Choice::Operate { node, operation } => {
                 let node = name(node);
@@ -188,24 +189,26 @@ impl Language {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{told} is told to hand leadership to {to}.",
-                    "{told} diminta menyerahkan peran leader kepada {to}.",
+                    "{told} is asked to transfer leadership to {to}.",
+                    "{told} diminta mengalihkan peran leader ke {to}.",
                 )
             }
             Some(Instruction::Reconfigure { voters, learners }) if learners.is_empty() => {
                 let voters = list(voters);
                 say!(
                     self,
-                    "{told} is told that the members are to be {voters}.",
-                    "{told} diminta menjadikan {voters} anggota.",
+                    "{told} is asked to change the members to {voters}.",
+                    "{told} diminta mengubah anggota menjadi {voters}.",
                 )
             }
             Some(Instruction::Reconfigure { voters, learners }) => {
                 let (voters, learners) = (list(voters), list(learners));
                 say!(
                     self,
-                    "{told} is told that the members are to be {voters}, and {learners} learners.",
-                    "{told} diminta menjadikan {voters} anggota, dan {learners} learner.",
+                    "{told} is asked to change the members to {voters}, and the learners to \
+                     {learners}.",
+                    "{told} diminta mengubah anggota menjadi {voters}, dan learner menjadi \
+                     {learners}.",
                 )
             }
         }
@@ -217,7 +220,7 @@ impl Language {
             Choice::Cut { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
                 let link = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {link} {to} is cut.", "Tautan {from} {link} {to} diputus.")
+                say!(self, "Link {from} {link} {to} is cut.", "Jalur {from} {link} {to} diputus.")
             }
             Choice::Heal { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
@@ -225,11 +228,11 @@ impl Language {
                 say!(
                     self,
                     "Link {from} {link} {to} is healed.",
-                    "Tautan {from} {link} {to} dipulihkan."
+                    "Jalur {from} {link} {to} dipulihkan."
                 )
             }
             Choice::HealAll => {
-                choose!(self, "All links are healed.", "Semua tautan dipulihkan.").to_owned()
+                choose!(self, "All links are healed.", "Semua jalur dipulihkan.").to_owned()
             }
             Choice::Partition(groups) => {
                 let group =
@@ -238,15 +241,16 @@ impl Language {
                 say!(self, "The network is partitioned: {sides}.", "Jaringan terpartisi: {sides}.")
             }
             Choice::Network(_) => {
-                choose!(self, "The network changes.", "Jaringan diubah.").to_owned()
+                choose!(self, "The network settings change.", "Pengaturan jaringan diubah.")
+                    .to_owned()
             }
             Choice::Link { from, to, both_ways, .. } => {
                 let (from, to) = (name(from), name(to));
                 let link = if *both_ways { "↔" } else { "→" };
                 say!(
                     self,
-                    "Link {from} {link} {to} behaves in its own way.",
-                    "Tautan {from} {link} {to} berperilaku sendiri.",
+                    "Link {from} {link} {to} gets its own settings.",
+                    "Jalur {from} {link} {to} mendapat pengaturan sendiri.",
                 )
             }
             _ => self.message_choice(names, choice),
@@ -262,11 +266,11 @@ impl Language {
             }
             Choice::Duplicate(id) => {
                 let id = name(id);
-                say!(self, "Message {id} is duplicated.", "Pesan {id} digandakan.")
+                say!(self, "Message {id} is duplicated.", "Pesan {id} terduplikasi.")
             }
             Choice::Delay { message, by_us } => {
                 let (id, longer) = (name(message), self.duration(*by_us));
-                say!(self, "Message {id} takes {longer} longer.", "Pesan {id} tertunda {longer}.")
+                say!(self, "Message {id} is delayed by {longer}.", "Pesan {id} tertunda {longer}.")
             }
             Choice::Hold(id) => {
                 let id = name(id);
@@ -300,21 +304,21 @@ impl Language {
         match choice {
             Choice::Crash(_) => choose!(self, "crash", "mati"),
             Choice::DestroyDisk(_) => choose!(self, "disk lost", "disk hilang"),
-            Choice::Luck(_) => choose!(self, "other luck", "nasib lain"),
+            Choice::Luck(_) => choose!(self, "reseed", "ganti seed"),
             Choice::Restart(_) => choose!(self, "restart", "hidup"),
-            Choice::Pause(_) => choose!(self, "pause", "beku"),
-            Choice::Resume(_) => choose!(self, "resume", "cair"),
+            Choice::Pause(_) => choose!(self, "pause", "jeda"),
+            Choice::Resume(_) => choose!(self, "resume", "lanjut"),
             Choice::Fire { .. } => choose!(self, "time out", "timeout"),
             Choice::Cut { .. } => choose!(self, "cut", "putus"),
             Choice::Heal { .. } | Choice::HealAll => choose!(self, "heal", "pulih"),
             Choice::Partition(_) => choose!(self, "partition", "partisi"),
             Choice::Lose(_) => choose!(self, "lose", "hilang"),
-            Choice::Duplicate(_) => choose!(self, "duplicate", "ganda"),
+            Choice::Duplicate(_) => choose!(self, "duplicate", "duplikat"),
             Choice::Delay { .. } => choose!(self, "delay", "tunda"),
             Choice::Hold(_) => choose!(self, "hold", "tahan"),
             Choice::Deliver(_) => choose!(self, "deliver", "antar"),
             Choice::Network(_) => choose!(self, "network", "jaringan"),
-            Choice::Link { .. } => choose!(self, "link", "tautan"),
+            Choice::Link { .. } => choose!(self, "link", "jalur"),
             Choice::ClockRate { .. } | Choice::ClockJump { .. } => choose!(self, "clock", "jam"),
             Choice::Operate { .. } => choose!(self, "operation", "operasi"),
             Choice::Plant { .. } => choose!(self, "bug", "bug"),
@@ -323,7 +327,7 @@ impl Language {
             }
             Choice::Instruct { instruction, operand, .. } => {
                 match Instruction::from_numbers(*instruction, *operand) {
-                    Some(Instruction::Transfer(_)) => choose!(self, "hand over", "serahkan"),
+                    Some(Instruction::Transfer(_)) => choose!(self, "transfer", "alihkan"),
                     _ => choose!(self, "members", "anggota"),
                 }
             }
@@ -340,7 +344,7 @@ impl Language {
             Timer::RequestTimeout => choose!(self, "request timeout", "Timeout permintaan"),
             Timer::Retry => choose!(self, "retry timer", "Timer coba lagi"),
             Timer::Load => choose!(self, "workload timer", "Timer beban kerja"),
-            Timer::Duty => choose!(self, "duty timer", "Timer tugas"),
+            Timer::Duty => choose!(self, "leader task timer", "Timer tugas leader"),
             Timer::Work => choose!(self, "work timer", "Timer kerja"),
             Timer::Renewal => choose!(self, "renewal timer", "Timer pembaruan"),
             Timer::Retransmission => {
@@ -354,40 +358,48 @@ impl Language {
 
     pub(crate) const fn loss_reason(self, reason: LossReason) -> &'static str {
         match reason {
-            LossReason::Chance => choose!(self, "the network dropped it", "dijatuhkan jaringan"),
-            LossReason::Cut => choose!(self, "the link is cut", "tautan terputus"),
-            LossReason::Choice => choose!(self, "somebody lost it", "sengaja dihilangkan"),
+            LossReason::Chance => choose!(self, "the network dropped it", "dibuang jaringan"),
+            LossReason::Cut => choose!(self, "the link is cut", "jalur terputus"),
+            LossReason::Choice => choose!(self, "it was dropped on purpose", "sengaja dihilangkan"),
             LossReason::Down => choose!(self, "the receiver is down", "penerima sedang mati"),
             LossReason::Disconnected => {
-                choose!(self, "there is no connection any more", "sambungannya sudah putus")
+                choose!(self, "the connection is broken", "koneksinya putus")
             }
         }
     }
 
     const fn refusal(self, refusal: Refusal) -> &'static str {
         match refusal {
-            Refusal::Down => choose!(self, "it is down", "sedang mati"),
-            Refusal::Up => choose!(self, "it is up", "sedang hidup"),
-            Refusal::Paused => choose!(self, "it is paused", "sedang beku"),
-            Refusal::NotPaused => choose!(self, "it is not paused", "tidak sedang beku"),
+            Refusal::Down => choose!(self, "the node is down", "node sedang mati"),
+            Refusal::Up => choose!(self, "the node is up", "node sedang hidup"),
+            Refusal::Paused => choose!(self, "the node is paused", "node sedang dijeda"),
+            Refusal::NotPaused => {
+                choose!(self, "the node is not paused", "node tidak sedang dijeda")
+            }
             Refusal::TimerStopped => {
-                choose!(self, "the timer does not run", "timer tidak berjalan")
+                choose!(self, "the timer is not running", "timer tidak berjalan")
             }
             Refusal::NoSuchMessage => {
-                choose!(self, "no such message is on its way", "pesan itu tidak dalam perjalanan")
+                choose!(self, "the message is not in flight", "pesan itu tidak sedang dikirim")
             }
             Refusal::TooManyCopies => {
-                choose!(self, "it has too many copies", "salinannya sudah terlalu banyak")
+                choose!(self, "the message has too many copies", "salinannya sudah terlalu banyak")
             }
-            Refusal::NoClient => choose!(self, "it takes no operations", "tidak menerima operasi"),
+            Refusal::NoClient => {
+                choose!(self, "the node accepts no operations", "node tidak menerima operasi")
+            }
             Refusal::Unwilling => {
-                choose!(self, "it must not, or not now", "tidak boleh, atau tidak sekarang")
+                choose!(
+                    self,
+                    "not allowed, at least for now",
+                    "tidak diizinkan, setidaknya saat ini"
+                )
             }
             Refusal::OnStream => {
                 choose!(
                     self,
-                    "nothing arrives twice on a stream",
-                    "di aliran tidak ada pesan ganda"
+                    "a stream never duplicates messages",
+                    "stream tidak pernah menduplikasi pesan"
                 )
             }
         }

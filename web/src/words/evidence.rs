@@ -24,7 +24,7 @@ impl Language {
         let shown = self.shown(check, failure, names);
         let shown = shown.unwrap_or_else(|| self.concerned(check, failure, names));
         let check = self.check(check);
-        let text = say!(self, "“{check}” does not hold", "“{check}” dilanggar");
+        let text = say!(self, "“{check}” fails", "“{check}” dilanggar");
         if shown.is_empty() { text } else { format!("{text}: {shown}") }
     }
 
@@ -87,15 +87,15 @@ mod tests {
         let english = |bug: Bug| told(bug, Language::English);
         assert_eq!(
             english(Bug::SwapOnShared),
-            "“Data value” does not hold: n2 read x = 0, the last write was 1"
+            "“Data value” fails: n2 read x = 0, the last write was 1"
         );
         assert_eq!(
             english(Bug::MemoryReadWhileOwned),
-            "“Single writer or many readers” does not hold: x is M in n1 and S in n2 at once"
+            "“Single writer or many readers” fails: x is M in n1 and S in n2 at once"
         );
         assert_eq!(
             english(Bug::ReclaimTooEarly),
-            "“The directory agrees” does not hold: h1 says of x: I; but it is M in n1"
+            "“The directory agrees” fails: h1 says of x: I; but it is M in n1"
         );
         assert_eq!(
             told(Bug::StalledForgotten, Language::Indonesian),
@@ -103,7 +103,7 @@ mod tests {
         );
         assert_eq!(
             english(Bug::WriteBackPostponed),
-            "“Losses are bounded” does not hold: n1, line x",
+            "“Losses are bounded” fails: n1, line x",
             "where there is no evidence, who it is about"
         );
     }
@@ -114,7 +114,7 @@ mod tests {
             let session = at_end(story);
             Language::English.first_failure(&session.checks(), session.names())
         };
-        let text = "“Leader completeness” does not hold: n5, term 5, entry 2";
+        let text = "“Leader completeness” fails: n5, term 5, entry 2";
         assert_eq!(told(Story::OldTermCounted).as_deref(), Some(text));
         assert_eq!(told(Story::FirstElection), None);
     }

@@ -25,7 +25,7 @@ impl Language {
             Wrong::NotText(wrong) => self.not_text(*wrong),
             Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
             Wrong::UnknownField => {
-                choose!(self, "there is no such field", "field ini tidak dikenal").to_owned()
+                choose!(self, "unknown field", "field ini tidak dikenal").to_owned()
             }
             Wrong::NotA(kind) => {
                 let kind = self.kind(*kind);
@@ -45,8 +45,8 @@ impl Language {
             ),
             NotText::Utf16 => choose!(
                 self,
-                "this is not whole UTF-16; save the file as UTF-8",
-                "UTF-16 ini tidak utuh; simpan berkasnya sebagai UTF-8",
+                "the file is not valid UTF-16; save it as UTF-8",
+                "berkas ini bukan UTF-16 yang valid; simpan sebagai UTF-8",
             )
             .to_owned(),
         }
@@ -56,35 +56,39 @@ impl Language {
         match syntax {
             Syntax::Empty => choose!(
                 self,
-                "there is nothing in the file; a scenario begins with {",
+                "the file is empty; a scenario begins with {",
                 "berkas ini kosong; skenario dimulai dengan {",
             ),
-            Syntax::OpenObject => choose!(self, "this { has no }", "{ ini tidak ditutup dengan }"),
-            Syntax::OpenList => choose!(self, "this [ has no ]", "[ ini tidak ditutup dengan ]"),
+            Syntax::OpenObject => {
+                choose!(self, "this { has no closing }", "{ ini tidak ditutup dengan }")
+            }
+            Syntax::OpenList => {
+                choose!(self, "this [ has no closing ]", "[ ini tidak ditutup dengan ]")
+            }
             Syntax::OpenText => choose!(
                 self,
-                "this text has no closing quote on its line",
-                "teks ini tidak ditutup dengan tanda kutip di barisnya",
+                "this string has no closing quote on its line",
+                "string ini tidak ditutup dengan tanda kutip di barisnya",
             ),
             Syntax::OpenComment => {
-                choose!(self, "this /* has no */", "/* ini tidak ditutup dengan */")
+                choose!(self, "this /* has no closing */", "/* ini tidak ditutup dengan */")
             }
-            Syntax::Comma => choose!(self, "here a comma is missing", "di sini kurang koma"),
+            Syntax::Comma => choose!(self, "a comma is missing here", "kurang tanda koma di sini"),
             Syntax::Colon => choose!(
                 self,
-                "after the name of a field must stand a colon and its value",
-                "sesudah nama field harus ada titik dua dan nilainya",
+                "a field name must be followed by a colon and a value",
+                "nama field harus diikuti titik dua dan nilainya",
             ),
-            Syntax::Value => choose!(self, "here a value is missing", "di sini kurang nilai"),
+            Syntax::Value => choose!(self, "a value is missing here", "nilainya belum diisi"),
             Syntax::Unquoted => choose!(
                 self,
-                "a text must stand in quotes, such as \"raft\"",
-                "teks harus di dalam tanda kutip, seperti \"raft\"",
+                "a string must be in quotes, such as \"raft\"",
+                "string harus diapit tanda kutip, seperti \"raft\"",
             ),
             Syntax::Capital => choose!(
                 self,
-                "here must stand true, false or null, in small letters",
-                "di sini harus tertulis true, false, atau null, dengan huruf kecil",
+                "true, false and null must be lowercase",
+                "true, false, dan null harus ditulis dengan huruf kecil",
             ),
             Syntax::CurlyQuote => choose!(
                 self,
@@ -93,26 +97,24 @@ impl Language {
             ),
             Syntax::Escape => choose!(
                 self,
-                "a backslash means something else in a text; write \\\\ for one",
-                "garis miring terbalik punya arti lain di dalam teks; tulis \\\\ untuk satu",
+                "invalid escape in a string; write \\\\ for a backslash",
+                "escape dalam string tidak valid; tulis \\\\ untuk garis miring terbalik",
             ),
             Syntax::Number => choose!(
                 self,
-                "a number is written like 5, 0.05 or 1e3",
-                "bilangan ditulis seperti 5, 0.05, atau 1e3",
+                "invalid number; write it like 5, 0.05 or 1e3",
+                "bilangan tidak valid; tulis seperti 5, 0.05, atau 1e3",
             ),
-            Syntax::TooDeep => choose!(
-                self,
-                "too many brackets stand in each other",
-                "terlalu banyak kurung di dalam kurung",
-            ),
+            Syntax::TooDeep => {
+                choose!(self, "brackets are nested too deeply", "kurung bersarang terlalu dalam")
+            }
             Syntax::More => choose!(
                 self,
-                "a file holds one scenario, and this comes after its end",
-                "satu berkas berisi satu skenario, dan ini sesudah akhirnya",
+                "unexpected text after the scenario; a file holds only one",
+                "ada teks sesudah akhir skenario; satu berkas hanya berisi satu skenario",
             ),
             Syntax::Unexpected => {
-                choose!(self, "this cannot stand here", "ini tidak dapat berada di sini")
+                choose!(self, "unexpected text here", "ada teks tak terduga di sini")
             }
         }
     }
@@ -121,11 +123,11 @@ impl Language {
         match kind {
             Kind::Object => choose!(self, "an object { … }", "objek { … }"),
             Kind::List => choose!(self, "a list [ … ]", "daftar [ … ]"),
-            Kind::Text => choose!(self, "a text", "teks"),
+            Kind::Text => choose!(self, "a string", "string"),
             Kind::Number => choose!(self, "a whole number", "bilangan bulat"),
             Kind::Boolean => choose!(self, "true or false", "true atau false"),
             Kind::Version => {
-                choose!(self, "1, the version of the format", "1, yaitu versi formatnya")
+                choose!(self, "1, the format version", "1, yaitu versi formatnya")
             }
             Kind::Milliseconds => choose!(
                 self,
@@ -134,8 +136,8 @@ impl Language {
             ),
             Kind::Clock => choose!(
                 self,
-                "one of rate, such as 1.5, and jump, such as “-20ms”",
-                "salah satu dari rate, seperti 1.5, dan jump, seperti “-20ms”",
+                "either rate, such as 1.5, or jump, such as “-20ms”",
+                "rate, seperti 1.5, atau jump, seperti “-20ms”",
             ),
             Kind::Probability => {
                 choose!(self, "a probability from 0 to 1", "peluang dari 0 sampai 1")
@@ -147,8 +149,10 @@ impl Language {
             ),
             Kind::Moment => choose!(
                 self,
-                "a time with its unit, such as “1.2s”, or “1.2s+3” (after three steps at it)",
-                "waktu dengan satuannya, seperti “1.2s”, atau “1.2s+3” (sesudah tiga langkah)",
+                "a time with its unit, such as “1.2s”, or “1.2s+3” (after three steps at that \
+                 time)",
+                "waktu dengan satuannya, seperti “1.2s”, atau “1.2s+3” (sesudah tiga langkah pada \
+                 waktu itu)",
             ),
             Kind::TimeRange => choose!(
                 self,
@@ -164,13 +168,13 @@ impl Language {
                 "nama pesan, misalnya “n1>n3#17”",
             ),
             Kind::Link => {
-                choose!(self, "two nodes such as [“n1”, “n3”]", "dua node seperti [“n1”, “n3”]",)
+                choose!(self, "two nodes such as [“n1”, “n3”]", "dua node seperti [“n1”, “n3”]")
             }
-            Kind::Choice => choose!(self, "exactly one thing to do", "tepat satu tindakan"),
+            Kind::Choice => choose!(self, "exactly one action", "tepat satu tindakan"),
             Kind::Operation => choose!(
                 self,
-                "one of put, get, append, cas, with its texts",
-                "salah satu dari put, get, append, cas, beserta teksnya",
+                "one of put, get, append, cas, with its arguments",
+                "salah satu dari put, get, append, cas, beserta argumennya",
             ),
             Kind::Factor => choose!(self, "a factor such as 1.5", "faktor seperti 1.5"),
             Kind::Digest => {
@@ -181,8 +185,8 @@ impl Language {
             }
             Kind::WebPage => choose!(
                 self,
-                "the address of a page, such as “https://example.org/report”",
-                "alamat halaman, seperti “https://example.org/report”",
+                "a web address, such as “https://example.org/report”",
+                "alamat web, seperti “https://example.org/report”",
             ),
             Kind::Order => choose!(self, "one of run, stop", "salah satu dari run, stop"),
             Kind::Task => choose!(
@@ -195,11 +199,11 @@ impl Language {
                 "one of read, write, cas, own, evict, flush, invalidate",
                 "salah satu dari read, write, cas, own, evict, flush, invalidate",
             ),
-            Kind::Line => choose!(self, "a line such as “x”", "baris seperti “x”"),
+            Kind::Line => choose!(self, "a cache line such as “x”", "baris cache seperti “x”"),
             Kind::Address => choose!(
                 self,
-                "a word such as “x”, or “x.1” for the second of its line",
-                "word seperti “x”, atau “x.1” untuk yang kedua di barisnya",
+                "a word such as “x”, or “x.1” for the second word of line x",
+                "word seperti “x”, atau “x.1” untuk word kedua di baris x",
             ),
         }
     }

@@ -38,10 +38,10 @@ impl Language {
             MessageKind::Answer => choose!(self, "answer", "jawaban"),
             MessageKind::Redirect => choose!(self, "redirect", "pengalihan"),
             MessageKind::PreVoteRequest => {
-                choose!(self, "pre-vote request", "permintaan pra-suara")
+                choose!(self, "pre-vote request", "permintaan pre-vote")
             }
-            MessageKind::PreVoteGranted => choose!(self, "pre-vote", "pra-suara diberikan"),
-            MessageKind::PreVoteRefused => choose!(self, "pre-vote refused", "pra-suara ditolak"),
+            MessageKind::PreVoteGranted => choose!(self, "pre-vote", "pre-vote diberikan"),
+            MessageKind::PreVoteRefused => choose!(self, "pre-vote refused", "pre-vote ditolak"),
             MessageKind::Snapshot => choose!(self, "snapshot", "snapshot"),
             MessageKind::TimeoutNow => choose!(self, "campaign now", "segera berkampanye"),
             MessageKind::Access => choose!(self, "access", "akses"),
@@ -60,8 +60,8 @@ impl Language {
             | MessageKind::Recovery
             | MessageKind::Lease
             | MessageKind::LinkAck => self.coherence_kind(kind),
-            MessageKind::Want => choose!(self, "wants messages", "minta pesan"),
-            MessageKind::Delivery => choose!(self, "delivery", "pemberian"),
+            MessageKind::Want => choose!(self, "fetch request", "minta pesan"),
+            MessageKind::Delivery => choose!(self, "delivery", "pengiriman"),
             MessageKind::Receipt => {
                 choose!(self, "ack, refusal or extension", "ack, tolak, atau perpanjang")
             }
@@ -70,7 +70,7 @@ impl Language {
             MessageKind::Ring => "ring",
             MessageKind::Ping => "ping",
             MessageKind::PingAck => "ack",
-            MessageKind::PingRequest => choose!(self, "request to ping", "minta ping"),
+            MessageKind::PingRequest => choose!(self, "ping request", "minta ping"),
             MessageKind::FullSync => choose!(self, "full sync", "sinkronisasi penuh"),
         }
     }
@@ -101,17 +101,17 @@ impl Language {
     const fn coherence_kind(self, kind: MessageKind) -> &'static str {
         match kind {
             MessageKind::LineRequest => choose!(self, "request (Get)", "permintaan (Get)"),
-            MessageKind::LinePut => choose!(self, "copy given up (Put)", "salinan dilepas (Put)"),
+            MessageKind::LinePut => choose!(self, "copy released (Put)", "salinan dilepas (Put)"),
             MessageKind::PutAck => "Put-Ack",
             MessageKind::Forward => choose!(self, "forward (Fwd)", "terusan (Fwd)"),
             MessageKind::Invalidate => choose!(self, "invalidation (Inv)", "invalidasi (Inv)"),
             MessageKind::InvalidateAck => "Inv-Ack",
             MessageKind::Data => choose!(self, "data", "data"),
-            MessageKind::Snoop => choose!(self, "shown on the bus", "tampil di bus"),
+            MessageKind::Snoop => choose!(self, "bus broadcast", "siaran di bus"),
             MessageKind::Snooped => choose!(self, "snoop answer", "jawaban snoop"),
             MessageKind::Recovery => choose!(self, "recovery", "pemulihan"),
             MessageKind::Lease => choose!(self, "lease renewal", "pembaruan lease"),
-            _ => choose!(self, "link acknowledgement", "konfirmasi tautan"),
+            _ => choose!(self, "link acknowledgement", "konfirmasi jalur"),
         }
     }
 
@@ -137,35 +137,37 @@ impl Language {
             LaneState::Down => Word::Down,
             LaneState::Paused => Word::Paused,
             LaneState::Client => Word::Client,
-            LaneState::Waiting => return choose!(self, "waits", "menunggu"),
+            LaneState::Waiting => return choose!(self, "waiting", "menunggu"),
             LaneState::Holding => return choose!(self, "holds a lock", "memegang lock"),
-            LaneState::BackingOff => return choose!(self, "backs off", "mundur dulu"),
+            LaneState::BackingOff => return choose!(self, "backing off", "mundur dulu"),
             LaneState::Serving => {
-                return choose!(self, "protected store", "penyimpanan terlindung");
+                return choose!(self, "fenced store", "penyimpanan ber-fencing");
             }
             LaneState::Invalid => return choose!(self, "I, invalid", "I, invalid"),
-            LaneState::Shared => return choose!(self, "S, shared", "S, bersama"),
-            LaneState::Exclusive => return choose!(self, "E, exclusive", "E, eksklusif"),
-            LaneState::Modified => return choose!(self, "M, modified", "M, berubah"),
+            LaneState::Shared => return choose!(self, "S, shared", "S, shared"),
+            LaneState::Exclusive => return choose!(self, "E, exclusive", "E, exclusive"),
+            LaneState::Modified => return choose!(self, "M, modified", "M, modified"),
             LaneState::AwaitingCopy => {
-                return choose!(self, "waits for a copy", "menunggu salinan");
+                return choose!(self, "waiting for a copy", "menunggu salinan");
             }
             LaneState::AwaitingWrite => {
-                return choose!(self, "waits until it may write", "menunggu boleh menulis");
+                return choose!(self, "waiting to write", "menunggu izin menulis");
             }
-            LaneState::GivingUp => return choose!(self, "gives its copy up", "melepas salinan"),
+            LaneState::GivingUp => return choose!(self, "releasing its copy", "melepas salinan"),
             LaneState::Attacking => return choose!(self, "attacks", "menyerang"),
             LaneState::StayingBack => return choose!(self, "stays back", "menahan diri"),
-            LaneState::Idle => return choose!(self, "nothing to do", "tak ada tugas"),
-            LaneState::Lined => return choose!(self, "messages wait", "ada pesan menunggu"),
-            LaneState::Working => return choose!(self, "at work", "bekerja"),
+            LaneState::Idle => return choose!(self, "idle", "tak ada tugas"),
+            LaneState::Lined => return choose!(self, "messages waiting", "ada pesan menunggu"),
+            LaneState::Working => return choose!(self, "processing", "memproses"),
             LaneState::Settling => {
-                return choose!(self, "takes messages over", "mengambil alih pesan");
+                return choose!(self, "taking over messages", "mengambil alih pesan");
             }
-            LaneState::Away => return choose!(self, "has left", "sudah pergi"),
-            LaneState::Doubting => return choose!(self, "doubts somebody", "meragukan yang lain"),
+            LaneState::Away => return choose!(self, "has left", "sudah keluar"),
+            LaneState::Doubting => return choose!(self, "suspects a node", "mencurigai node lain"),
             LaneState::Trusting => return choose!(self, "trusts all others", "percaya semua"),
-            LaneState::Missing => return choose!(self, "has given somebody up", "kehilangan node"),
+            LaneState::Missing => {
+                return choose!(self, "considers a node failed", "menganggap node gagal");
+            }
         })
     }
 

@@ -46,43 +46,40 @@ impl Language {
 
     pub(crate) fn wrong(self, wrong: &Wrong) -> String {
         match wrong {
-            Wrong::Missing => choose!(self, "must be given", "harus diisi").to_owned(),
+            Wrong::Missing => choose!(self, "is required", "harus diisi").to_owned(),
             Wrong::UnknownVersion(version) => say!(
                 self,
-                "version {version} of the format is not known here",
-                "versi format {version} tidak dikenal di sini",
+                "format version {version} is not supported",
+                "versi format {version} tidak didukung",
             ),
             Wrong::NoSuchNode(name) => {
-                say!(self, "no node here is called “{name}”", "tidak ada node bernama “{name}”")
+                say!(self, "there is no node named “{name}”", "tidak ada node bernama “{name}”")
             }
             Wrong::NoSuchName(name) => {
-                say!(self, "nothing here is called “{name}”", "tidak ada yang bernama “{name}”")
+                say!(self, "unknown name “{name}”", "nama “{name}” tidak dikenal")
             }
             Wrong::BadScript(error) => self.script_error(*error),
             Wrong::OutOfBounds(must) => self.must(*must),
             Wrong::OutOfOrder => choose!(
                 self,
-                "must come after what stands before it",
-                "harus sesudah yang ditulis sebelumnya",
+                "must come after the previous item",
+                "harus sesudah butir sebelumnya",
             )
             .to_owned(),
             Wrong::Repeated => {
-                choose!(self, "was named before: once is enough", "sudah disebut: cukup sekali")
-                    .to_owned()
+                choose!(self, "appears more than once", "muncul lebih dari sekali").to_owned()
             }
             Wrong::TooLong(most, unit) => {
                 let unit = self.unit(*unit);
-                say!(self, "more than the {most} {unit} allowed", "melebihi batas {most} {unit}")
+                say!(self, "exceeds the limit of {most} {unit}", "melebihi batas {most} {unit}")
             }
-            Wrong::TooManySteps(most) => say!(
-                self,
-                "takes more than the {most} steps allowed",
-                "memerlukan lebih dari {most} langkah yang diizinkan",
-            ),
+            Wrong::TooManySteps(most) => {
+                say!(self, "exceeds the limit of {most} steps", "melebihi batas {most} langkah")
+            }
             Wrong::TooManyMessages(most) => say!(
                 self,
-                "has more than the {most} messages allowed on their way at once",
-                "memiliki lebih dari {most} pesan yang diizinkan dalam perjalanan sekaligus",
+                "exceeds the limit of {most} messages in flight at once",
+                "melebihi batas {most} pesan yang sedang dikirim sekaligus",
             ),
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::Newer => {
                 self.broken_link(wrong).to_owned()
@@ -95,15 +92,13 @@ impl Language {
             | Wrong::NeverAnswered(_)
             | Wrong::NeverHappens(_)
             | Wrong::NotComparable(_)
-            | Wrong::AfterCondition(_) => {
-                choose!(self, "must be otherwise", "harus lain").to_owned()
-            }
+            | Wrong::AfterCondition(_) => choose!(self, "is not valid", "tidak valid").to_owned(),
         }
     }
 
     const fn unit(self, unit: Unit) -> &'static str {
         match unit {
-            Unit::Bytes => choose!(self, "bytes", "bita"),
+            Unit::Bytes => choose!(self, "bytes", "byte"),
             Unit::Characters => choose!(self, "characters", "karakter"),
             Unit::Choices => choose!(self, "choices", "tindakan"),
             Unit::Branches => choose!(self, "branches", "cabang"),
@@ -118,8 +113,8 @@ impl Language {
         match wrong {
             Wrong::Cut => choose!(
                 self,
-                "the link ends too early: a part of it is missing",
-                "tautan terpotong: ada bagian yang hilang",
+                "the link is truncated: its end is missing",
+                "tautan terpotong: bagian akhirnya hilang",
             ),
             Wrong::Altered => choose!(
                 self,
@@ -138,7 +133,7 @@ impl Language {
     fn must(self, must: Must) -> String {
         match must {
             Must::LieBetween(low, high) => {
-                say!(self, "must lie between {low} and {high}", "harus antara {low} dan {high}")
+                say!(self, "must be between {low} and {high}", "harus antara {low} dan {high}")
             }
             Must::LastBetween(low_us, high_us) => {
                 let (low, high) = (self.duration(low_us), self.duration(high_us));
@@ -150,23 +145,21 @@ impl Language {
             }
             Must::BeShort(most) => say!(
                 self,
-                "must have texts of at most {most} bytes",
-                "teksnya harus paling banyak {most} bita",
+                "each string must be at most {most} bytes long",
+                "tiap teks paling panjang {most} byte",
             ),
             Must::BeFactorBetween(low, high) => {
                 let (low, high) = (unscaled(low, 6), unscaled(high, 6));
-                say!(self, "must lie between {low} and {high}", "harus antara {low} dan {high}")
+                say!(self, "must be between {low} and {high}", "harus antara {low} dan {high}")
             }
             Must::HaveEntries(most) => say!(
                 self,
                 "must have a log of at most {most} entries",
-                "lognya harus berisi paling banyak {most} entri",
+                "log-nya harus berisi paling banyak {most} entri",
             ),
-            Must::HaveTerms(most) => say!(
-                self,
-                "must have terms of at most {most}",
-                "term-nya harus paling banyak {most}",
-            ),
+            Must::HaveTerms(most) => {
+                say!(self, "must have no term above {most}", "term-nya tidak boleh melebihi {most}")
+            }
             other => self.must_be(other).to_owned(),
         }
     }
@@ -186,26 +179,28 @@ impl Language {
             ),
             Must::HaveRisingTerms => choose!(
                 self,
-                "must have terms from 1 that never fall, and none above its own",
-                "term harus mulai dari 1, tidak pernah turun, dan tidak melebihi term servernya",
+                "log terms must be at least 1, never decrease, and not exceed the server's term",
+                "term di log harus minimal 1, tidak pernah turun, dan tidak melebihi term \
+                 servernya",
             ),
             Must::NameEachOnce => choose!(
                 self,
-                "must name each thing once, in order",
-                "harus menyebut masing-masing sekali, berurutan",
+                "must list each item once, in order",
+                "harus menyebut tiap butir sekali, berurutan",
             ),
             Must::NameTwoNodes => {
                 choose!(self, "must name two different nodes", "harus menyebut dua node berbeda")
             }
             Must::HaveNoEmptyGroup => choose!(
                 self,
-                "must have somebody in every group",
+                "must have at least one node in every group",
                 "setiap kelompok harus berisi setidaknya satu node",
             ),
             Must::BePlainNames => choose!(
                 self,
-                "must be names of at most 32 letters a–z, digits, - and _, none a word of scripts",
-                "harus nama dari paling banyak 32 huruf a–z, angka, - dan _, bukan kata skrip",
+                "names must have at most 32 characters (a–z, digits, - and _) and not be script \
+                 keywords",
+                "nama paling panjang 32 karakter (a–z, angka, - dan _) dan bukan kata kunci skrip",
             ),
             Must::NameClients => choose!(
                 self,
@@ -214,37 +209,35 @@ impl Language {
             ),
             Must::DivideByGroups => choose!(
                 self,
-                "must be a number of which each group gets the same share",
-                "harus bilangan yang dapat dibagi rata ke setiap grup",
+                "must be divisible by the number of groups",
+                "harus habis dibagi jumlah grup",
             ),
-            Must::BelongToLab => choose!(
-                self,
-                "must be something that this lab has",
-                "harus sesuatu yang dimiliki lab ini",
-            ),
+            Must::BelongToLab => {
+                choose!(self, "is not available in this lab", "tidak tersedia di lab ini")
+            }
             Must::BeAnswered => choose!(
                 self,
-                "must stand before another caption, which answers it",
+                "must be followed by a caption that answers it",
                 "harus diikuti keterangan lain yang menjawabnya",
             ),
             Must::LeaveChoice => {
                 choose!(
                     self,
-                    "must have two answers or more",
-                    "harus memuat dua jawaban atau lebih"
+                    "must have at least two answers",
+                    "harus memuat setidaknya dua jawaban"
                 )
             }
             Must::NameOtherBranch => choose!(
                 self,
-                "must name another branch than the one that the cursor is on",
-                "harus menyebut cabang lain daripada cabang kursor",
+                "must name a branch other than the cursor's",
+                "harus menyebut cabang selain cabang tempat kursor berada",
             ),
             Must::LieBetween(..)
             | Must::LastBetween(..)
             | Must::BeShort(_)
             | Must::BeFactorBetween(..)
             | Must::HaveEntries(_)
-            | Must::HaveTerms(_) => choose!(self, "must be otherwise", "harus lain"),
+            | Must::HaveTerms(_) => choose!(self, "is not valid", "tidak valid"),
         }
     }
 }

@@ -55,7 +55,7 @@ impl LabWords for SystemWords {
         let said = match (setting == AnySetting::Shop(Setting::RingBy), value) {
             (false, 0) => choose!(language, "off", "mati"),
             (false, _) => choose!(language, "on", "hidup"),
-            (true, 0) => choose!(language, "its keeper", "penjaganya"),
+            (true, 0) => choose!(language, "controller", "pengatur"),
             (true, 1) => "φ accrual",
             (true, 2) => "timeout",
             (true, _) => "SWIM",
@@ -65,7 +65,7 @@ impl LabWords for SystemWords {
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
         if (setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0) {
-            choose!(language, " Voids “Sold once”.", " Membatalkan “Terjual sekali”.")
+            choose!(language, " “Sold once” no longer applies.", " “Terjual sekali” tidak berlaku.")
         } else {
             ""
         }
@@ -78,7 +78,7 @@ impl LabWords for SystemWords {
     fn metric(&self, language: Language, name: &str) -> &'static str {
         match name {
             "shop_order_latency" => choose!(language, "Order latency", "Latensi pesanan"),
-            "shop_sales" => choose!(language, "Pieces sold", "Barang terjual"),
+            "shop_sales" => choose!(language, "Items sold", "Barang terjual"),
             "shop_parcels" => choose!(language, "Parcels shipped", "Paket dikirim"),
             _ => {
                 let mut said =

@@ -42,7 +42,7 @@ fn a_crash_is_read_down_one_card() {
         Line::Text(_, text) => text,
         tiles @ Line::Tiles(..) => panic!("{tiles:?}"),
     };
-    assert_eq!(ROWS.map(first), ["term 1", "table kept", "pen: lost?", "off the ring", "silent"]);
+    assert_eq!(ROWS.map(first), ["term 1", "locks kept", "pen: lost?", "off the ring", "silent"]);
 }
 
 #[test]

@@ -85,9 +85,9 @@ impl Language {
         let check = known.map_or(name, |check| self.check(check));
         let statement = match answer {
             "holds" => say!(self, "“{check}” holds", "“{check}” terpenuhi"),
-            "fails" => say!(self, "“{check}” does not hold", "“{check}” dilanggar"),
+            "fails" => say!(self, "“{check}” fails", "“{check}” dilanggar"),
             "not reached" => say!(self, "“{check}” is not reached", "“{check}” belum tercapai"),
-            _ => say!(self, "the assumption of “{check}” is void", "asumsi “{check}” gugur"),
+            _ => say!(self, "“{check}” is not applicable", "“{check}” tidak berlaku"),
         };
         [say!(self, "Does “{check}” hold?", "Apakah “{check}” terpenuhi?"), statement]
     }
@@ -177,7 +177,7 @@ mod tests {
         assert_eq!(english("committed", "1"), "1 entry is committed");
         assert_eq!(english("committed", "at least 5"), "at least 5 entries are committed");
         assert_eq!(english("lost stock", "2"), "2 updates of stock are lost");
-        assert_eq!(english("check log_matching", "fails"), "“Log matching” does not hold");
+        assert_eq!(english("check log_matching", "fails"), "“Log matching” fails");
         let indonesian = Language::Indonesian.statement(Lab::Locks, "holder stock", "nobody");
         assert_eq!(indonesian, "tak ada yang memegang stock");
         assert_eq!(Language::English.question(Lab::Raft, "leader"), "Who leads?");

@@ -42,32 +42,32 @@ impl Language {
             SystemWord::Price => choose!(self, "Price", "Harga"),
             SystemWord::Sold => choose!(self, "Sold", "Terjual"),
             SystemWord::Order => choose!(self, "Order", "Pesanan"),
-            SystemWord::State => choose!(self, "State", "Keadaan"),
+            SystemWord::State => choose!(self, "State", "Status"),
             SystemWord::Follow => choose!(self, "Follow this order", "Ikuti pesanan ini"),
-            SystemWord::Began => choose!(self, "Began", "Dimulai"),
+            SystemWord::Began => choose!(self, "Started", "Dimulai"),
             SystemWord::Stored => choose!(self, "Message stored", "Pesan disimpan"),
             SystemWord::Parcels => choose!(self, "Parcels", "Paket"),
             SystemWord::Workers => choose!(self, "workers", "pekerja"),
             SystemWord::Shops => choose!(self, "shops", "toko"),
             SystemWord::WorkersEffect => choose!(
                 self,
-                "They take orders from the queue, and pack them.",
-                "Mereka mengambil pesanan dari antrean, lalu mengemasnya.",
+                "Workers take orders from the queue and pack them.",
+                "Pekerja mengambil pesanan dari antrean, lalu mengemasnya.",
             ),
             SystemWord::ShopsEffect => choose!(
                 self,
-                "They sell. Machines, workers and shops are eight at most.",
-                "Mereka menjual. Mesin, pekerja, dan toko paling banyak delapan.",
+                "Shops place orders. At most eight machines, workers and shops in total.",
+                "Toko membuat pesanan. Jumlah mesin, pekerja, dan toko paling banyak delapan.",
             ),
             SystemWord::MachinesEffect => choose!(
                 self,
-                "Each runs Raft, locks, a cache, a queue and detectors.",
-                "Masing-masing menjalankan Raft, lock, cache, antrean, dan detektor.",
+                "Each machine runs Raft, locks, a cache, a queue and failure detectors.",
+                "Tiap mesin menjalankan Raft, lock, cache, antrean, dan detektor kegagalan.",
             ),
             SystemWord::LoadEffect => choose!(
                 self,
-                "How often a shop orders by itself. Empty: only when told.",
-                "Seberapa sering toko memesan sendiri. Kosong: hanya bila disuruh.",
+                "Time between a shop's automatic orders. Leave empty for manual orders only.",
+                "Selang antara pesanan otomatis sebuah toko. Kosongkan untuk memesan manual saja.",
             ),
             SystemWord::Signs => choose!(
                 self,
@@ -76,24 +76,24 @@ impl Language {
             ),
             SystemWord::HowToOrder => choose!(
                 self,
-                "Script gives a shop an order; press its name to follow it. To change a price, \
-                 write its line in Cache.",
-                "Skrip memberi toko pesanan; tekan namanya untuk mengikutinya. Untuk mengubah \
-                 harga, tulis barisnya di Cache.",
+                "Use Script to place an order, and select the order's name to follow it. To change \
+                 a price, write to its line in Cache.",
+                "Gunakan Skrip untuk membuat pesanan, lalu pilih nama pesanan untuk mengikutinya. \
+                 Untuk mengubah harga, tulis ke barisnya di Cache.",
             ),
             SystemWord::Hint => choose!(
                 self,
-                "Select a machine and crash it: its card shows what each layer loses. Press a \
-                 row's name to open it.",
+                "Select a machine and crash it: its card shows what each layer loses. Select a \
+                 row's name to expand the row.",
                 "Pilih mesin lalu matikan: kartunya menunjukkan apa yang hilang di tiap lapisan. \
-                 Tekan nama baris untuk membukanya.",
+                 Pilih nama baris untuk melihat rinciannya.",
             ),
             SystemWord::Quiz => choose!(
                 self,
-                "One rule of the shop is broken. Let it sell out, change a price, pause or crash \
-                 the shop or the post until a check fails; then say which rule is missing.",
-                "Satu aturan toko dilanggar. Habiskan stok, ubah harga, jeda atau matikan toko \
-                 atau pos sampai ada uji yang dilanggar; lalu sebutkan aturan yang hilang.",
+                "The shop has one planted bug. Sell out an item, change a price, or pause or crash \
+                 the shop or the post office until a check fails. Then name the bug.",
+                "Ada satu bug yang ditanam di toko. Habiskan stok, ubah harga, jeda atau matikan \
+                 toko atau pos sampai ada uji yang dilanggar. Lalu sebutkan bug-nya.",
             ),
         }
     }

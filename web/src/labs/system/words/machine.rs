@@ -50,7 +50,7 @@ impl Card<'_> {
                 listed(view.servers.iter().filter(|other| other.up).map(|other| other.name));
             let place = if others.is_empty() { "disk" } else { &others };
             return Some(vec![
-                Text("", say!(language, "table kept", "tabel ada")),
+                Text("", say!(language, "locks kept", "lock aman")),
                 Text("good", say!(language, "on {place}", "di {place}")),
             ]);
         }
@@ -62,7 +62,7 @@ impl Card<'_> {
             return Some(vec![Text("", say!(language, "ahead", "lebih maju")), entry]);
         }
         if table.server != name && !is_open {
-            return Some(vec![Text("", say!(language, "same table", "tabel sama")), entry]);
+            return Some(vec![Text("", say!(language, "same locks", "lock sama")), entry]);
         }
         let mut lines = Vec::new();
         for resource in &system.locks.resources {
@@ -150,7 +150,7 @@ impl Card<'_> {
         }
         lines.extend(
             self.homed()
-                .map(|item| Text("busy", say!(language, "{item} waits", "{item} tertahan"))),
+                .map(|item| Text("busy", say!(language, "{item} home down", "home {item} mati"))),
         );
         lines
     }
@@ -179,7 +179,7 @@ impl Card<'_> {
         let ring = listed(queue.ring.shares.iter().map(|(member, _)| *member));
         let second = match kept().count() {
             _ if !is_on_ring => Text("good", say!(language, "now {ring}", "kini {ring}")),
-            _ if !broker.up => Text("busy", say!(language, "still awaited", "ditunggu")),
+            _ if !broker.up => Text("busy", say!(language, "still on ring", "masih di ring")),
             _ if !workers.is_empty() => Text("", say!(language, "with {workers}", "di {workers}")),
             0 => Text("", String::new()),
             1 => Text("", say!(language, "1 copy", "1 salinan")),
@@ -208,7 +208,7 @@ impl Card<'_> {
         };
         let doubted = || node.thinks.iter().filter(|thought| against(thought) > 0);
         let Some(least) = doubted().min_by_key(|thought| against(thought)) else {
-            return Some(vec![Text("", say!(language, "all alive", "semua ada"))]);
+            return Some(vec![Text("", say!(language, "all alive", "semua hidup"))]);
         };
         let (who, bad, all) =
             (listed(doubted().map(|thought| thought.about)), against(least), least.opinions.len());
@@ -217,10 +217,7 @@ impl Card<'_> {
         } else {
             Text("busy", say!(language, "{who} failed?", "{who} gagal?"))
         };
-        Some(vec![
-            verdict,
-            Text("", say!(language, "{bad}/{all} detectors", "{bad}/{all} detektor")),
-        ])
+        Some(vec![verdict, Text("", say!(language, "{bad} of {all} agree", "{bad}/{all} sepakat"))])
     }
 }
 

@@ -12,30 +12,30 @@ impl Language {
         let id = note.order();
         match note {
             Note::Began(_) => {
-                say!(self, "{node} begins order {id}.", "{node} memulai pesanan {id}.")
+                say!(self, "{node} starts order {id}.", "{node} memulai pesanan {id}.")
             }
             Note::Priced(_, price) => {
                 say!(self, "Order {id} costs {price}.", "Harga pesanan {id} adalah {price}.")
             }
             Note::Ended(_, End::Sent) => {
-                say!(self, "{node} is done with order {id}.", "{node} selesai dengan pesanan {id}.")
+                say!(self, "{node} completes order {id}.", "{node} menyelesaikan pesanan {id}.")
             }
             Note::Ended(_, End::SoldOut) => {
                 say!(self, "Order {id} ends: sold out.", "Pesanan {id} berakhir: barang habis.")
             }
             Note::Ended(_, End::GivenUp) => {
-                say!(self, "{node} gives order {id} up.", "{node} membatalkan pesanan {id}.")
+                say!(self, "{node} abandons order {id}.", "{node} membatalkan pesanan {id}.")
             }
             Note::Ended(_, End::Forgotten) => {
                 say!(self, "{node} has forgotten order {id}.", "{node} melupakan pesanan {id}.")
             }
             Note::Shipped(_) => {
-                say!(self, "The post ships order {id}.", "Pos mengirim pesanan {id}.")
+                say!(self, "The post office ships order {id}.", "Pos mengirim pesanan {id}.")
             }
             Note::ShippedBefore(_) => say!(
                 self,
-                "The post knows order {id} already, and ships nothing.",
-                "Pos sudah mengenal pesanan {id}, dan tidak mengirim lagi."
+                "The post office has already shipped order {id} and ignores the duplicate.",
+                "Pos sudah mengirim pesanan {id} dan mengabaikan duplikatnya."
             ),
         }
     }

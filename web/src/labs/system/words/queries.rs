@@ -17,15 +17,15 @@ impl Asked<'_> {
             "served" => say!(language, "Is {of} served?", "Apakah {of} dilayani?"),
             "sales" => say!(
                 language,
-                "How often is {of}'s order sold?",
+                "How many times is {of}'s order sold?",
                 "Berapa kali pesanan {of} terjual?"
             ),
             "shipped" => say!(
                 language,
-                "How often is {of}'s order shipped?",
+                "How many times is {of}'s order shipped?",
                 "Berapa kali pesanan {of} dikirim?"
             ),
-            "condition" => say!(language, "How is {of}?", "Bagaimana keadaan {of}?"),
+            "condition" => say!(language, "What is {of}'s status?", "Apa status {of}?"),
             "paid" => say!(language, "What does {of}'s order cost?", "Berapa harga pesanan {of}?"),
             "price" => say!(language, "What is the price of {of}?", "Berapa harga {of}?"),
             _ => say!(language, "What is the stock of {of}?", "Berapa stok {of}?"),

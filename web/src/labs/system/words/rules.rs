@@ -10,10 +10,10 @@ impl Language {
     pub(crate) const fn shop_check(self, check: ShopCheck) -> [&'static str; 2] {
         match check {
             ShopCheck::StockKept => [
-                choose!(self, "Stock is kept", "Stok terjaga"),
+                choose!(self, "No overselling", "Stok tidak minus"),
                 choose!(
                     self,
-                    "No more pieces are sold than there were.",
+                    "Sales never exceed the initial stock.",
                     "Barang yang terjual tidak melebihi stok awal.",
                 ),
             ],
@@ -21,37 +21,38 @@ impl Language {
                 choose!(self, "Sold once", "Terjual sekali"),
                 choose!(
                     self,
-                    "An order is sold once at most, however often it is tried.",
-                    "Pesanan terjual paling banyak sekali, berapa kali pun dicoba.",
+                    "An order is sold at most once, however often it is retried.",
+                    "Pesanan terjual paling banyak sekali, berapa kali pun diulang.",
                 ),
             ],
             ShopCheck::ShippedWasSold => [
-                choose!(self, "What is shipped was sold", "Yang dikirim sudah terjual"),
+                choose!(self, "Only sold orders ship", "Yang dikirim sudah terjual"),
                 choose!(
                     self,
-                    "The post ships only orders that the store has sold.",
-                    "Pos hanya mengirim pesanan yang sudah dijual gudang.",
+                    "The post office ships only orders that the store has recorded as sold.",
+                    "Pos hanya mengirim pesanan yang sudah dicatat terjual oleh store.",
                 ),
             ],
             ShopCheck::ShippedOnce => [
                 choose!(self, "Shipped once", "Dikirim sekali"),
                 choose!(
                     self,
-                    "The post ships no order twice.",
+                    "The post office never ships an order twice.",
                     "Pos tidak mengirim pesanan dua kali.",
                 ),
             ],
             ShopCheck::PriceWasTrue => [
-                choose!(self, "The price was true", "Harganya benar"),
+                choose!(self, "The price is correct", "Harganya benar"),
                 choose!(
                     self,
-                    "An order's price was the item's at some time between its start and its \
-                     sale.",
-                    "Harga pesanan pernah berlaku di antara awal pesanan dan penjualannya.",
+                    "An order is charged a price that was current at some point between its start \
+                     and its sale.",
+                    "Pesanan dikenai harga yang pernah berlaku antara awal pesanan dan \
+                     penjualannya.",
                 ),
             ],
             ShopCheck::SoldIsShipped => [
-                choose!(self, "What is sold is shipped", "Yang terjual dikirim"),
+                choose!(self, "Every sold order ships", "Yang terjual dikirim"),
                 choose!(
                     self,
                     "In a long enough fault-free period, every sold order is shipped.",
@@ -59,39 +60,39 @@ impl Language {
                 ),
             ],
             ShopCheck::ShippedInTime => [
-                choose!(self, "Shipped within 5 s", "Dikirim dalam 5 detik",),
+                choose!(self, "Shipped within 5 s", "Dikirim dalam 5 detik"),
                 choose!(
                     self,
                     "With the default settings, an order is shipped within 5 s while a \
                      majority of the machines and the store are up.",
-                    "Dengan pengaturan bawaan, pesanan dikirim dalam 5 detik selama mayoritas \
-                     mesin dan store menyala.",
+                    "Dengan pengaturan bawaan, pesanan dikirim dalam 5 detik selama store dan \
+                     mayoritas mesin hidup.",
                 ),
             ],
             ShopCheck::SoldOutWasTrue => [
-                choose!(self, "Sold out means sold out", "Habis berarti benar habis",),
+                choose!(self, "Sold out means sold out", "Habis berarti benar habis"),
                 choose!(
                     self,
-                    "An order is refused as sold out only if no piece is left.",
+                    "An order is refused as sold out only if the item is out of stock.",
                     "Pesanan ditolak karena habis hanya jika stok benar-benar habis.",
                 ),
             ],
             ShopCheck::ErrandUnderWay => [
-                choose!(self, "No order is stuck", "Tidak ada pesanan macet",),
+                choose!(self, "No order is stuck", "Tidak ada pesanan macet"),
                 choose!(
                     self,
-                    "An order that waits for the cache or the queue has a request under way \
+                    "An order that is waiting for the cache or the queue has a request pending \
                      there.",
                     "Pesanan yang menunggu cache atau antrean punya permintaan yang sedang \
                      berjalan di sana.",
                 ),
             ],
             ShopCheck::RingRestored => [
-                choose!(self, "A trusted broker returns", "Broker yang dipercaya kembali",),
+                choose!(self, "A recovered broker rejoins", "Broker yang pulih masuk lagi"),
                 choose!(
                     self,
-                    "A broker that a failure detector had removed rejoins the ring once it is \
-                     trusted again.",
+                    "A broker removed by a failure detector rejoins the ring once the detector \
+                     trusts it again.",
                     "Broker yang dikeluarkan detektor kegagalan masuk lagi ke ring begitu \
                      dipercaya kembali.",
                 ),
@@ -103,31 +104,31 @@ impl Language {
     pub(crate) const fn shop_bug(self, bug: Bug) -> [&'static str; 2] {
         match bug {
             Bug::LimitIgnored => [
+                choose!(self, "A shop sells out-of-stock items", "Toko menjual walau stok habis"),
                 choose!(
                     self,
-                    "A shop sells though nothing is left",
-                    "Toko menjual walau stok habis",
-                ),
-                choose!(
-                    self,
-                    "A lock only says whose turn it is. Its holder must still look at the stock.",
+                    "A lock only decides whose turn it is. The holder must still check the stock.",
                     "Lock hanya mengatur giliran. Pemegangnya tetap harus memeriksa stok.",
                 ),
             ],
             Bug::NumberPerAttempt => [
-                choose!(self, "Each attempt has a new number", "Tiap percobaan bernomor baru"),
                 choose!(
                     self,
-                    "Only by its number can the store tell a second attempt from a second order.",
-                    "Hanya dari nomornya gudang bisa membedakan percobaan ulang dari pesanan \
+                    "Each retry gets a new order number",
+                    "Tiap percobaan ulang bernomor baru"
+                ),
+                choose!(
+                    self,
+                    "The store needs the order number to tell a retry from a new order.",
+                    "Store memerlukan nomor pesanan untuk membedakan percobaan ulang dari pesanan \
                      baru.",
                 ),
             ],
             Bug::SentFirst => [
                 choose!(
                     self,
-                    "The message goes before the sale",
-                    "Pesan dikirim sebelum penjualan",
+                    "An order is queued before it is sold",
+                    "Pesanan diantrekan sebelum terjual",
                 ),
                 choose!(
                     self,
@@ -138,37 +139,43 @@ impl Language {
             Bug::PostForgets => [
                 choose!(
                     self,
-                    "The post forgets what it shipped",
+                    "The post office forgets what it shipped",
                     "Pos lupa apa yang sudah dikirim",
                 ),
                 choose!(
                     self,
-                    "The queue may deliver twice, so the list of orders must outlive a crash.",
-                    "Antrean bisa memberi dua kali, jadi daftar pesanan harus tahan crash.",
+                    "The queue may redeliver a message, so the list of shipped orders must survive \
+                     a crash.",
+                    "Antrean bisa mengirim ulang pesan, jadi daftar pesanan yang sudah dikirim \
+                     harus tahan crash.",
                 ),
             ],
             Bug::OldPrice => [
-                choose!(self, "The till keeps the last price", "Kasir memakai harga terakhir"),
+                choose!(self, "The checkout reuses an old price", "Kasir memakai harga lama"),
                 choose!(
                     self,
-                    "A cache cannot take back a copy that it does not know of.",
-                    "Cache tidak bisa menarik salinan yang tidak diketahuinya.",
+                    "The cache cannot invalidate a copy that it does not know about.",
+                    "Cache tidak bisa menginvalidasi salinan yang tidak diketahuinya.",
                 ),
             ],
             Bug::SendNotAwaited => [
                 choose!(
                     self,
-                    "An order does not wait for the queue",
-                    "Pesanan tidak menunggu antrean",
+                    "The checkout does not wait for the queue",
+                    "Kasir tidak menunggu antrean",
                 ),
                 choose!(
                     self,
-                    "Until a broker has stored the message, it is lost with its shop.",
-                    "Sebelum disimpan broker, pesan ikut hilang bersama tokonya.",
+                    "Until a broker has stored the message, a crash of the shop can lose it.",
+                    "Sebelum disimpan broker, pesan bisa hilang bila tokonya crash.",
                 ),
             ],
             Bug::HomeNeverMoves => [
-                choose!(self, "A line stays at its dead home", "Baris tetap di home yang mati",),
+                choose!(
+                    self,
+                    "A cache line stays on a crashed machine",
+                    "Baris cache tetap di mesin yang mati",
+                ),
                 choose!(
                     self,
                     "If only one machine can serve a line, that machine is a single point of \
@@ -180,47 +187,47 @@ impl Language {
             Bug::LastPieceRefused => [
                 choose!(
                     self,
-                    "A shop refuses to sell the last piece",
+                    "A shop refuses to sell the last item",
                     "Toko menolak menjual barang terakhir",
                 ),
                 choose!(
                     self,
-                    "A refusal is an answer too, and it must be true.",
-                    "Penolakan juga sebuah jawaban, dan harus benar.",
+                    "A refusal is an answer too, so it must be correct.",
+                    "Penolakan juga sebuah jawaban, jadi harus benar.",
                 ),
             ],
             Bug::TillNotRestarted => [
                 choose!(
                     self,
-                    "The till does not restart with its shop",
-                    "Kasir tidak ikut menyala lagi bersama toko",
+                    "The checkout does not restart with its shop",
+                    "Kasir tidak ikut hidup lagi bersama toko",
                 ),
                 choose!(
                     self,
-                    "Every layer may recover from a crash while the code that joins them does \
-                     not.",
-                    "Semua lapisan bisa pulih dari crash, sementara kode yang menghubungkannya \
-                     tidak.",
+                    "Recovering each layer is not enough: the code that connects them must recover \
+                     too.",
+                    "Memulihkan tiap lapisan saja tidak cukup: kode yang menghubungkannya juga \
+                     harus pulih.",
                 ),
             ],
             Bug::RemovalsForgotten => [
                 choose!(
                     self,
-                    "The store forgets which brokers it removed",
-                    "Store lupa broker mana yang ia keluarkan",
+                    "The store forgets why it removed a broker",
+                    "Store lupa mengapa broker dikeluarkan",
                 ),
                 choose!(
                     self,
-                    "The removal outlives a crash, so its reason must outlive the crash too.",
-                    "Pengeluaran broker bertahan setelah crash, jadi alasannya juga harus \
-                     bertahan.",
+                    "The removal survives a crash, so the reason for it must survive too.",
+                    "Setelah crash, broker tetap di luar ring, jadi alasan ia dikeluarkan juga \
+                     harus tersimpan.",
                 ),
             ],
             Bug::HomeMovesEarly => [
                 choose!(
                     self,
-                    "A line moves before its leases expire",
-                    "Baris dipindah sebelum lease-nya habis",
+                    "A cache line moves before its leases expire",
+                    "Baris cache pindah sebelum lease-nya habis",
                 ),
                 choose!(
                     self,
@@ -235,21 +242,22 @@ impl Language {
     pub(crate) const fn shop_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::KnownOrders => [
-                choose!(self, "The store knows orders", "Gudang mengenali pesanan"),
+                choose!(self, "Deduplicate orders", "Deduplikasi pesanan"),
                 choose!(
                     self,
-                    "An order that is tried again is sold once. The store must keep its number.",
-                    "Pesanan yang diulang terjual sekali. Gudang harus menyimpan nomornya.",
+                    "A retried order is sold only once. The store has to remember order numbers.",
+                    "Pesanan yang diulang hanya terjual sekali. Store harus mengingat nomor \
+                     pesanan.",
                 ),
             ],
             Setting::RingBy => [
-                choose!(self, "The ring goes by", "Ring mengikuti"),
+                choose!(self, "Ring's detector", "Detektor ring"),
                 choose!(
                     self,
-                    "Who says that a broker has failed. The leader's detector is faster than the \
-                     keeper, and may take a slow broker for dead.",
-                    "Siapa yang menyatakan broker gagal. Detektor leader lebih cepat daripada \
-                     penjaga, tetapi bisa mengira broker lambat sudah mati.",
+                    "Decides when a broker has failed. The leader's detector is faster than the \
+                     membership controller, but may mistake a slow broker for a dead one.",
+                    "Menentukan kapan broker dianggap gagal. Detektor leader lebih cepat daripada \
+                     pengatur keanggotaan, tetapi bisa mengira broker yang lambat sudah mati.",
                 ),
             ],
         }

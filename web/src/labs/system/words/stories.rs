@@ -10,14 +10,18 @@ impl Language {
         match story {
             SystemStory::Tour(part) => self.tour_story(part),
             SystemStory::MachineCrash => [
-                choose!(self, "One crash in every layer", "Satu crash di semua lapisan"),
-                choose!(self, "What dies with a machine?", "Apa yang ikut mati bersama mesin?"),
+                choose!(self, "One crash hits every layer", "Satu crash, semua lapisan"),
                 choose!(
                     self,
-                    "Read down n3's card after the crash: each layer notices at its own pace. \
-                     Then crash another machine instead.",
-                    "Baca kartu n3 dari atas setelah crash: tiap lapisan menyadarinya pada waktu \
-                     berbeda. Lalu coba matikan mesin lain.",
+                    "What is lost when a machine crashes?",
+                    "Apa yang hilang saat mesin crash?"
+                ),
+                choose!(
+                    self,
+                    "After the crash, read n3's card from top to bottom: each layer reacts at its \
+                     own pace. Then try crashing a different machine.",
+                    "Setelah crash, baca kartu n3 dari atas ke bawah: tiap lapisan bereaksi pada \
+                     waktu yang berbeda. Lalu coba matikan mesin lain.",
                 ),
             ],
             SystemStory::Broken(bug) => {

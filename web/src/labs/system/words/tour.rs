@@ -12,31 +12,35 @@ impl Language {
                 choose!(self, "Tour 1: Introduction", "Tur 1: Pengantar"),
                 choose!(
                     self,
-                    "Part 1: Which node may crash?",
-                    "Bagian 1: Node mana yang boleh mati?"
+                    "Part 1: Which crashes can the system survive?",
+                    "Bagian 1: Crash apa yang bisa diatasi sistem?"
                 ),
                 choose!(
                     self,
-                    "Crash each node in turn, and let c1 order a book.",
-                    "Matikan tiap node bergantian, lalu biarkan c1 memesan buku."
+                    "Crash each node in turn, and have c1 order a book.",
+                    "Matikan tiap node bergantian, lalu minta c1 memesan buku."
                 ),
             ],
             TourPart::StartUp => [
                 choose!(self, "Tour 2: Start-up", "Tur 2: Menyalakan sistem"),
                 choose!(
                     self,
-                    "Part 2: Does it work once it is up?",
-                    "Bagian 2: Apakah menyala berarti bekerja?"
+                    "Part 2: Does “up” mean working?",
+                    "Bagian 2: Apakah hidup berarti berfungsi?"
                 ),
                 choose!(
                     self,
                     "Heal only one link, and see whether a leader is elected.",
-                    "Pulihkan satu tautan saja, dan lihat apakah leader terpilih."
+                    "Pulihkan satu jalur saja, lalu lihat apakah ada leader yang terpilih."
                 ),
             ],
             TourPart::Election => [
                 choose!(self, "Tour 3: Election", "Tur 3: Pemilihan"),
-                choose!(self, "Part 3: What do terms count?", "Bagian 3: Apa yang dihitung term?"),
+                choose!(
+                    self,
+                    "Part 3: What does a rising term mean?",
+                    "Bagian 3: Apa artinya term yang terus naik?"
+                ),
                 choose!(
                     self,
                     "Compare the terms of the two branches.",
@@ -48,11 +52,11 @@ impl Language {
                 choose!(
                     self,
                     "Part 4: Crashed, paused or cut off?",
-                    "Bagian 4: Mati, beku, atau terputus?"
+                    "Bagian 4: Crash, dijeda, atau terputus?"
                 ),
                 choose!(
                     self,
-                    "Compare when n3 gives n1 up in each of the three branches.",
+                    "Compare when n3 declares n1 failed in each of the three branches.",
                     "Bandingkan kapan n3 menganggap n1 gagal di ketiga cabang."
                 ),
             ],
@@ -69,20 +73,20 @@ impl Language {
                 choose!(self, "Tour 6A: Locks", "Tur 6A: Lock"),
                 choose!(
                     self,
-                    "Part 6A: What does a lock promise?",
+                    "Part 6A: What does a lock guarantee?",
                     "Bagian 6A: Apa yang dijamin lock?"
                 ),
                 choose!(
                     self,
-                    "Watch who waits for whom, and then the tokens at the store.",
-                    "Amati siapa menunggu siapa, lalu token di store."
+                    "Watch who waits for whom, then compare the clients' fencing tokens.",
+                    "Amati siapa menunggu siapa, lalu bandingkan fencing token kedua klien."
                 ),
             ],
             TourPart::Delivery => [
                 choose!(self, "Tour 6B: Queue", "Tur 6B: Antrean"),
                 choose!(
                     self,
-                    "Part 6B: How often is a message delivered?",
+                    "Part 6B: How many times is a message delivered?",
                     "Bagian 6B: Berapa kali pesan dikirim?"
                 ),
                 choose!(
@@ -95,13 +99,13 @@ impl Language {
                 choose!(self, "Tour 6C: Cache", "Tur 6C: Cache"),
                 choose!(
                     self,
-                    "Part 6C: Who has the newest price?",
-                    "Bagian 6C: Siapa yang punya harga terbaru?"
+                    "Part 6C: Which cache has the latest price?",
+                    "Bagian 6C: Cache mana yang punya harga terbaru?"
                 ),
                 choose!(
                     self,
-                    "Follow the state of line x in the cache of n1.",
-                    "Ikuti state baris x di cache n1."
+                    "Follow the state of the book's price (line x) in n1's cache.",
+                    "Ikuti status harga buku (baris x) di cache n1."
                 ),
             ],
             TourPart::Failure => [
@@ -113,12 +117,12 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Watch how long each layer takes to go on without n3.",
-                    "Amati berapa lama tiap lapisan butuh untuk berjalan tanpa n3."
+                    "Watch how long each layer takes to recover without n3.",
+                    "Amati berapa lama tiap lapisan pulih tanpa n3."
                 ),
             ],
             TourPart::Figures => [
-                choose!(self, "Tour 8: Figures", "Tur 8: Angka"),
+                choose!(self, "Tour 8: Metrics", "Tur 8: Metrik"),
                 choose!(self, "Part 8: How fast is it?", "Bagian 8: Seberapa cepat sistem ini?"),
                 choose!(
                     self,
@@ -130,13 +134,13 @@ impl Language {
                 choose!(self, "Tour 9: Tests", "Tur 9: Pengujian"),
                 choose!(
                     self,
-                    "Part 9: Which rule is broken?",
-                    "Bagian 9: Aturan mana yang dilanggar?"
+                    "Part 9: Can you find the planted bug?",
+                    "Bagian 9: Bug apa yang ditanam?"
                 ),
                 choose!(
                     self,
-                    "Make a check fail, and then name the rule.",
-                    "Buat satu uji gagal, lalu sebutkan aturannya."
+                    "Make a check fail, then name the bug.",
+                    "Buat satu uji dilanggar, lalu sebutkan bug-nya."
                 ),
             ],
             TourPart::Conclusion => [
@@ -148,8 +152,8 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Told as a story, this part ends with the list of claims.",
-                    "Sebagai cerita, bagian ini diakhiri dengan daftar klaim."
+                    "In the story view, this part ends with the list of claims.",
+                    "Di tampilan cerita, bagian ini diakhiri dengan daftar klaim."
                 ),
             ],
         }

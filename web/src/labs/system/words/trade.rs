@@ -40,11 +40,11 @@ impl Language {
             _ if parcels > sales => ("bad", say!(self, "shipped unsold", "kirim tanpa jual")),
             _ if parcels == 1 => ("good", say!(self, "shipped", "dikirim")),
             Some("sold_out") => ("busy", say!(self, "sold out", "habis")),
-            Some("given_up") => ("bad", say!(self, "given up", "dibatalkan")),
+            Some("given_up") => ("bad", say!(self, "abandoned", "dibatalkan")),
             Some("forgotten") => ("bad", say!(self, "forgotten", "terlupakan")),
             _ if sales == 1 => ("good", say!(self, "sold", "terjual")),
             Some(_) => ("", say!(self, "ended", "selesai")),
-            None => ("busy", say!(self, "under way", "diproses")),
+            None => ("busy", say!(self, "in progress", "diproses")),
         }
     }
 
@@ -166,7 +166,7 @@ impl Card<'_> {
         };
         let orders = worker.pocket.iter().take(1).map(|held| order_in(queue, &held.message));
         let mut lines: Vec<_> = orders
-            .map(|order| Text("busy", say!(language, "packs {order}", "kemas {order}")))
+            .map(|order| Text("busy", say!(language, "packing {order}", "kemas {order}")))
             .collect();
         lines.extend(self.locked().unwrap_or_default());
         if lines.is_empty() {
