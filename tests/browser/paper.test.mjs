@@ -56,6 +56,18 @@ test("a story prints each step with its picture, the answers, and a code that le
     assert.equal((await state(page)).digest, digest);
   }));
 
+test("the step that reveals an answer starts a new page", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=minority-leader", told: true });
+    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = [...document.querySelectorAll(".handout .step")]
+      .map((step) => getComputedStyle(step).breakBefore))`);
+    await page.emulateMedia({ media: "print" });
+    await page.evaluate(() => document.querySelector("[aria-label='Print a handout']").click());
+    await waitFor(page, () => globalThis.onPaper?.length > 1);
+    // The fourth step asks the question.
+    assert.deepEqual(await page.evaluate(() => globalThis.onPaper), ["auto", "auto", "auto", "auto", "page", "auto"]);
+  }));
+
 test("the printer in the bar asks the browser once the handout is drawn", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { fragment: "#story=split-vote", told: true });

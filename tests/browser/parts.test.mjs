@@ -38,6 +38,19 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     }));
 }
 
+for (const [language, width, purpose] of [["en", 1280, "A simulator of distributed systems"], ["id", 390, "Simulator sistem terdistribusi"]]) {
+  test(`the first page says its name and purpose before and after the program loads: ${language}`, () =>
+    withPage({ width, height: 720, language, fresh: true }, async (page) => {
+      const said = async () => (await page.locator(".product").innerText()).split(/\n+/);
+      const release = await hold(page, /\.wasm/);
+      await page.goto(site.url, { waitUntil: "commit" });
+      await page.locator("#shell .product").getByText(purpose).waitFor();
+      release();
+      await page.waitForSelector("#shell", { state: "detached" });
+      assert.deepEqual(await said(), ["Lockstep", purpose]);
+    }));
+}
+
 test("the first part elects a leader, and what needs more waits for it", () =>
   withPage({ fresh: true }, async (page) => {
     const release = await hold(page, /_split_lazy_ui/);

@@ -77,7 +77,7 @@ fn step(language: Language, nth: usize, step: &Step<Html>) -> Html {
             <div class={classes!("told", step.question.is_some().then_some("asking"))}>
                 { step.picture.clone() }
             </div>
-            // The next sentence often begins with the answer.
+            // The next sentence often begins with the answer, so it starts a new page.
             if step.question.is_some() {
                 <p class="fold">{ language.paper(PaperWord::Cover) }</p>
             }

@@ -44,8 +44,8 @@ impl Language {
             ),
             PaperWord::Cover => choose!(
                 self,
-                "Cover the text below until you have answered.",
-                "Tutupi teks di bawah sampai Anda menjawab.",
+                "Answer before you turn the page.",
+                "Jawab dulu sebelum membalik halaman.",
             ),
             PaperWord::Answers => choose!(self, "Answers", "Jawaban"),
             PaperWord::Counting => choose!(

@@ -203,8 +203,13 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
                     { logo() }
                 </button>
             }
-            <h1 class="brand">{ "Lockstep" }</h1>
-            if !is_home {
+            if is_home {
+                <div class="product">
+                    <h1>{ "Lockstep" }</h1>
+                    <p>{ page.word(Word::Tagline) }</p>
+                </div>
+            } else {
+                <h1 class="brand">{ "Lockstep" }</h1>
                 <button class="lab" aria-current={is_list.then_some("page")} onclick={list(page)}>
                     { page.language.telling(TellWord::All) }
                 </button>
