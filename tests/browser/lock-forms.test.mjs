@@ -105,7 +105,7 @@ test("a new run of two groups is set up, with what is wrong said where it is", (
     await page.locator("#about-servers").getByText("Must be divisible by 2").waitFor();
     await field(page, "servers").fill("6");
     await field(page, "resources").fill("a b a");
-    await page.locator("#about-resources").getByText("“a” is there twice").waitFor();
+    await page.locator("#about-resources").getByText("“a” appears twice").waitFor();
     await field(page, "resources").fill("a b");
     await field(page, "clients").fill("2");
     await field(page, "c1").fill("lock a x; write; lock b q");

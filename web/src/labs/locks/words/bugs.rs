@@ -17,17 +17,17 @@ impl Language {
         match bug {
             Bug::GrantBesideHolders => choose!(
                 self,
-                "Wake the first in the queue, whoever still holds the lock",
-                "Bangunkan yang pertama di antrean meski lock masih dipegang",
+                "Grant to the next waiter while the lock is still held",
+                "Berikan lock ke antrean terdepan meski masih dipegang",
             ),
             Bug::TokenPerTerm => choose!(
                 self,
-                "Count tokens anew in each term",
+                "Restart the token counter in each term",
                 "Hitung token dari awal di setiap term",
             ),
             Bug::LeaseByOwnClock => choose!(
                 self,
-                "Each server ends sessions by its own clock",
+                "Each server expires sessions by its own clock",
                 "Setiap server mengakhiri sesi menurut jamnya sendiri",
             ),
             Bug::VictimKeepsLocks => choose!(
@@ -36,12 +36,16 @@ impl Language {
                 "Lock milik korban tidak dilepas",
             ),
             Bug::LostWakeUp => {
-                choose!(self, "A release wakes nobody", "Pelepasan tidak membangunkan siapa pun",)
+                choose!(
+                    self,
+                    "A release wakes no waiter",
+                    "Antrean tidak dibangunkan saat lock dilepas",
+                )
             }
             Bug::WakeOnlyOne => choose!(
                 self,
-                "A release wakes one only, though its neighbours could share",
-                "Pelepasan hanya membangunkan satu, padahal tetangganya bisa berbagi",
+                "A release wakes only one of several waiting readers",
+                "Hanya satu pembaca dibangunkan saat lock dilepas",
             ),
             Bug::ReadersOvertake => choose!(
                 self,
@@ -50,98 +54,96 @@ impl Language {
             ),
             Bug::ExpireUnchecked => choose!(
                 self,
-                "End a session though it was renewed meanwhile",
-                "Akhiri sesi meski sudah diperbarui sementara itu",
+                "Expire a session that was just renewed",
+                "Akhiri sesi yang baru saja diperpanjang",
             ),
             Bug::BlindToQueues => choose!(
                 self,
-                "Look for cycles without looking at queues",
-                "Cari siklus tanpa melihat antrean",
+                "Ignore queue order when detecting deadlocks",
+                "Abaikan urutan antrean saat mendeteksi deadlock",
             ),
             Bug::WrongVictim => choose!(
                 self,
-                "Abort somebody who only waits for a cycle",
-                "Batalkan yang sekadar menunggu sebuah siklus",
+                "Abort a client outside the deadlock cycle",
+                "Batalkan klien di luar siklus deadlock",
             ),
             Bug::GrantTwice => choose!(
                 self,
-                "Grant again, with a new token, what was asked again",
-                "Beri lagi dengan token baru bila permintaan diulang",
+                "Grant a repeated request again, with a new token",
+                "Beri token baru untuk permintaan yang diulang",
             ),
             Bug::UpgradeKeepsToken => choose!(
                 self,
                 "An upgrade keeps the token of the shared lock",
-                "Peningkatan memakai token shared lock yang lama",
+                "Upgrade tetap memakai token shared lock",
             ),
             Bug::VaultForgetsReads => choose!(
                 self,
-                "The store compares writes with writes only, not with reads",
-                "Penyimpanan membandingkan tulisan hanya dengan tulisan, bukan dengan bacaan",
+                "The store ignores the tokens of reads",
+                "Penyimpanan mengabaikan token dari pembacaan",
             ),
             Bug::TimeOutWakesNobody => choose!(
                 self,
-                "Who gives up waiting leaves the queue, and nobody behind is woken",
-                "Yang berhenti menunggu keluar antrean, tetapi di belakangnya tak dibangunkan",
+                "A waiter times out, and those behind it are not woken",
+                "Saat satu klien timeout, antrean di belakangnya tidak dibangunkan",
             ),
             Bug::ReleaseUnchecked => choose!(
                 self,
-                "Release a lock for somebody who does not hold it",
-                "Lepaskan lock demi seseorang yang tidak memegangnya",
+                "Let a client release a lock it does not hold",
+                "Izinkan klien melepas lock yang tidak dipegangnya",
             ),
             Bug::RetryForgetsAge => choose!(
                 self,
-                "Who tries again is new, and never becomes the oldest",
-                "Yang mencoba lagi dianggap baru dan tak pernah menjadi tertua",
+                "A retried transaction loses its age",
+                "Transaksi yang diulang kehilangan umurnya",
             ),
             Bug::DieForYounger => choose!(
                 self,
-                "By wait-die, abort whoever would wait for a younger one",
-                "Pada wait-die, batalkan yang akan menunggu transaksi lebih muda",
+                "Under wait-die, abort the older transaction",
+                "Pada wait-die, batalkan transaksi yang lebih tua",
             ),
             Bug::OldestGivesWay => choose!(
                 self,
-                "In a deadlock, abort the oldest and not the youngest",
+                "In a deadlock, abort the oldest instead of the youngest",
                 "Saat deadlock, batalkan yang tertua, bukan yang termuda",
             ),
             Bug::GrantToldOnce => choose!(
                 self,
-                "Say once that a lock is free; who asks again is told to wait",
-                "Beri tahu sekali bahwa lock bebas; yang bertanya lagi disuruh menunggu",
+                "Announce a grant only once, then keep answering “wait”",
+                "Kabarkan pemberian lock sekali saja, lalu terus jawab “tunggu”",
             ),
             Bug::OfficeWithoutLeases => choose!(
                 self,
-                "A new leader does not count the leases that it finds",
-                "Leader baru tidak menghitung lease yang sudah ada",
+                "A new leader does not time existing leases",
+                "Leader baru tidak memantau lease yang sudah ada",
             ),
             Bug::RenewTooLate => choose!(
                 self,
-                "A client renews after a whole lease, not after a third",
-                "Klien memperbarui setelah satu lease penuh, bukan sepertiganya",
+                "A client renews its lease only as it expires",
+                "Klien baru memperpanjang lease saat masanya habis",
             ),
             Bug::LimitOutlivesWait => choose!(
                 self,
-                "Keep the limit of a wait that is over",
-                "Simpan batas waktu dari penantian yang sudah selesai",
+                "Apply an old timeout to the next wait",
+                "Pakai timeout lama untuk permintaan berikutnya",
             ),
             Bug::AgesOfHoldersOnly => choose!(
                 self,
-                "Compare ages only with those who hold the lock",
-                "Bandingkan umur hanya dengan pemegang lock",
+                "Compare ages with holders only, not with waiters",
+                "Bandingkan umur hanya dengan pemegang, bukan antrean",
             ),
-            Bug::EndedSessionReopens => choose!(
-                self,
-                "Open a session again that has ended",
-                "Buka lagi sesi yang sudah berakhir",
-            ),
+            Bug::EndedSessionReopens => {
+                choose!(self, "Reopen an expired session", "Buka lagi sesi yang sudah berakhir",)
+            }
             Bug::LostSessionIgnored => choose!(
                 self,
-                "Work on though the session is over",
+                "Keep working after the session expires",
                 "Terus bekerja meski sesi sudah berakhir",
             ),
             Bug::StaleReadKept => choose!(
                 self,
-                "Write by what was read under an earlier lock",
-                "Tulis berdasarkan bacaan di bawah lock sebelumnya",
+                "Write using a value read under an earlier lock",
+                "Tulis dengan nilai yang dibaca saat memegang lock sebelumnya",
             ),
             Bug::ReadersShutOut => choose!(
                 self,
@@ -157,33 +159,37 @@ impl Language {
         match bug {
             Bug::GrantBesideHolders => choose!(
                 self,
-                "An exclusive lock that somebody else holds too excludes nobody.",
-                "Lock eksklusif yang juga dipegang orang lain tidak mengecualikan siapa pun.",
+                "An exclusive lock protects nothing if another client also holds it.",
+                "Exclusive lock tidak melindungi apa pun jika klien lain ikut memegangnya.",
             ),
             Bug::TokenPerTerm => choose!(
                 self,
-                "A token fences only if it grows for ever: what an old holder shows looks new.",
-                "Token hanya memagari bila selalu naik: token pemegang lama tampak baru.",
+                "Fencing needs tokens that always increase. Otherwise a stale token looks current.",
+                "Fencing butuh token yang selalu naik. Jika tidak, token usang tampak masih \
+                 berlaku.",
             ),
             Bug::LeaseByOwnClock => choose!(
                 self,
-                "Servers that apply the same entries must do the same: time comes in by the log.",
-                "Server yang menerapkan entri sama harus berbuat sama: waktu masuk lewat log.",
+                "Servers with the same log must reach the same state, so expiry must go through \
+                 the log.",
+                "Server dengan log yang sama harus berkeadaan sama, jadi habisnya lease harus \
+                 dicatat di log.",
             ),
             Bug::VictimKeepsLocks => choose!(
                 self,
-                "A deadlock is broken by locks that are let go, not by a victim that is told.",
-                "Deadlock diputus oleh lock yang lepas, bukan oleh korban yang diberi tahu.",
+                "Telling the victim is not enough. Only releasing its locks breaks the deadlock.",
+                "Memberi tahu korban tidak cukup. Deadlock baru putus jika lock-nya dilepas.",
             ),
             Bug::LostWakeUp => choose!(
                 self,
-                "Who waits asks no more: unless somebody wakes it, it waits for a free lock.",
-                "Yang menunggu tak bertanya lagi: tanpa dibangunkan, ia menunggu lock bebas.",
+                "A queued client must be woken, or it keeps waiting for a free lock.",
+                "Klien di antrean harus dibangunkan. Jika tidak, ia terus menunggu lock yang sudah \
+                 bebas.",
             ),
             Bug::WakeOnlyOne => choose!(
                 self,
-                "Readers who could go together wait for each other in vain.",
-                "Pembaca yang bisa berjalan bersama saling menunggu sia-sia.",
+                "Readers that could share the lock take turns for no reason.",
+                "Pembaca yang bisa berbagi lock malah harus bergiliran.",
             ),
             Bug::ReadersOvertake => choose!(
                 self,
@@ -192,38 +198,42 @@ impl Language {
             ),
             Bug::ExpireUnchecked => choose!(
                 self,
-                "Between proposing and applying things change: look again when applying.",
-                "Antara usul dan penerapan keadaan berubah: periksa lagi saat menerapkan.",
+                "State can change between proposing an entry and applying it, so check again when \
+                 applying.",
+                "Keadaan bisa berubah antara entri diusulkan dan diterapkan, jadi periksa lagi \
+                 saat menerapkannya.",
             ),
             Bug::BlindToQueues => choose!(
                 self,
-                "Who stands before me in a queue blocks me, too, as long as queues are fair.",
-                "Yang antre di depan saya juga menghalangi saya, selama antrean adil.",
+                "In a fair queue, a client also waits for the clients ahead of it.",
+                "Dalam antrean yang adil, klien juga menunggu klien di depannya.",
             ),
             Bug::WrongVictim => choose!(
                 self,
-                "The cycle stays, and the work of somebody outside it is lost.",
-                "Siklus tetap ada, dan kerja orang di luarnya hilang.",
+                "The deadlock remains, and a client outside it loses its work.",
+                "Deadlock tetap ada, dan klien yang tidak terlibat kehilangan hasil kerjanya.",
             ),
             Bug::GrantTwice => choose!(
                 self,
-                "A request that comes again must get the answer that it had.",
-                "Permintaan yang datang lagi harus mendapat jawaban yang sama.",
+                "A repeated request must get the same answer as the original.",
+                "Permintaan yang diulang harus mendapat jawaban yang sama.",
             ),
             Bug::UpgradeKeepsToken => choose!(
                 self,
-                "Somebody may have read since: the writer must come after them.",
-                "Mungkin ada yang membaca sejak itu: penulis harus datang sesudahnya.",
+                "Another client may have read with a higher token, so the writer needs a new one.",
+                "Klien lain mungkin sudah membaca dengan token lebih tinggi, jadi penulis butuh \
+                 token baru.",
             ),
             Bug::VaultForgetsReads => choose!(
                 self,
-                "A late write under a reader's feet changes what the reader relies on.",
-                "Tulisan terlambat mengubah yang sedang diandalkan pembaca.",
+                "A late write changes a value that a reader still relies on.",
+                "Penulisan yang terlambat mengubah nilai yang masih dipakai pembaca.",
             ),
             Bug::TimeOutWakesNobody => choose!(
                 self,
-                "A place in the queue that falls free is a release like any other.",
-                "Tempat antrean yang kosong sama saja dengan pelepasan.",
+                "Leaving the queue can unblock other clients, just as a release does.",
+                "Klien yang keluar dari antrean bisa membuka jalan bagi klien lain, sama seperti \
+                 melepas lock.",
             ),
             Bug::ReleaseUnchecked => choose!(
                 self,
@@ -232,66 +242,75 @@ impl Language {
             ),
             Bug::RetryForgetsAge => choose!(
                 self,
-                "Prevention is fair only because everybody is the oldest some day.",
-                "Pencegahan adil hanya karena setiap orang suatu saat menjadi yang tertua.",
+                "Prevention is fair only because every transaction eventually becomes the oldest.",
+                "Pencegahan hanya adil karena setiap transaksi akhirnya menjadi yang tertua.",
             ),
             Bug::DieForYounger => choose!(
                 self,
-                "Waiting must go one way in age: else those who wait can form a cycle.",
-                "Arah menunggu harus searah umur: kalau tidak, bisa terbentuk siklus.",
+                "Under wait-die, the older transaction waits. If it is aborted instead, it may \
+                 never finish.",
+                "Pada wait-die, transaksi yang lebih tua menunggu. Jika malah dibatalkan, ia bisa \
+                 tak pernah selesai.",
             ),
             Bug::OldestGivesWay => choose!(
                 self,
-                "It tries again, is still the oldest, and is aborted again: it never ends.",
-                "Ia mencoba lagi, tetap yang tertua, dan dibatalkan lagi: tak pernah selesai.",
+                "The victim retries, is still the oldest, and is aborted again. It never finishes.",
+                "Korban mencoba lagi, tetap yang tertua, lalu dibatalkan lagi. Ia tak pernah \
+                 selesai.",
             ),
             Bug::GrantToldOnce => choose!(
                 self,
-                "Any message can be lost: whoever asks again must hear how things stand now.",
-                "Pesan apa pun bisa hilang: yang bertanya lagi harus mendengar keadaan terkini.",
+                "Any message can be lost, so a client that asks again must get the current state.",
+                "Pesan apa pun bisa hilang, jadi klien yang bertanya lagi harus diberi tahu \
+                 keadaan terbaru.",
             ),
             Bug::OfficeWithoutLeases => choose!(
                 self,
-                "Who crashed before the leader did will never renew: somebody must still count.",
-                "Yang mati sebelum leader tak akan memperbarui: tetap harus ada yang menghitung.",
+                "A client that crashed under the old leader never renews. The new leader must \
+                 expire its lease.",
+                "Klien yang crash pada masa leader lama tak akan memperpanjang lease. Leader baru \
+                 harus mengakhirinya.",
             ),
             Bug::RenewTooLate => choose!(
                 self,
-                "By then the lease is over. A third leaves time for two calls that are lost.",
-                "Saat itu lease sudah habis. Sepertiga memberi waktu bila dua panggilan hilang.",
+                "The renewal arrives too late. Renewing after a third of the lease allows for two \
+                 lost messages.",
+                "Perpanjangan tiba terlambat. Memperpanjang tiap sepertiga lease memberi \
+                 kelonggaran untuk dua pesan yang hilang.",
             ),
             Bug::LimitOutlivesWait => choose!(
                 self,
-                "A client that would wait for ever is told that its time is up.",
-                "Klien yang mau menunggu selamanya diberi tahu bahwa waktunya habis.",
+                "A client that set no time limit gets a timeout anyway.",
+                "Klien yang tidak memasang batas waktu tetap terkena timeout.",
             ),
             Bug::AgesOfHoldersOnly => choose!(
                 self,
-                "Who waits ahead holds the lock next: the deadlock comes that ages were to \
-                 prevent.",
-                "Yang antre di depan memegang lock berikutnya: datanglah deadlock yang mestinya \
-                 dicegah umur.",
+                "The client ahead in the queue is the next holder. Ignoring its age allows a \
+                 deadlock.",
+                "Klien di depan antrean adalah pemegang berikutnya. Jika umurnya diabaikan, \
+                 deadlock bisa terjadi.",
             ),
             Bug::EndedSessionReopens => choose!(
                 self,
-                "Its client never hears that its locks are gone.",
-                "Kliennya tak pernah tahu bahwa lock-nya sudah hilang.",
+                "The client never learns that its locks are gone.",
+                "Klien tak pernah tahu bahwa lock-nya sudah hilang.",
             ),
             Bug::LostSessionIgnored => choose!(
                 self,
-                "The client believes in a lock that somebody else has by now.",
-                "Klien percaya pada lock yang kini dipegang orang lain.",
+                "The client relies on a lock that another client now holds.",
+                "Klien mengandalkan lock yang sudah dipegang klien lain.",
             ),
             Bug::StaleReadKept => choose!(
                 self,
-                "Somebody may have written in between: that update is lost, fencing or not.",
-                "Orang lain bisa menulis di antaranya: pembaruan itu hilang, dengan atau tanpa \
+                "Another client may have written in between. That update is lost, even with \
+                 fencing.",
+                "Klien lain mungkin sudah menulis di sela itu. Pembaruannya hilang, meski ada \
                  fencing.",
             ),
             Bug::ReadersShutOut => choose!(
                 self,
-                "Readers share the lock: the one that is refused holds it rightly.",
-                "Pembaca berbagi lock: yang ditolak itu memegangnya dengan sah.",
+                "Readers share the lock, so the refused reader is still a valid holder.",
+                "Para pembaca berbagi lock, jadi pembaca yang ditolak masih pemegang yang sah.",
             ),
         }
     }

@@ -9,32 +9,33 @@ impl Language {
     pub(crate) const fn lock_check(self, check: LockCheck) -> [&'static str; 2] {
         match check {
             LockCheck::MutualExclusion => [
-                choose!(self, "Mutual exclusion", "Saling mengecualikan"),
+                choose!(self, "Mutual exclusion", "Mutual exclusion"),
                 choose!(
                     self,
-                    "What the store takes is in the order of the grants. It rests on fencing.",
-                    "Yang diterima penyimpanan mengikuti urutan pemberian lock, berkat fencing \
-                     token.",
+                    "The store accepts operations in the order in which locks were granted. This \
+                     needs fencing.",
+                    "Penyimpanan menerima operasi sesuai urutan pemberian lock. Ini butuh fencing.",
                 ),
             ],
             LockCheck::Compatibility => [
-                choose!(self, "Compatible holders", "Pemegang yang cocok"),
+                choose!(self, "Compatible holders", "Pemegang kompatibel"),
                 choose!(
                     self,
-                    "In no table does anybody hold a lock beside an exclusive holder.",
-                    "Di tabel mana pun tak ada yang memegang lock di samping pemegang eksklusif.",
+                    "No lock table shows another holder alongside an exclusive holder.",
+                    "Di semua tabel lock, exclusive lock hanya punya satu pemegang.",
                 ),
             ],
             LockCheck::TokensGrow => [
-                choose!(self, "Tokens grow", "Token selalu naik"),
+                choose!(self, "Tokens increase", "Token selalu naik"),
                 choose!(
                     self,
-                    "Each grant has a greater token than every one before.",
-                    "Setiap pemberian memiliki token lebih besar daripada semua sebelumnya.",
+                    "Each grant has a higher token than all earlier grants.",
+                    "Setiap lock diberikan dengan token yang lebih tinggi dari semua token \
+                     sebelumnya.",
                 ),
             ],
             LockCheck::TablesAgree => [
-                choose!(self, "Tables agree", "Tabel-tabel sama"),
+                choose!(self, "Tables agree", "Semua tabel sama"),
                 choose!(
                     self,
                     "Servers that have applied the same entries have the same table.",
@@ -42,188 +43,190 @@ impl Language {
                 ),
             ],
             LockCheck::GrantsStand => [
-                choose!(self, "Grants stand", "Pemberian lock bertahan"),
+                choose!(self, "Grants persist", "Lock tidak dicabut"),
                 choose!(
                     self,
-                    "A granted lock stands until its holder lets go, is aborted, or loses its \
-                     session.",
-                    "Lock tetap dimiliki sampai dilepas, transaksi dibatalkan, atau sesi \
-                     berakhir.",
+                    "A client keeps a lock until it releases it, is aborted, or loses its session.",
+                    "Klien memegang lock sampai ia melepasnya, transaksinya dibatalkan, atau \
+                     sesinya berakhir.",
                 ),
             ],
             LockCheck::NothingLeftBehind => [
                 choose!(self, "Nothing left behind", "Tak ada yang tertinggal"),
                 choose!(
                     self,
-                    "Whoever was aborted, or has lost its session, holds and awaits nothing more.",
-                    "Yang dibatalkan atau sesinya berakhir tak lagi memegang atau menunggu apa \
-                     pun.",
+                    "After an abort or the end of its session, a client neither holds nor waits \
+                     for a lock.",
+                    "Setelah dibatalkan atau sesinya berakhir, klien tidak lagi memegang atau \
+                     menunggu lock.",
                 ),
             ],
             LockCheck::NoLostWakeUp => [
                 choose!(self, "No lost wake-up", "Tak ada yang lupa dibangunkan"),
                 choose!(
                     self,
-                    "Nobody waits for a lock that could be granted.",
-                    "Tak ada yang menunggu lock yang sebenarnya bisa diberikan.",
+                    "No client waits for a lock that could be granted.",
+                    "Tidak ada klien yang menunggu lock yang sebenarnya bisa diberikan.",
                 ),
             ],
             LockCheck::Fairness => [
                 choose!(self, "Fairness", "Keadilan antrean"),
                 choose!(
                     self,
-                    "Nobody who waits is overtaken, but a bounded number of times to break a \
+                    "No request jumps the queue, except a limited number of times to break a \
                      deadlock.",
-                    "Tak ada penunggu yang didahului, kecuali sesekali untuk memutus deadlock.",
+                    "Tidak ada permintaan yang menyalip antrean, kecuali dalam jumlah terbatas \
+                     untuk memutus deadlock.",
                 ),
             ],
             LockCheck::AgeKept => [
                 choose!(self, "Age is kept", "Umur tetap"),
                 choose!(
                     self,
-                    "A transaction that is tried again after an abort is as old as it was.",
-                    "Transaksi yang dicoba lagi setelah dibatalkan tetap setua semula.",
+                    "A transaction keeps its age when it retries after an abort.",
+                    "Umur transaksi tidak berubah saat diulang setelah dibatalkan.",
                 ),
             ],
             LockCheck::DeadlockBroken => [
                 choose!(self, "Deadlocks are broken", "Deadlock diputus"),
                 choose!(
                     self,
-                    "Every cycle of waiting is broken within a bound, where cycles are looked \
-                     for.",
-                    "Setiap siklus saling tunggu diputus dalam batas tertentu, bila siklus \
-                     dicari.",
+                    "With detection on, every cycle in the wait-for graph is broken within a time \
+                     limit.",
+                    "Jika deteksi aktif, setiap siklus di graf tunggu diputus dalam batas waktu \
+                     tertentu.",
                 ),
             ],
             LockCheck::NoNeedlessVictim => [
                 choose!(self, "No needless victim", "Tak ada korban sia-sia"),
                 choose!(
                     self,
-                    "In one table, nobody is aborted for a deadlock who is in none.",
-                    "Dalam satu tabel, tak ada yang dibatalkan karena deadlock bila tidak \
-                     terlibat.",
+                    "With a single lock table, a deadlock victim is always part of a deadlock.",
+                    "Dengan satu tabel lock, korban deadlock selalu benar-benar terlibat deadlock.",
                 ),
             ],
             LockCheck::LeaseRespected => [
                 choose!(self, "Leases respected", "Lease dihormati"),
                 choose!(
                     self,
-                    "No session ends while its client renews it in time.",
-                    "Tak ada sesi yang berakhir selama kliennya memperbaruinya tepat waktu.",
+                    "No session expires while its client renews the lease in time.",
+                    "Sesi tidak berakhir selama kliennya memperpanjang lease tepat waktu.",
                 ),
             ],
             LockCheck::LockHistory => [
                 choose!(self, "Linearizable locks", "Lock yang linearizable"),
                 choose!(
                     self,
-                    "What was asked and granted could come from one fenced read-write lock each.",
-                    "Permintaan dan pemberian dapat berasal dari satu lock baca-tulis ber-fencing \
-                     masing-masing.",
+                    "For each resource, the requests and grants match those of a single read-write \
+                     lock with fencing.",
+                    "Untuk tiap resource, riwayat permintaan dan pemberian lock sesuai dengan satu \
+                     read-write lock ber-fencing.",
                 ),
             ],
             LockCheck::RefusalJustified => [
                 choose!(self, "Refusals have a reason", "Penolakan beralasan"),
                 choose!(
                     self,
-                    "Whoever was refused or aborted had somebody in its way, as the policy says.",
-                    "Yang ditolak atau dibatalkan memang terhalang oleh yang lain, sesuai \
-                     kebijakan.",
+                    "A request is refused or aborted only if it conflicts with another and the \
+                     policy calls for it.",
+                    "Permintaan hanya ditolak atau dibatalkan jika berbenturan dengan permintaan \
+                     lain, sesuai kebijakan.",
                 ),
             ],
             LockCheck::OldestGetsThrough => [
                 choose!(self, "The oldest gets through", "Yang tertua berhasil"),
                 choose!(
                     self,
-                    "The oldest transaction is not aborted, where the policy goes by age.",
-                    "Transaksi tertua tidak dibatalkan, bila kebijakannya menurut umur.",
+                    "Under an age-based policy, the oldest transaction is never aborted.",
+                    "Pada kebijakan berbasis umur, transaksi tertua tidak pernah dibatalkan.",
                 ),
             ],
             LockCheck::ClientsAgree => [
                 choose!(self, "Clients and tables agree", "Klien dan tabel sepakat"),
                 choose!(
                     self,
-                    "In a fault-free period, whoever asks is answered or queued, and whoever holds \
-                     a lock knows it.",
-                    "Dalam periode tanpa gangguan, yang meminta dijawab atau masuk antrean, dan \
-                     pemegang lock mengetahuinya.",
+                    "During a fault-free period, every request is answered or queued, and every \
+                     holder knows that it has the lock.",
+                    "Selama periode tanpa gangguan, setiap permintaan dijawab atau masuk antrean, \
+                     dan setiap pemegang tahu bahwa ia memegang lock.",
                 ),
             ],
             LockCheck::DeadFreed => [
-                choose!(self, "The dead are freed of locks", "Lock milik yang mati dilepas"),
+                choose!(self, "Dead clients lose locks", "Lock klien mati dilepas"),
                 choose!(
                     self,
-                    "In a fault-free period, what a dead client held is free once its lease is \
-                     over.",
-                    "Dalam periode tanpa gangguan, yang dipegang klien mati bebas setelah \
+                    "During a fault-free period, a dead client's locks are released once its lease \
+                     expires.",
+                    "Selama periode tanpa gangguan, lock milik klien yang mati dilepas begitu \
                      lease-nya habis.",
                 ),
             ],
             LockCheck::SessionKept => [
-                choose!(self, "The living keep sessions", "Yang hidup tetap bersesi"),
+                choose!(self, "Live clients keep sessions", "Sesi klien hidup bertahan"),
                 choose!(
                     self,
-                    "In a fault-free period, a client that lives keeps its session.",
-                    "Dalam periode tanpa gangguan, klien yang hidup mempertahankan sesinya.",
+                    "During a fault-free period, a running client keeps its session.",
+                    "Selama periode tanpa gangguan, klien yang hidup tidak kehilangan sesinya.",
                 ),
             ],
             LockCheck::WaitsAsAsked => [
-                choose!(self, "Waits last as asked", "Lama menunggu sesuai permintaan"),
+                choose!(self, "Waits time out on time", "Batas tunggu ditepati"),
                 choose!(
                     self,
-                    "A wait lasts for as long as its client is ready to wait, or as anybody may: \
-                     it is not ended sooner, and does not go on longer.",
-                    "Penantian berlangsung selama klien bersedia, atau selama diizinkan: tak \
-                     diakhiri lebih cepat, dan tak lebih lama.",
+                    "A wait times out at the client's own limit or at the global limit, neither \
+                     sooner nor later.",
+                    "Waktu tunggu habis tepat pada batas dari klien atau batas global, tidak lebih \
+                     cepat dan tidak lebih lambat.",
                 ),
             ],
             LockCheck::PolicyKept => [
-                choose!(self, "The policy is kept", "Kebijakan dipatuhi"),
+                choose!(self, "The policy is followed", "Kebijakan dipatuhi"),
                 choose!(
                     self,
-                    "Nobody waits whom the policy forbids to. In a deadlock, the one gives way \
-                     whom the setting names.",
-                    "Tak ada yang menunggu bila kebijakan melarangnya. Dalam deadlock, yang \
-                     mengalah adalah yang ditentukan setelan.",
+                    "A client waits only if the policy allows it, and deadlock victims are chosen \
+                     by the Victim setting.",
+                    "Klien hanya menunggu jika kebijakan mengizinkan, dan korban deadlock dipilih \
+                     menurut setelan Korban.",
                 ),
             ],
             LockCheck::LateCallsVoid => [
                 choose!(self, "Late calls do nothing", "Panggilan terlambat tak berlaku"),
                 choose!(
                     self,
-                    "A call does nothing if its session or its attempt is over, or a later call \
-                     was carried out.",
-                    "Panggilan tak berpengaruh bila sesi atau percobaannya sudah berakhir, atau \
-                     panggilan sesudahnya sudah dijalankan.",
+                    "A call has no effect if its session or attempt has ended, or if a later call \
+                     has already run.",
+                    "Panggilan tidak berpengaruh jika sesi atau percobaannya sudah berakhir, atau \
+                     panggilan yang lebih baru sudah dijalankan.",
                 ),
             ],
             LockCheck::ClientHeeds => [
-                choose!(self, "Clients heed what they hear", "Klien menuruti yang didengarnya"),
+                choose!(self, "Clients act on replies", "Klien mematuhi jawaban"),
                 choose!(
                     self,
-                    "A client believes to hold only what it was granted, and no longer once it has \
-                     given it back, or is told that it is gone, or to stop.",
-                    "Klien hanya merasa memegang yang diberikan kepadanya, dan berhenti begitu ia \
-                     mengembalikannya, diberi tahu bahwa itu hilang, atau disuruh berhenti.",
+                    "A client relies only on locks it was granted, and only until it releases \
+                     them, learns that they are gone, or is told to stop.",
+                    "Klien hanya mengandalkan lock yang diberikan kepadanya, sampai ia melepasnya, \
+                     diberi tahu bahwa lock itu hilang, atau disuruh berhenti.",
                 ),
             ],
             LockCheck::UpdatesKept => [
                 choose!(self, "No update is lost", "Tak ada pembaruan yang hilang"),
                 choose!(
                     self,
-                    "Each write that the store takes adds one to what the last one has left. It \
-                     rests on fencing.",
-                    "Setiap tulisan yang diterima penyimpanan menambah satu pada hasil tulisan \
-                     sebelumnya. Ini bertumpu pada fencing.",
+                    "Each accepted write adds one to the value of the previous write. This needs \
+                     fencing.",
+                    "Setiap penulisan yang diterima menambah satu pada nilai sebelumnya. Ini butuh \
+                     fencing.",
                 ),
             ],
             LockCheck::HolderServed => [
                 choose!(self, "Holders are served", "Pemegang lock dilayani"),
                 choose!(
                     self,
-                    "The store refuses only who is late. It hears of each token once the holder \
-                     has renewed its lease.",
-                    "Penyimpanan hanya menolak yang terlambat. Ia mengetahui setiap token begitu \
-                     pemegangnya memperbarui lease.",
+                    "The store refuses only stale tokens. It learns of each token by the time the \
+                     holder has renewed its lease.",
+                    "Penyimpanan hanya menolak token usang. Setiap token sudah dikenalnya begitu \
+                     pemegangnya memperpanjang lease.",
                 ),
             ],
         }

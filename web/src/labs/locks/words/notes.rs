@@ -40,8 +40,8 @@ impl Language {
     /// A mode, before the word for a lock.
     const fn mode(self, mode: Mode) -> &'static str {
         match mode {
-            Mode::Shared => choose!(self, "shared", "bersama"),
-            Mode::Exclusive => choose!(self, "exclusive", "eksklusif"),
+            Mode::Shared => choose!(self, "shared", "shared"),
+            Mode::Exclusive => choose!(self, "exclusive", "exclusive"),
         }
     }
 
@@ -51,8 +51,8 @@ impl Language {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
                 say!(
                     self,
-                    "{node} grants {owner} {resource}, {mode}, with token {token}.",
-                    "{node} memberi {owner} lock {mode} {resource} dengan token {token}.",
+                    "{node} grants {resource} ({mode}) to {owner}, with token {token}.",
+                    "{node} memberi {owner} {mode} lock pada {resource}, dengan token {token}.",
                 )
             }
             Note::Queued { owner, resource, mode, ahead } => {
@@ -60,13 +60,13 @@ impl Language {
                 match ahead {
                     0 => say!(
                         self,
-                        "{owner} must wait for {resource}, {mode}: it is the first in the queue.",
-                        "{owner} harus menunggu {resource} ({mode}): paling depan di antrean.",
+                        "{owner} waits for {resource} ({mode}), first in the queue.",
+                        "{owner} menunggu {resource} ({mode}), paling depan di antrean.",
                     ),
                     _ => say!(
                         self,
-                        "{owner} must wait for {resource}, {mode}, behind {ahead} in the queue.",
-                        "{owner} harus menunggu {resource} ({mode}), di belakang {ahead} lainnya.",
+                        "{owner} waits for {resource} ({mode}), with {ahead} ahead in the queue.",
+                        "{owner} menunggu {resource} ({mode}), di belakang {ahead} klien lain.",
                     ),
                 }
             }
@@ -74,7 +74,7 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "{owner} holds {resource} no more.",
+                    "{owner} no longer holds {resource}.",
                     "{owner} tak lagi memegang {resource}.",
                 )
             }
@@ -82,7 +82,7 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "{owner}'s lock of {resource} becomes shared.",
+                    "{owner}'s lock on {resource} is downgraded to shared.",
                     "Lock {resource} milik {owner} menjadi shared lock.",
                 )
             }
@@ -100,8 +100,8 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "{owner} has waited for as long as it was ready to, in vain.",
-                    "{owner} sudah menunggu selama yang ia mau, tanpa hasil.",
+                    "{owner}'s lock request times out.",
+                    "Permintaan lock {owner} terkena timeout.",
                 )
             }
             Note::Aborted { owner, cause } => {
@@ -116,29 +116,29 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "{owner}'s lease is taken to be over: its session ends.",
-                    "Lease {owner} dianggap habis: sesinya berakhir.",
+                    "{owner}'s lease is declared expired, so its session ends.",
+                    "Lease {owner} dinyatakan habis, jadi sesinya berakhir.",
                 )
             }
             Note::DeadlockFound { length, victim: Some(victim) } => {
                 let victim = owner_name(*victim, names);
                 say!(
                     self,
-                    "{node} sees {length} wait in a circle, and wants {victim} aborted.",
-                    "{node} melihat {length} klien saling tunggu melingkar; {victim} akan \
-                     dibatalkan.",
+                    "{node} finds a cycle of {length} clients and proposes to abort {victim}.",
+                    "{node} menemukan siklus {length} klien dan mengusulkan pembatalan {victim}.",
                 )
             }
             Note::DeadlockFound { length, victim: None } => say!(
                 self,
-                "{node} sees {length} wait in a circle: letting one overtake breaks it.",
-                "{node} melihat {length} klien saling tunggu melingkar; cukup satu menyalip.",
+                "{node} finds a cycle of {length} clients. Reordering a queue will break it.",
+                "{node} menemukan siklus {length} klien. Mengubah urutan antrean cukup untuk \
+                 memutusnya.",
             ),
             Note::Overtook { owner, before } => {
                 let (owner, before) = (owner_name(*owner, names), owner_name(*before, names));
                 say!(
                     self,
-                    "{owner} overtakes {before} in the queue, and nobody has to be aborted.",
+                    "{owner} moves ahead of {before} in the queue, so no abort is needed.",
                     "{owner} menyalip {before} di antrean, tanpa korban.",
                 )
             }
@@ -146,17 +146,18 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "What was proposed about {owner} is true no more, and is not done.",
-                    "Usulan tentang {owner} sudah tidak berlaku, jadi tidak dilakukan.",
+                    "The proposal about {owner} is out of date and is skipped.",
+                    "Usulan tentang {owner} sudah tidak berlaku, jadi dilewati.",
                 )
             }
             Note::CycleGathered { length, victim } => {
                 let victim = owner_name(*victim, names);
                 say!(
                     self,
-                    "{node} joins the graphs, sees {length} wait in a circle, and names {victim}.",
-                    "{node} menggabungkan graf, melihat {length} saling tunggu, dan menunjuk \
-                     {victim}.",
+                    "{node} merges the graphs, finds a cycle of {length} clients, and picks \
+                     {victim} as the victim.",
+                    "{node} menggabungkan graf, menemukan siklus {length} klien, dan memilih \
+                     {victim} sebagai korban.",
                 )
             }
             _ => String::new(),
@@ -172,7 +173,7 @@ impl Language {
             ),
             Note::Began { transaction, attempt } => say!(
                 self,
-                "{node} tries transaction {transaction} again: attempt {attempt}.",
+                "{node} retries transaction {transaction}: attempt {attempt}.",
                 "{node} mengulang transaksi {transaction}: percobaan {attempt}.",
             ),
             Note::Ended { transaction } => say!(
@@ -182,26 +183,26 @@ impl Language {
             ),
             Note::GaveUp { transaction } => say!(
                 self,
-                "{node} gives transaction {transaction} up.",
+                "{node} gives up on transaction {transaction}.",
                 "{node} menyerah pada transaksi {transaction}.",
             ),
             Note::BackedOff { transaction, delay_us } => {
                 let delay = self.duration(*delay_us);
                 say!(
                     self,
-                    "{node} backs off for {delay} before it tries transaction {transaction} again.",
-                    "{node} mundur {delay} sebelum mengulang transaksi {transaction}.",
+                    "{node} backs off for {delay} before retrying transaction {transaction}.",
+                    "{node} menunggu {delay} sebelum mengulang transaksi {transaction}.",
                 )
             }
             Note::Holds { resource, token } => say!(
                 self,
-                "{node} has {resource}, with token {token}.",
+                "{node} now holds {resource}, with token {token}.",
                 "{node} mendapat {resource}, dengan token {token}.",
             ),
             Note::LostSession => say!(
                 self,
-                "{node} hears that its session is over, and all its locks with it.",
-                "{node} tahu bahwa sesinya berakhir, beserta semua lock-nya.",
+                "{node} learns that its session has ended and its locks are gone.",
+                "{node} diberi tahu bahwa sesinya berakhir dan semua lock-nya hilang.",
             ),
             _ => String::new(),
         }
@@ -213,8 +214,8 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "The store takes {owner}'s write of {resource}, token {token}.",
-                    "Penyimpanan menerima tulisan {owner} ke {resource}, token {token}.",
+                    "The store accepts {owner}'s write to {resource}, token {token}.",
+                    "Penyimpanan menerima penulisan {owner} ke {resource}, token {token}.",
                 )
             }
             Note::Read { owner, resource, token } => {
@@ -238,18 +239,19 @@ impl Language {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "The store refuses {owner}'s write of {resource}: its lock is not exclusive.",
-                    "Penyimpanan menolak tulisan {owner} ke {resource}: lock-nya bukan eksklusif.",
+                    "The store refuses {owner}'s write to {resource}: its lock is not exclusive.",
+                    "Penyimpanan menolak penulisan {owner} ke {resource}: lock-nya bukan \
+                     exclusive.",
                 )
             }
             Note::Unheard { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
-                    "The store has not heard of token {token} for {resource}: {owner} is to come \
-                     again.",
-                    "Penyimpanan belum tahu token {token} untuk {resource}: {owner} harus kembali \
-                     lagi.",
+                    "The store does not know token {token} for {resource} yet, so {owner} must \
+                     retry.",
+                    "Penyimpanan belum mengenal token {token} untuk {resource}, jadi {owner} harus \
+                     mencoba lagi.",
                 )
             }
             _ => String::new(),

@@ -36,12 +36,16 @@ impl Language {
             }
             Became::Refused { resource, refusal } => {
                 let why = self.lock_refusal(*refusal);
-                say!(self, "It is refused {resource}: {why}.", "{resource} ditolak: {why}.")
+                say!(
+                    self,
+                    "Its request for {resource} is refused: {why}.",
+                    "Permintaannya untuk {resource} ditolak: {why}.",
+                )
             }
             Became::TimedOut { resource } => say!(
                 self,
-                "It has waited for {resource} in vain.",
-                "Ia menunggu {resource} dengan sia-sia.",
+                "Its wait for {resource} times out.",
+                "Ia menunggu {resource} sampai timeout.",
             ),
             Became::Aborted { cause, waits } => self.lock_aborted(*cause, waits),
         }
@@ -53,7 +57,7 @@ impl Language {
                 let wait = |Wait { client, resource, holder }: &Wait| {
                     say!(
                         self,
-                        "{client} waited for {resource}, which {holder} had",
+                        "{client} waited for {resource}, which {holder} held",
                         "{client} menunggu {resource} milik {holder}",
                     )
                 };
@@ -62,27 +66,28 @@ impl Language {
                 say!(
                     self,
                     "Aborted to break a deadlock: {circle}.",
-                    "Dibatalkan untuk memecah deadlock: {circle}.",
+                    "Dibatalkan untuk memutus deadlock: {circle}.",
                 )
             }
             (Cause::Died, [Wait { resource, holder, .. }, ..]) => say!(
                 self,
-                "Aborted: {holder} has {resource}, is older, and may not be waited for.",
-                "Dibatalkan: {holder} memegang {resource}, lebih tua, dan tak boleh ditunggu.",
+                "Aborted: {holder} holds {resource} and is older, so wait-die forbids waiting.",
+                "Dibatalkan: {holder} memegang {resource} dan lebih tua, jadi wait-die melarang \
+                 menunggu.",
             ),
             (Cause::Wounded, [Wait { client, resource, .. }, ..]) => say!(
                 self,
-                "Aborted: {client} is older, and wants {resource}.",
-                "Dibatalkan: {client} lebih tua, dan menginginkan {resource}.",
+                "Aborted: {client} is older and needs {resource}.",
+                "Dibatalkan: {client} lebih tua dan membutuhkan {resource}.",
             ),
             (Cause::NoWait, [Wait { resource, holder, .. }, ..]) => say!(
                 self,
-                "Aborted: {holder} has {resource}, and nobody may wait here.",
-                "Dibatalkan: {holder} memegang {resource}, dan di sini tak boleh menunggu.",
+                "Aborted: {holder} holds {resource}, and the policy forbids waiting.",
+                "Dibatalkan: {holder} memegang {resource}, dan kebijakan melarang menunggu.",
             ),
             (Cause::WaitedTooLong, [Wait { resource, holder, .. }, ..]) => say!(
                 self,
-                "Aborted: it had waited too long for {resource}, which {holder} had.",
+                "Aborted: it waited too long for {resource}, which {holder} held.",
                 "Dibatalkan: terlalu lama menunggu {resource} yang dipegang {holder}.",
             ),
             (cause, []) => {

@@ -21,8 +21,8 @@ impl Asked<'_> {
             "token" => [
                 say!(
                     language,
-                    "Which token has the holder of {of}?",
-                    "Token berapa yang dipegang pemegang {of}?",
+                    "Which token does the holder of {of} have?",
+                    "Berapa token milik pemegang {of}?",
                 ),
                 match answer {
                     NOTHING => say!(
@@ -45,23 +45,29 @@ impl Asked<'_> {
                 choose!(
                     language,
                     "Has the store refused a write?",
-                    "Apakah penyimpanan pernah menolak tulisan?",
+                    "Apakah penyimpanan pernah menolak penulisan?",
                 )
                 .to_owned(),
                 language.either(
                     answer,
-                    say!(language, "the store has refused a write", "penyimpanan menolak tulisan"),
                     say!(
                         language,
-                        "the store has refused no write",
-                        "penyimpanan tidak menolak tulisan",
+                        "the store has refused a write",
+                        "penyimpanan menolak penulisan",
+                    ),
+                    say!(
+                        language,
+                        "the store has not refused a write",
+                        "penyimpanan tidak menolak penulisan",
                     ),
                 ),
             ],
             "waits" => [
-                say!(language, "What does {of} wait for?", "Apa yang ditunggu {of}?"),
+                say!(language, "What is {of} waiting for?", "Apa yang ditunggu {of}?"),
                 match answer {
-                    NOTHING => say!(language, "{of} waits for no lock", "{of} tidak menunggu lock"),
+                    NOTHING => {
+                        say!(language, "{of} is not waiting for a lock", "{of} tidak menunggu lock")
+                    }
                     _ => say!(language, "{of} waits for {answer}", "{of} menunggu {answer}"),
                 },
             ],

@@ -10,7 +10,7 @@ impl Language {
     /// The title of what only lock labs have.
     #[must_use]
     pub const fn lock_lab(self) -> &'static str {
-        choose!(self, "Resources and scripts", "Sumber daya dan skrip")
+        choose!(self, "Resources and scripts", "Resource dan skrip")
     }
 
     /// The title of how locks are managed.
@@ -22,10 +22,10 @@ impl Language {
     /// What can be locked: its name, and what to write.
     #[must_use]
     pub fn resources(self) -> [String; 2] {
-        let name = choose!(self, "resources", "sumber daya").to_owned();
+        let name = choose!(self, "resources", "resource").to_owned();
         let effect = say!(
             self,
-            "Up to {MAX_RESOURCES} names of small letters and digits, with blanks between them.",
+            "Up to {MAX_RESOURCES} names of lowercase letters and digits, separated by spaces.",
             "Sampai {MAX_RESOURCES} nama dari huruf kecil dan angka, dipisah spasi.",
         );
         [name, effect]
@@ -40,12 +40,13 @@ impl Language {
             }
             NameFault::NotAName(name) => say!(
                 self,
-                "“{name}” cannot be a name: a–z, 0–9, - and _, at most 32, and no word of scripts.",
-                "“{name}” tak bisa menjadi nama: a–z, 0–9, - dan _, paling banyak 32, dan bukan \
-                 kata skrip.",
+                "“{name}” is not a valid name. Use up to 32 of a–z, 0–9, - and _, and no script \
+                 keyword.",
+                "“{name}” bukan nama yang sah. Pakai paling banyak 32 karakter a–z, 0–9, - dan _, \
+                 selain kata perintah skrip.",
             ),
             NameFault::Twice(name) => {
-                say!(self, "“{name}” is there twice.", "“{name}” ada dua kali.")
+                say!(self, "“{name}” appears twice.", "“{name}” muncul dua kali.")
             }
         }
     }
@@ -57,10 +58,10 @@ impl Language {
             choose!(self, "groups", "kelompok"),
             choose!(
                 self,
-                "With two, each cluster locks half of the resources, and a collector joins their \
-                 graphs: it can see a phantom.",
-                "Dengan dua, tiap klaster mengunci separuh sumber daya, dan kolektor \
-                 menggabungkan grafnya: ia bisa melihat hantu.",
+                "With two, each cluster manages half of the resources. A collector merges their \
+                 wait-for graphs and may see a phantom deadlock.",
+                "Dengan dua kelompok, tiap klaster mengelola separuh resource. Kolektor \
+                 menggabungkan graf tunggunya dan bisa melihat deadlock semu.",
             ),
         ]
     }
@@ -69,11 +70,12 @@ impl Language {
     #[must_use]
     pub const fn collect_every(self) -> [&'static str; 2] {
         [
-            choose!(self, "graphs gathered every", "graf dikumpulkan tiap"),
+            choose!(self, "collect graphs every", "graf dikumpulkan tiap"),
             choose!(
                 self,
-                "Rarer is cheaper; what was gathered is older when a cycle is looked for.",
-                "Makin jarang makin murah; kumpulannya lebih usang saat siklus dicari.",
+                "A longer interval costs less, but cycles are detected on older data.",
+                "Interval yang lebih panjang lebih hemat, tetapi siklus dicari pada data yang \
+                 lebih usang.",
             ),
         ]
     }
@@ -82,11 +84,13 @@ impl Language {
     #[must_use]
     pub const fn back_off(self) -> [&'static str; 2] {
         [
-            choose!(self, "rest after an abort", "rehat setelah batal"),
+            choose!(self, "backoff after abort", "backoff setelah batal"),
             choose!(
                 self,
-                "At least so long, doubled from one attempt to the next.",
-                "Paling tidak selama ini, berlipat dari percobaan ke percobaan.",
+                "An aborted client waits a random time before it retries. The upper bound starts \
+                 here and doubles with each attempt.",
+                "Klien yang dibatalkan menunggu selama waktu acak sebelum mengulang. Batas atasnya \
+                 mulai dari nilai ini dan berlipat dua tiap percobaan.",
             ),
         ]
     }
@@ -97,18 +101,20 @@ impl Language {
         Some(match field {
             Field::Clients => choose!(
                 self,
-                "They lock resources, and read and write what is protected.",
-                "Mereka mengunci sumber daya, lalu membaca dan menulis yang dilindungi.",
+                "Clients lock resources, then read and write them in the store.",
+                "Klien mengambil lock pada resource, lalu membaca dan menulisnya di penyimpanan.",
             ),
             Field::RequestTimeout => choose!(
                 self,
-                "Then a client asks again, another server if need be.",
-                "Lalu klien bertanya lagi, bila perlu ke server lain.",
+                "After this time a client retries, with another server if needed.",
+                "Setelah waktu ini klien mencoba lagi, bila perlu ke server lain.",
             ),
             Field::Load => choose!(
                 self,
-                "Mean pause before a random transaction of an idle client; empty: only scripts.",
-                "Jeda rata-rata sebelum transaksi acak klien yang diam; kosong: hanya skrip.",
+                "Mean time before an idle client starts a random transaction. Leave empty to run \
+                 only scripts.",
+                "Waktu rata-rata sebelum klien yang diam memulai transaksi acak. Kosongkan untuk \
+                 menjalankan skrip saja.",
             ),
             _ => return None,
         })
@@ -117,7 +123,7 @@ impl Language {
     /// What a client does from the beginning.
     #[must_use]
     pub fn script_of(self, client: &str) -> String {
-        say!(self, "{client} does", "{client} melakukan")
+        say!(self, "{client} runs", "skrip {client}")
     }
 
     /// What to write as a script.
@@ -125,10 +131,10 @@ impl Language {
     pub const fn script_hint(self) -> &'static str {
         choose!(
             self,
-            "lock · try · upgrade · downgrade · release · write · read · work · repeat; steps are \
-             separated by ; or lines.",
-            "lock · try · upgrade · downgrade · release · write · read · work · repeat; langkah \
-             dipisah ; atau baris.",
+            "lock · try · upgrade · downgrade · release · write · read · work · repeat. Separate \
+             steps with ; or a new line.",
+            "lock · try · upgrade · downgrade · release · write · read · work · repeat. Pisahkan \
+             langkah dengan ; atau baris baru.",
         )
     }
 
@@ -137,8 +143,8 @@ impl Language {
     pub fn no_such_resource(self, resource: &str) -> String {
         say!(
             self,
-            "There is no resource “{resource}”: it will be refused.",
-            "Tidak ada sumber daya “{resource}”: akan ditolak.",
+            "There is no resource “{resource}”, so the request will be refused.",
+            "Tidak ada resource “{resource}”, jadi permintaannya akan ditolak.",
         )
     }
 
@@ -180,11 +186,11 @@ impl Language {
             Snippet::TwoLocks => choose!(self, "two locks", "dua lock"),
             Snippet::OppositeOrder => choose!(self, "opposite order", "urutan terbalik"),
             Snippet::Read => choose!(self, "shared read", "baca bersama"),
-            Snippet::Upgrade => choose!(self, "upgrade", "tingkatkan"),
-            Snippet::Downgrade => choose!(self, "downgrade", "turunkan"),
+            Snippet::Upgrade => choose!(self, "upgrade", "upgrade"),
+            Snippet::Downgrade => choose!(self, "downgrade", "downgrade"),
             Snippet::Try => choose!(self, "try, do not wait", "coba tanpa menunggu"),
-            Snippet::Within => choose!(self, "wait, but not for long", "menunggu sebentar saja"),
-            Snippet::Repeat => choose!(self, "over and over", "berulang-ulang"),
+            Snippet::Within => choose!(self, "wait with a timeout", "tunggu dengan timeout"),
+            Snippet::Repeat => choose!(self, "repeat in a loop", "berulang-ulang"),
         }
     }
 }

@@ -18,8 +18,8 @@ impl Language {
     pub(crate) const fn only_shops(self) -> &'static str {
         choose!(
             self,
-            "only a shop of the whole system knows “ask” and “write below”",
-            "hanya toko di lab Sistem yang mengenal “ask” dan “write below”"
+            "“ask” and “write below” work only in the System lab's shop",
+            "“ask” dan “write below” hanya berlaku di toko pada lab Sistem",
         )
     }
 
@@ -27,8 +27,9 @@ impl Language {
     pub(crate) const fn order_hint(self) -> &'static str {
         choose!(
             self,
-            "“ask price” reads the cache, “write below” sells, “ask send” tells the queue.",
-            "“ask price” membaca cache, “write below” menjual, “ask send” mengabari antrean."
+            "“ask price” reads the cache, “write below” sells an item, “ask send” notifies the \
+             queue.",
+            "“ask price” membaca cache, “write below” menjual, “ask send” mengabari antrean.",
         )
     }
 
@@ -37,27 +38,34 @@ impl Language {
             Problem::Expected(expected) => self.expected(expected).to_owned(),
             Problem::TimeOutOfBounds => {
                 let most_s = LONGEST_TIME_US / 1_000_000;
-                say!(self, "a time is from 1us to {most_s}s", "waktu dari 1us sampai {most_s}s")
+                say!(
+                    self,
+                    "a duration must be from 1us to {most_s}s",
+                    "durasi harus antara 1us dan {most_s}s",
+                )
             }
             Problem::TokenTooGreat => {
-                choose!(self, "this token is too great", "token ini terlalu besar").to_owned()
+                choose!(self, "this token is too large", "token ini terlalu besar").to_owned()
             }
             Problem::NothingLocked => choose!(
                 self,
-                "nothing was locked before this, so say what",
-                "belum ada yang dikunci, jadi sebutkan apa",
+                "no earlier step takes a lock, so name a resource",
+                "belum ada lock yang diambil, jadi sebutkan resource-nya",
             )
             .to_owned(),
             Problem::RepeatNotLast => {
-                choose!(self, "“repeat” comes last", "“repeat” harus terakhir").to_owned()
+                choose!(self, "“repeat” must be the last step", "“repeat” harus terakhir")
+                    .to_owned()
             }
             Problem::NothingToRepeat => {
                 choose!(self, "there is nothing to repeat", "tidak ada yang diulang").to_owned()
             }
-            Problem::SecondSale => {
-                choose!(self, "an order sells one piece", "satu pesanan menjual satu barang")
-                    .to_owned()
-            }
+            Problem::SecondSale => choose!(
+                self,
+                "an order can sell only one item",
+                "satu pesanan hanya bisa menjual satu barang",
+            )
+            .to_owned(),
             Problem::TooManySteps => {
                 say!(self, "more than {MAX_STEPS} steps", "lebih dari {MAX_STEPS} langkah")
             }
@@ -68,63 +76,60 @@ impl Language {
         match expected {
             Expected::Step => choose!(
                 self,
-                "here should stand lock, try, upgrade, downgrade, release, write, read, work \
-                 or repeat",
-                "di sini seharusnya lock, try, upgrade, downgrade, release, write, read, \
-                 work, atau repeat",
+                "expected lock, try, upgrade, downgrade, release, write, read, work or repeat",
+                "di sini seharusnya lock, try, upgrade, downgrade, release, write, read, work, \
+                 atau repeat",
             ),
             Expected::Resource => {
-                choose!(self, "here should stand a resource", "seharusnya nama sumber daya")
+                choose!(self, "expected a resource name", "di sini seharusnya nama resource")
             }
             Expected::ResourceOrAll => choose!(
                 self,
-                "here should stand a resource, or “all”",
-                "di sini seharusnya nama sumber daya, atau “all”",
+                "expected a resource name or “all”",
+                "di sini seharusnya nama resource atau “all”",
             ),
             Expected::Mode => choose!(
                 self,
-                "here should stand s (shared) or x (exclusive)",
-                "di sini seharusnya s (bersama) atau x (eksklusif)",
+                "expected s (shared) or x (exclusive)",
+                "di sini seharusnya s (shared) atau x (exclusive)",
             ),
             Expected::Time => choose!(
                 self,
-                "here should stand a time, like 20ms",
+                "expected a duration, such as 20ms",
                 "di sini seharusnya waktu, misalnya 20ms",
             ),
-            Expected::Pieces => choose!(
-                self,
-                "here should stand how many pieces",
-                "di sini seharusnya jumlah barang"
-            ),
+            Expected::Pieces => {
+                choose!(self, "expected a number of items", "di sini seharusnya jumlah barang",)
+            }
             Expected::Errand => choose!(
                 self,
-                "here should stand “price” or “send”",
-                "di sini seharusnya “price” atau “send”"
+                "expected “price” or “send”",
+                "di sini seharusnya “price” atau “send”",
             ),
             Expected::Token => {
-                choose!(self, "here should stand a token", "di sini seharusnya sebuah token")
+                choose!(self, "expected a token", "di sini seharusnya sebuah token")
             }
             Expected::End => {
-                choose!(self, "the step should end here", "langkah seharusnya selesai di sini")
+                choose!(self, "expected the end of the step", "langkah seharusnya selesai di sini",)
             }
             Expected::Within => choose!(
                 self,
-                "the step should end here, or go on with “within”",
+                "expected “within” or the end of the step",
                 "langkah seharusnya selesai di sini, atau berlanjut dengan “within”",
             ),
             Expected::As => choose!(
                 self,
-                "the step should end here, or go on with “as”",
+                "expected “as” or the end of the step",
                 "langkah seharusnya selesai di sini, atau berlanjut dengan “as”",
             ),
             Expected::ResourceOrAs => choose!(
                 self,
-                "here should stand a resource, or “as”",
-                "di sini seharusnya nama sumber daya, atau “as”",
+                "expected a resource name or “as”",
+                "di sini seharusnya nama resource atau “as”",
             ),
             Expected::After => choose!(
                 self,
-                "the step should end here, or go on with “after”",
+                "expected “after” or the end of the step",
                 "langkah seharusnya selesai di sini, atau berlanjut dengan “after”",
             ),
         }

@@ -10,11 +10,11 @@ impl Language {
         match setting {
             Setting::Policy => choose!(self, "Deadlock", "Deadlock"),
             Setting::Victim => choose!(self, "Victim", "Korban"),
-            Setting::DetectEvery => choose!(self, "Look for cycles", "Cari siklus"),
-            Setting::Overtaking => choose!(self, "Overtaking", "Menyalip antrean"),
-            Setting::Fencing => choose!(self, "Fencing", "Pagar token"),
-            Setting::Lease => choose!(self, "Lease of a session", "Lease sesi"),
-            Setting::LongestWait => choose!(self, "Longest wait", "Penantian terlama"),
+            Setting::DetectEvery => choose!(self, "Detect cycles", "Deteksi siklus"),
+            Setting::Overtaking => choose!(self, "Queue reordering", "Menyalip antrean"),
+            Setting::Fencing => choose!(self, "Fencing", "Fencing"),
+            Setting::Lease => choose!(self, "Session lease", "Lease sesi"),
+            Setting::LongestWait => choose!(self, "Longest wait", "Batas tunggu"),
         }
     }
 
@@ -22,48 +22,50 @@ impl Language {
         match setting {
             Setting::Policy => choose!(
                 self,
-                "Detection lets all wait and breaks cycles; prevention aborts early, often in \
-                 vain, and no cycle ever arises.",
-                "Deteksi membiarkan semua menunggu lalu memutus siklus; pencegahan membatalkan \
-                 lebih awal, sering sia-sia, dan siklus tak pernah muncul.",
+                "Detection lets clients wait and breaks any cycle. Prevention aborts early, often \
+                 needlessly, so no cycle ever forms.",
+                "Deteksi membiarkan klien menunggu lalu memutus siklus. Pencegahan membatalkan \
+                 lebih awal, sering tanpa perlu, sehingga siklus tak pernah terbentuk.",
             ),
             Setting::Victim => choose!(
                 self,
-                "Who gives way in a cycle: its locks go, and it tries again. Only by detection.",
-                "Siapa yang mengalah dalam siklus: lock-nya lepas, lalu ia mencoba lagi. Hanya \
-                 dengan deteksi.",
+                "The transaction to abort in a cycle. It loses its locks and retries. Applies only \
+                 to detection.",
+                "Transaksi yang dibatalkan dalam siklus. Lock-nya dilepas, lalu ia mengulang. \
+                 Hanya berlaku untuk deteksi.",
             ),
             Setting::DetectEvery => choose!(
                 self,
-                "Rarer is cheaper, and whoever is in a cycle waits longer. 0: at each wait.",
-                "Makin jarang makin murah, dan yang terjebak menunggu lebih lama. 0: pada setiap \
-                 penantian.",
+                "A longer interval costs less, but deadlocks last longer. 0: whenever a client has \
+                 to wait.",
+                "Interval yang lebih panjang lebih hemat, tetapi deadlock bertahan lebih lama. 0: \
+                 setiap kali klien harus menunggu.",
             ),
             Setting::Overtaking => choose!(
                 self,
-                "A cycle that goes through a queue is broken without a victim: a shared request \
-                 goes before an exclusive one.",
-                "Siklus yang melewati antrean diputus tanpa korban: permintaan bersama mendahului \
-                 yang eksklusif.",
+                "Breaks a cycle caused by queue order without a victim: a shared request moves \
+                 ahead of an exclusive one.",
+                "Memutus siklus akibat urutan antrean tanpa korban: permintaan shared mendahului \
+                 permintaan exclusive.",
             ),
             Setting::Fencing => choose!(
                 self,
-                "The store refuses a token older than one it has seen; off, who slept through its \
-                 lease overwrites others.",
-                "Penyimpanan menolak token yang lebih tua dari yang pernah dilihat; bila mati, \
-                 yang tertidur melewati lease-nya menimpa yang lain.",
+                "The store refuses a token older than one it has seen. With fencing off, a client \
+                 paused past its lease can overwrite newer data.",
+                "Penyimpanan menolak token yang lebih lama dari yang pernah dilihatnya. Tanpa \
+                 fencing, klien yang dijeda sampai lease-nya habis bisa menimpa data baru.",
             ),
             Setting::Lease => choose!(
                 self,
-                "A session that is not renewed for so long ends and its locks go. Shorter frees \
-                 them sooner, and mistakes the slow for the dead.",
-                "Sesi yang selama ini tak diperbarui berakhir dan lock-nya lepas. Makin pendek \
-                 makin cepat bebas, tetapi yang lambat dikira mati.",
+                "A session not renewed within this time expires and loses its locks. A short lease \
+                 frees locks sooner, but mistakes slow clients for dead ones.",
+                "Sesi yang tidak diperpanjang dalam waktu ini berakhir dan lock-nya dilepas. Lease \
+                 pendek membebaskan lock lebih cepat, tetapi klien lambat dikira mati.",
             ),
             Setting::LongestWait => choose!(
                 self,
-                "Where only time breaks a deadlock: who has waited so long is aborted.",
-                "Bila hanya waktu yang memutus deadlock: yang menunggu selama ini dibatalkan.",
+                "Under “timeout only”, a client that waits this long is aborted.",
+                "Pada “timeout saja”, klien yang menunggu sampai batas ini dibatalkan.",
             ),
         }
     }
@@ -78,7 +80,7 @@ impl Language {
                 Victim::ALL.get(place).map_or("", |victim| self.victim(*victim)).to_owned()
             }
             (Setting::DetectEvery, 0) => {
-                choose!(self, "at each wait", "pada setiap penantian").to_owned()
+                choose!(self, "on every wait", "tiap kali menunggu").to_owned()
             }
             (Setting::DetectEvery, _) => say!(self, "every {value} ms", "tiap {value} ms"),
             (Setting::Lease | Setting::LongestWait, _) => format!("{value} ms"),
@@ -93,7 +95,7 @@ impl Language {
             Policy::Detect => choose!(self, "detection", "deteksi"),
             Policy::WaitDie => "wait-die",
             Policy::WoundWait => "wound-wait",
-            Policy::NoWait => choose!(self, "nobody waits", "tanpa menunggu"),
+            Policy::NoWait => choose!(self, "no-wait", "no-wait"),
             Policy::TimeOut => choose!(self, "timeout only", "timeout saja"),
         }
     }
@@ -113,13 +115,13 @@ impl Language {
         match (setting, value) {
             (Setting::Fencing, 0) => choose!(
                 self,
-                " ∅ Off, mutual exclusion has its assumption void.",
-                " ∅ Bila mati, asumsi saling mengecualikan gugur.",
+                " ∅ With fencing off, “Mutual exclusion” is not applicable.",
+                " ∅ Tanpa fencing, uji “Mutual exclusion” tidak berlaku.",
             ),
             (Setting::Policy, 1..) => choose!(
                 self,
-                " ∅ Without detection, “Deadlocks are broken” has its assumption void.",
-                " ∅ Tanpa deteksi, asumsi “Deadlock diputus” gugur.",
+                " ∅ Without detection, “Deadlocks are broken” is not applicable.",
+                " ∅ Tanpa deteksi, uji “Deadlock diputus” tidak berlaku.",
             ),
             _ => "",
         }

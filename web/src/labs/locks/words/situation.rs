@@ -20,14 +20,14 @@ impl Language {
         match going {
             Going::Undecided { .. } if view.tables.len() > 1 => choose!(
                 self,
-                "A table without a leader grants nothing",
-                "Tabel tanpa leader tidak memberi apa pun",
+                "A group with no leader grants no locks",
+                "Kelompok tanpa leader tak memberi lock",
             )
             .to_owned(),
             Going::Undecided { .. } => choose!(
                 self,
-                "No leader: nobody is granted anything",
-                "Tanpa leader: tak ada yang diberi lock",
+                "No leader: no locks can be granted",
+                "Tanpa leader: lock tak bisa diberikan",
             )
             .to_owned(),
             Going::Deadlock { cycle, .. } => {
@@ -36,24 +36,24 @@ impl Language {
             }
             Going::Aborted { client, phantom: true, claimed: true, .. } => say!(
                 self,
-                "A phantom: {client} aborted for nothing",
-                "Deadlock hantu: {client} dibatalkan sia-sia",
+                "Phantom deadlock: {client} aborted",
+                "Deadlock semu: {client} dibatalkan",
             ),
             Going::Aborted { client, phantom: true, .. } => say!(
                 self,
-                "{client} aborted, though in no deadlock",
-                "{client} dibatalkan tanpa ikut deadlock",
+                "{client} aborted, but not deadlocked",
+                "{client} dibatalkan padahal tidak deadlock",
             ),
             Going::Aborted { client, cause, .. } => self.aborted_headline(*client, *cause),
             Going::Stale { client, .. } => say!(
                 self,
-                "{client} believes in a lock that is gone",
-                "{client} percaya pada lock yang sudah hilang",
+                "{client} relies on a lock it has lost",
+                "{client} mengira masih memegang lock",
             ),
             Going::Asleep { client, resource } => say!(
                 self,
                 "{client} is paused and holds {resource}",
-                "{client} beku sambil memegang {resource}",
+                "{client} dijeda saat memegang {resource}",
             ),
             Going::Waiting { client, resource, holders } => match holders.as_slice() {
                 [holder] => say!(
@@ -63,23 +63,23 @@ impl Language {
                 ),
                 [] => say!(
                     self,
-                    "{client} waits for {resource}: nobody is in its way",
-                    "{client} menunggu {resource}, tanpa ada yang menghalangi",
+                    "{client} waits for {resource}, but nothing blocks it",
+                    "{client} menunggu {resource}, padahal tak terhalang",
                 ),
                 _ => say!(self, "{client} waits for {resource}", "{client} menunggu {resource}",),
             },
             Going::Queueing => {
                 let held = self.locks_held(*held);
-                say!(self, "{held}, {waiting} wait", "{held}, {waiting} menunggu")
+                say!(self, "{held}, {waiting} waiting", "{held}, {waiting} menunggu")
             }
             Going::LostUpdates => self.updates_lost(*lost),
             Going::Held => {
                 let held = self.locks_held(*held);
-                say!(self, "{held}, nobody waits", "{held}, tak ada yang menunggu")
+                say!(self, "{held}, none waiting", "{held}, tak ada yang menunggu")
             }
             Going::Idle => choose!(
                 self,
-                "Nobody holds a lock or waits for one",
+                "No locks held, no clients waiting",
                 "Tak ada yang memegang atau menunggu lock",
             )
             .to_owned(),
@@ -110,13 +110,13 @@ impl Language {
             ),
             Cause::Died => say!(
                 self,
-                "Wait-die: {client} is younger, and dies",
-                "Wait-die: {client} lebih muda, maka mati",
+                "Wait-die: {client} is younger, so it aborts",
+                "Wait-die: {client} lebih muda, jadi dibatalkan",
             ),
             Cause::Wounded => say!(
                 self,
-                "Wound-wait: an older one wounds {client}",
-                "Wound-wait: yang lebih tua melukai {client}",
+                "Wound-wait: an older client aborts {client}",
+                "Wound-wait: klien lebih tua membatalkan {client}",
             ),
             Cause::NoWait => say!(
                 self,
@@ -125,7 +125,7 @@ impl Language {
             ),
             Cause::WaitedTooLong => say!(
                 self,
-                "{client} waited for too long, and is aborted",
+                "{client} waited too long and is aborted",
                 "{client} terlalu lama menunggu, lalu dibatalkan",
             ),
         }
@@ -147,21 +147,21 @@ impl Language {
                         let victim = self.yielder(*victim, features.victim, *by_rule);
                         say!(
                             self,
-                            "{victim} will be aborted once that is committed.",
-                            "{victim} dibatalkan begitu ter-commit.",
+                            "{victim} will be aborted once the decision is committed.",
+                            "{victim} akan dibatalkan begitu keputusannya di-commit.",
                         )
                     }
                     (None, Some(Assumption::NoDetection)) => choose!(
                         self,
-                        "Nobody looks for it: a wait must run out first.",
-                        "Tak ada yang mencarinya: batas tunggu harus habis dulu.",
+                        "Detection is off, so only a timeout can end it.",
+                        "Deteksi mati, jadi hanya timeout yang bisa mengakhirinya.",
                     )
                     .to_owned(),
                     (None, Some(missing)) => self.assumption(*missing).to_owned(),
                     (None, None) if *soft => choose!(
                         self,
-                        "One of them only stands in a queue.",
-                        "Salah satunya hanya mengantre.",
+                        "One of them is blocked only by queue order.",
+                        "Salah satunya hanya terhalang urutan antrean.",
                     )
                     .to_owned(),
                     (None, None) => String::new(),
@@ -170,8 +170,8 @@ impl Language {
             }
             Going::Aborted { client, keeps: Some(resource), .. } => say!(
                 self,
-                "{client} still holds {resource}, and nobody else gets it.",
-                "{client} masih memegang {resource}, dan yang lain tak mendapatkannya.",
+                "{client} still holds {resource}, so no other client can get it.",
+                "{client} masih memegang {resource}, jadi klien lain tak bisa mendapatkannya.",
             ),
             Going::Aborted { client, cause, phantom, claimed, .. } => {
                 let by_rule = !phantom && !claimed;
@@ -180,30 +180,31 @@ impl Language {
             }
             Going::Stale { resource, token, seen, .. } if view.vault.fencing => say!(
                 self,
-                "Its token #{token} for {resource} is void. The highest that the store has seen \
+                "Its token #{token} for {resource} is stale. The highest token the store has seen \
                  is #{seen}.",
-                "Token #{token} untuk {resource} tak berlaku. Yang tertinggi dilihat penyimpanan: \
-                 #{seen}.",
+                "Token #{token} untuk {resource} sudah usang. Token tertinggi yang dilihat \
+                 penyimpanan: #{seen}.",
             ),
             Going::Stale { resource, token, .. } => say!(
                 self,
-                "Its token #{token} for {resource} is void, and with fencing off the store will \
-                 take what it writes.",
-                "Token #{token} untuk {resource} tak berlaku, tetapi tanpa fencing penyimpanan \
-                 tetap menerima tulisannya.",
+                "Its token #{token} for {resource} is stale, but with fencing off the store will \
+                 accept its writes.",
+                "Token #{token} untuk {resource} sudah usang, tetapi tanpa fencing penulisannya \
+                 tetap diterima.",
             ),
             Going::Asleep { .. } => {
                 let lease = self.duration(features.lease_us);
                 say!(
                     self,
-                    "It cannot renew its lease of {lease}: if that runs out, it will not know.",
-                    "Ia tak bisa memperbarui lease {lease}: bila habis, ia tak akan tahu.",
+                    "It cannot renew its {lease} lease, and will not notice if the lease expires.",
+                    "Ia tak bisa memperpanjang lease {lease}, dan tak akan tahu jika lease itu \
+                     habis.",
                 )
             }
             Going::LostUpdates => choose!(
                 self,
-                "The store took writes over what their authors had not seen.",
-                "Penyimpanan menerima tulisan yang menimpa hal yang belum dibaca.",
+                "Clients overwrote values that they had not read.",
+                "Klien menimpa nilai yang belum dibacanya.",
             )
             .to_owned(),
             Going::Waiting { .. } | Going::Queueing | Going::Held | Going::Idle => {
@@ -252,37 +253,37 @@ impl Language {
         match cause {
             Cause::Deadlock if phantom => choose!(
                 self,
-                "The collector joined graphs of different moments: that cycle never was.",
+                "The collector merged graphs from different moments. That cycle never existed.",
                 "Kolektor menggabungkan graf dari saat yang berbeda: siklus itu tak pernah ada.",
             )
             .to_owned(),
             Cause::Deadlock => say!(
                 self,
-                "{victim} gives way: it holds nothing now, and has to begin again.",
-                "{victim} mengalah: kini ia tak memegang apa pun, dan harus mulai lagi.",
+                "{victim} is the victim. It loses its locks and must start over.",
+                "{victim} menjadi korban. Lock-nya dilepas dan ia harus mengulang.",
             ),
             Cause::Died => choose!(
                 self,
-                "Only who is older may wait: it has to begin again.",
-                "Hanya yang lebih tua boleh menunggu: ia harus mulai lagi.",
+                "Only an older transaction may wait. This one must start over.",
+                "Hanya transaksi yang lebih tua boleh menunggu. Yang ini harus mengulang.",
             )
             .to_owned(),
             Cause::Wounded => choose!(
                 self,
-                "Who is older takes what it needs: the other has to begin again.",
-                "Yang lebih tua mengambil yang diperlukannya: yang lain harus mulai lagi.",
+                "The older transaction takes the lock. The younger must start over.",
+                "Transaksi yang lebih tua merebut lock. Yang lebih muda harus mengulang.",
             )
             .to_owned(),
             Cause::NoWait => choose!(
                 self,
-                "Nobody waits for anybody, so no circle can close. It tries again.",
-                "Tak ada yang saling menunggu, maka tak ada siklus. Ia mencoba lagi.",
+                "No client ever waits, so no cycle can form. This one will retry.",
+                "Klien tak pernah menunggu, jadi tak ada siklus. Klien ini akan mencoba lagi.",
             )
             .to_owned(),
             Cause::WaitedTooLong => choose!(
                 self,
-                "Nobody looked whether it was a deadlock: it may have been a long wait.",
-                "Tak ada yang memeriksa apakah itu deadlock: mungkin cuma menunggu lama.",
+                "A timeout cannot tell a deadlock from a long wait.",
+                "Timeout tak bisa membedakan deadlock dari antrean yang lama.",
             )
             .to_owned(),
         }
@@ -298,7 +299,7 @@ impl Language {
             Doing::Reading => choose!(self, "reads", "membaca"),
             Doing::Writing => choose!(self, "writes", "menulis"),
             Doing::Working => choose!(self, "works", "bekerja"),
-            Doing::LettingGo => choose!(self, "lets go", "melepas"),
+            Doing::LettingGo => choose!(self, "releases", "melepas"),
             Doing::BackingOff => choose!(self, "backs off", "mundur"),
             Doing::Resting => choose!(self, "rests", "rehat"),
         }
@@ -309,13 +310,13 @@ impl Language {
     pub const fn mishap(self, why: Why) -> &'static str {
         match why {
             Why::Refused(refusal) => self.lock_refusal(refusal),
-            Why::TimedOut => choose!(self, "waited in vain", "menunggu sia-sia"),
+            Why::TimedOut => choose!(self, "timed out", "timeout"),
             Why::Judged(Verdict::Stale { .. }) => choose!(self, "stale token", "token usang"),
             Why::Judged(Verdict::Unheard { .. }) => {
-                choose!(self, "token unheard of", "token tak dikenal")
+                choose!(self, "unknown token", "token tak dikenal")
             }
             Why::Judged(Verdict::SharedOnly) => {
-                choose!(self, "no exclusive lock", "bukan lock eksklusif")
+                choose!(self, "no exclusive lock", "bukan exclusive lock")
             }
             Why::Judged(Verdict::UnknownResource) => self.lock_refusal(Refusal::UnknownResource),
             Why::Judged(Verdict::Read { .. } | Verdict::Wrote) => {
@@ -324,7 +325,7 @@ impl Language {
             Why::Aborted(Some(cause)) => self.abort_cause(cause),
             Why::Aborted(None) => choose!(self, "aborted", "dibatalkan"),
             Why::SoldOut => choose!(self, "sold out", "habis"),
-            Why::LostSession => choose!(self, "session over", "sesi berakhir"),
+            Why::LostSession => choose!(self, "session ended", "sesi berakhir"),
         }
     }
 
@@ -346,15 +347,15 @@ impl Language {
         match refusal {
             Refusal::NotHeld => choose!(self, "not held", "tidak dipegang"),
             Refusal::NothingToUpgrade => {
-                choose!(self, "nothing to upgrade", "tak ada yang dinaikkan")
+                choose!(self, "nothing to upgrade", "tak bisa di-upgrade")
             }
             Refusal::NotExclusive => choose!(self, "not exclusive", "bukan eksklusif"),
-            Refusal::UnknownResource => choose!(self, "no such thing", "tidak dikenal"),
+            Refusal::UnknownResource => choose!(self, "no such name", "tidak dikenal"),
             Refusal::WouldWait => choose!(self, "would have to wait", "harus menunggu"),
-            Refusal::SessionOver => choose!(self, "session over", "sesi berakhir"),
-            Refusal::AttemptOver => choose!(self, "attempt over", "percobaan berakhir"),
-            Refusal::Waiting => choose!(self, "waits already", "sudah menunggu"),
-            Refusal::Overtaken => choose!(self, "asked anew since", "sudah meminta lagi"),
+            Refusal::SessionOver => choose!(self, "session ended", "sesi berakhir"),
+            Refusal::AttemptOver => choose!(self, "attempt ended", "percobaan berakhir"),
+            Refusal::Waiting => choose!(self, "already waiting", "sudah menunggu"),
+            Refusal::Overtaken => choose!(self, "superseded", "sudah digantikan"),
         }
     }
 
@@ -373,8 +374,8 @@ impl Language {
     pub fn table_of(self, server: NodeName, applied: u64, agree: u8, all: usize) -> String {
         say!(
             self,
-            "{server}'s table · up to entry {applied}, as on {agree} of {all}",
-            "Tabel {server} · sampai entri {applied}, sama di {agree} dari {all}",
+            "{server}'s table · through entry {applied} on {agree} of {all} servers",
+            "Tabel {server} · sampai entri {applied} di {agree} dari {all} server",
         )
     }
 }

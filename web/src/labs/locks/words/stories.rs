@@ -9,7 +9,7 @@ impl Language {
     pub(crate) const fn lock_story(self, story: LockStory) -> &'static str {
         match story {
             LockStory::OppositeOrder => choose!(self, "Opposite order", "Urutan berlawanan"),
-            LockStory::Ring => choose!(self, "Three in a ring", "Bertiga melingkar"),
+            LockStory::Ring => choose!(self, "A three-way deadlock", "Deadlock tiga klien"),
             LockStory::BothUpgrade => {
                 choose!(self, "Two readers both upgrade", "Dua pembaca sama-sama ingin menulis")
             }
@@ -17,13 +17,13 @@ impl Language {
                 choose!(self, "Three clients, one cycle", "Tiga klien, satu siklus")
             }
             LockStory::ReaderStream => {
-                choose!(self, "Readers without end", "Pembaca tanpa henti")
+                choose!(self, "A stream of readers", "Pembaca tanpa henti")
             }
             LockStory::LeaderCrash => {
                 choose!(self, "Leader crashes, clients wait", "Leader mati, klien antre")
             }
             LockStory::PausedClient => {
-                choose!(self, "The paused client", "Klien yang membeku")
+                choose!(self, "The paused client", "Klien yang dijeda")
             }
             LockStory::Prevention => {
                 choose!(self, "Wait-die and wound-wait", "Wait-die dan wound-wait")
@@ -31,7 +31,7 @@ impl Language {
             LockStory::NoDeadlock => {
                 choose!(self, "Slow is not stuck", "Lambat bukan macet")
             }
-            LockStory::Free => choose!(self, "What a free lock costs", "Harga lock yang bebas"),
+            LockStory::Free => choose!(self, "What a free lock costs", "Ongkos lock yang bebas"),
             LockStory::Phantom => choose!(self, "Two groups of servers", "Dua kelompok server"),
             LockStory::BusyShop => choose!(self, "A busy shop", "Toko yang ramai"),
             LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[0],
@@ -44,69 +44,69 @@ impl Language {
         match story {
             LockStory::OppositeOrder => choose!(
                 self,
-                "Two clients wait for each other. Who gives way?",
-                "Dua klien saling menunggu. Siapa yang mengalah?",
+                "Two clients deadlock. Which one is aborted?",
+                "Dua klien mengalami deadlock. Mana yang dibatalkan?",
             ),
             LockStory::Ring => choose!(
                 self,
-                "How many must give way when three wait in a ring?",
-                "Berapa yang harus mengalah ketika tiga klien menunggu melingkar?",
+                "How many aborts does it take to break a three-way deadlock?",
+                "Berapa klien harus dibatalkan untuk memutus deadlock tiga klien?",
             ),
             LockStory::BothUpgrade => choose!(
                 self,
-                "Can two clients block each other over a single thing?",
-                "Bisakah dua klien saling menghalangi pada satu resource saja?",
+                "Can two clients deadlock on a single resource?",
+                "Bisakah dua klien mengalami deadlock pada satu resource saja?",
             ),
             LockStory::SoftCycle => choose!(
                 self,
-                "Must somebody always be aborted to break a deadlock?",
+                "Does breaking a deadlock always take an abort?",
                 "Haruskah selalu ada yang dibatalkan untuk memutus deadlock?",
             ),
             LockStory::ReaderStream => choose!(
                 self,
                 "Does a writer ever get its turn when readers keep coming?",
-                "Kapan penulis mendapat giliran bila pembaca terus datang?",
+                "Apakah penulis mendapat giliran jika pembaca terus datang?",
             ),
             LockStory::LeaderCrash => choose!(
                 self,
-                "What becomes of a queue when the leader crashes?",
-                "Apa jadinya sebuah antrean ketika leader mati?",
+                "What happens to a lock's queue when the leader crashes?",
+                "Bagaimana nasib antrean lock saat leader crash?",
             ),
             LockStory::PausedClient => choose!(
                 self,
-                "What if a client sleeps past its lease, and does not know?",
-                "Bagaimana jika klien tertidur melewati lease-nya, tanpa sadar?",
+                "What if a client's lease expires while it is paused?",
+                "Bagaimana jika lease habis saat klien sedang dijeda?",
             ),
             LockStory::Prevention => choose!(
                 self,
-                "How is deadlock prevented, and at what price?",
+                "How can deadlock be prevented, and at what cost?",
                 "Bagaimana deadlock dicegah, dan apa ongkosnya?",
             ),
             LockStory::NoDeadlock => choose!(
                 self,
-                "Is anybody aborted where there is no deadlock?",
-                "Adakah yang dibatalkan bila tak ada deadlock?",
+                "Can a client be aborted when there is no deadlock?",
+                "Bisakah klien dibatalkan padahal tidak ada deadlock?",
             ),
             LockStory::Free => choose!(
                 self,
-                "How long does a lock take that nobody else wants?",
-                "Berapa lama mendapat lock yang tak diinginkan orang lain?",
+                "How long does it take to get a free lock?",
+                "Berapa lama waktu untuk mendapat lock yang bebas?",
             ),
             LockStory::Phantom => choose!(
                 self,
-                "How is a deadlock found that spans two groups of servers?",
-                "Bagaimana menemukan deadlock yang melibatkan dua kelompok server?",
+                "How do you detect a deadlock across two groups of servers?",
+                "Bagaimana mendeteksi deadlock di dua kelompok server?",
             ),
             LockStory::BusyShop => choose!(
                 self,
                 "What does a lock manager do all day?",
-                "Apa pekerjaan sehari-hari pengelola lock?",
+                "Apa pekerjaan sehari-hari manajer lock?",
             ),
             LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[1],
             LockStory::Broken(_) => choose!(
                 self,
-                "What if the lock manager breaks this rule?",
-                "Bagaimana jika pengelola lock melanggar aturan ini?",
+                "What if the lock manager has this bug?",
+                "Bagaimana jika manajer lock punya bug ini?",
             ),
         }
     }
@@ -129,12 +129,11 @@ impl Language {
             LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[2],
             LockStory::Broken(_) => choose!(
                 self,
-                "The captions say what happens; Checks says which promise is broken, and when. \
-                 Then begin a new run that keeps these interventions, without the bug: no check \
-                 fails.",
-                "Keterangannya menjelaskan yang terjadi; Uji menunjukkan janji mana yang \
-                 dilanggar, dan kapan. Lalu mulai simulasi baru dengan intervensi ini tanpa \
-                 bug-nya: tak ada uji yang gagal.",
+                "Follow the captions, then open Checks to see which check fails and when. Start a \
+                 new run with the same interventions but without the bug: no check fails.",
+                "Ikuti keterangannya, lalu buka Uji untuk melihat uji mana yang dilanggar dan \
+                 kapan. Mulai simulasi baru dengan intervensi yang sama tanpa bug: tidak ada uji \
+                 yang dilanggar.",
             ),
         }
     }
@@ -143,34 +142,34 @@ impl Language {
         match story {
             LockStory::OppositeOrder => choose!(
                 self,
-                "Watch the graph of who waits for whom close into a cycle. Then edit c2's script \
-                 so that it locks orders first: where all lock in one order, no cycle can arise.",
-                "Amati graf siapa menunggu siapa menutup menjadi siklus. Lalu ubah skrip c2 agar \
-                 mengunci orders dulu: bila semua mengunci dengan satu urutan, siklus tak bisa \
-                 terjadi.",
+                "Watch a cycle form in the wait-for graph. Then edit c2's script to lock orders \
+                 first. If all clients lock in the same order, no cycle can form.",
+                "Amati siklus terbentuk di graf tunggu. Lalu ubah skrip c2 agar mengambil lock \
+                 orders dulu. Jika semua klien memakai urutan yang sama, siklus tak bisa \
+                 terbentuk.",
             ),
             LockStory::Ring => choose!(
                 self,
-                "A deadlock can be as long as you like; one victim breaks it. Try other rules for \
-                 who it is, under Settings: the oldest, who holds least, who has worked least.",
-                "Deadlock bisa sepanjang apa pun; satu korban memutusnya. Coba aturan lain untuk \
-                 memilih korban, di Setelan: yang tertua, yang memegang paling sedikit, yang \
-                 bekerja paling sebentar.",
+                "One victim breaks a cycle of any length. Under Settings, try other ways to choose \
+                 it: the oldest, fewest locks, or least work.",
+                "Satu korban cukup untuk memutus siklus sepanjang apa pun. Di Setelan, coba cara \
+                 lain memilih korban: yang tertua, lock paling sedikit, atau kerja paling sedikit.",
             ),
             LockStory::BothUpgrade => choose!(
                 self,
-                "Who will write what it reads had better lock exclusively at once. Change both \
-                 scripts to lock stock x, without the upgrade: one waits, and nobody is aborted.",
-                "Yang akan menulis apa yang dibacanya sebaiknya langsung mengunci eksklusif. Ubah \
-                 kedua skrip menjadi lock stock x tanpa upgrade: yang satu menunggu, dan tak ada \
-                 yang dibatalkan.",
+                "A client that reads in order to write should take an exclusive lock from the \
+                 start. Change both scripts to “lock stock x” and drop the upgrade: one waits, and \
+                 neither is aborted.",
+                "Klien yang membaca untuk menulis sebaiknya langsung mengambil exclusive lock. \
+                 Ubah kedua skrip menjadi “lock stock x” tanpa upgrade: satu klien menunggu, dan \
+                 tak ada yang dibatalkan.",
             ),
             _ => choose!(
                 self,
-                "A solid edge leads to who holds what I want, a dashed one only to who came before \
-                 me. Switch overtaking off in a new run: then somebody is aborted.",
-                "Sisi penuh menuju yang memegang keinginanku, sisi putus-putus hanya menuju yang \
-                 datang lebih dulu. Matikan pendahuluan di simulasi baru: maka ada yang \
+                "A solid arrow points to the lock's holder, a dashed one to a client ahead in the \
+                 queue. Turn off Queue reordering in a new run, and a client is aborted.",
+                "Panah utuh menunjuk pemegang lock, panah putus-putus menunjuk klien di depan \
+                 dalam antrean. Matikan Menyalip antrean di simulasi baru, maka satu klien \
                  dibatalkan.",
             ),
         }
@@ -180,52 +179,54 @@ impl Language {
         match story {
             LockStory::ReaderStream => choose!(
                 self,
-                "Readers would come in one after the other if they were let in at once, and the \
-                 writer would starve: plant that bug, and see.",
-                "Bila pembaca langsung diizinkan masuk, mereka datang silih berganti dan penulis \
-                 takkan mendapat giliran: pasang bug itu, dan lihat.",
+                "If new readers were let in at once, the writer would starve: it would never get a \
+                 turn. Plant that bug and watch.",
+                "Jika pembaca baru langsung dilayani, penulis tak pernah mendapat giliran \
+                 (starvation). Tanam bug itu dan amati.",
             ),
             LockStory::LeaderCrash => choose!(
                 self,
-                "Locks and queues are applied from Raft's log, so they outlive any minority. Crash \
-                 c1 instead, while it holds the lock: its lease runs out, and the next is woken.",
-                "Lock dan antrean diterapkan dari log Raft, jadi bertahan meski minoritas apa pun \
-                 hilang. Matikan c1 saat memegang lock: lease-nya habis, lalu berikutnya bangun.",
+                "Locks and queues are built from the Raft log, so they survive the loss of a \
+                 minority of servers. Try crashing c1 while it holds the lock: its lease expires, \
+                 and the next client gets the lock.",
+                "Lock dan antrean dibangun dari log Raft, jadi tetap ada meski minoritas server \
+                 mati. Coba matikan c1 saat memegang lock: lease-nya habis, lalu klien berikutnya \
+                 mendapat lock.",
             ),
             LockStory::PausedClient => choose!(
                 self,
-                "The captions say what happens. Then compare with the other branch, in which the \
-                 store does not look at tokens: more writes than the value counts.",
-                "Keterangannya menjelaskan yang terjadi. Lalu bandingkan dengan cabang lain, di \
-                 mana penyimpanan tak melihat token: jumlah tulisan melebihi nilainya.",
+                "Follow the captions, then compare with the other branch. There the store ignores \
+                 tokens, and an update is lost.",
+                "Ikuti keterangannya, lalu bandingkan dengan cabang lain. Di sana penyimpanan \
+                 mengabaikan token, dan satu pembaruan hilang.",
             ),
             LockStory::Prevention | LockStory::NoDeadlock => choose!(
                 self,
-                "The captions say what happens. Then look at the other branches, and compare: the \
-                 workload is the same, the rule is another.",
-                "Keterangannya menjelaskan yang terjadi. Lalu lihat cabang yang lain, dan \
-                 bandingkan: bebannya sama, aturannya berbeda.",
+                "Follow the captions, then compare the branches. They run the same workload under \
+                 different policies.",
+                "Ikuti keterangannya, lalu bandingkan cabang-cabangnya. Bebannya sama, \
+                 kebijakannya berbeda.",
             ),
             LockStory::Phantom => choose!(
                 self,
-                "Each leader sees only the edges of its own table. Follow the collector's \
-                 messages: which answer is from before, and which from after?",
-                "Tiap leader hanya melihat sisi di tabelnya sendiri. Ikuti pesan kolektor: \
-                 jawaban mana dari sebelum, dan mana dari sesudahnya?",
+                "Each leader sees only the waits in its own table. Follow the collector's \
+                 messages: which report is current, and which is out of date?",
+                "Tiap leader hanya melihat antrean di tabelnya sendiri. Ikuti pesan kolektor: \
+                 laporan mana yang baru, dan mana yang usang?",
             ),
             LockStory::Free => choose!(
                 self,
-                "Follow the messages of one request. Then make the network slower, or cut the \
-                 leader off, and watch what a lock costs.",
-                "Ikuti pesan-pesan satu permintaan. Lalu perlambat jaringan, atau putuskan \
-                 leader-nya, dan amati harga sebuah lock.",
+                "Follow the messages of one request. Then slow the network or cut the leader off, \
+                 and see how long a lock takes.",
+                "Ikuti pesan-pesan dari satu permintaan. Lalu perlambat jaringan atau putus jalur \
+                 ke leader, dan lihat berapa lama lock didapat.",
             ),
             _ => choose!(
                 self,
-                "Crash servers and clients, pause them, cut links, change the policy while it \
-                 runs. The promises are checked all the time.",
-                "Matikan server dan klien, bekukan, potong koneksi, ubah kebijakan selagi jalan. \
-                 Janji-janjinya diperiksa sepanjang waktu.",
+                "Crash or pause servers and clients, cut links, or change the policy mid-run. The \
+                 checks run the whole time.",
+                "Matikan atau jeda server dan klien, putus jalur, atau ubah kebijakan di tengah \
+                 simulasi. Semua uji terus berjalan.",
             ),
         }
     }
@@ -237,13 +238,13 @@ impl Language {
                 choose!(self, "A deadlock by chance", "Deadlock karena kebetulan"),
                 choose!(
                     self,
-                    "When was the deadlock decided?",
+                    "When did the deadlock become inevitable?",
                     "Sejak kapan deadlock itu pasti terjadi?",
                 ),
                 choose!(
                     self,
-                    "Find the two requests for stock on the timeline. Delay that of c2: then c1 \
-                     gets both locks, and nobody is aborted.",
+                    "Find the two requests for stock on the timeline and delay c2's. Then c1 gets \
+                     both locks, and neither client is aborted.",
                     "Cari kedua permintaan untuk stock di lini masa. Tunda permintaan c2: c1 pun \
                      mendapat kedua lock, dan tidak ada yang dibatalkan.",
                 ),
@@ -252,13 +253,13 @@ impl Language {
                 choose!(self, "A near miss", "Nyaris deadlock"),
                 choose!(
                     self,
-                    "How close did a good run come to a deadlock?",
+                    "How close did a passing run come to a deadlock?",
                     "Seberapa dekat simulasi yang lancar dengan deadlock?",
                 ),
                 choose!(
                     self,
-                    "Find the two requests for stock that reach n3. Delay that of c1: then each \
-                     client gets one lock, and waits for the other.",
+                    "Find the two requests for stock that reach n3 and delay c1's. Then each \
+                     client gets one lock and waits for the other.",
                     "Cari kedua permintaan untuk stock yang tiba di n3. Tunda permintaan c1: tiap \
                      klien pun mendapat satu lock, lalu saling menunggu.",
                 ),
