@@ -20,14 +20,14 @@ impl Language {
         match going {
             Going::Undecided { .. } if view.tables.len() > 1 => choose!(
                 self,
-                "A group with no leader grants no locks",
-                "Kelompok tanpa leader tak memberi lock",
+                "One group has no leader with a majority",
+                "Satu kelompok tanpa leader dengan mayoritas",
             )
             .to_owned(),
             Going::Undecided { .. } => choose!(
                 self,
-                "No leader: no locks can be granted",
-                "Tanpa leader: lock tak bisa diberikan",
+                "No leader with a majority: no new locks",
+                "Tak ada leader dengan mayoritas: lock macet",
             )
             .to_owned(),
             Going::Deadlock { cycle, .. } => {
