@@ -202,10 +202,10 @@ test("a connection that breaks is drawn between its nodes and on their lanes", (
     ];
     await load(page, { ...upgrade, until: "2s", choices });
     await seek(page, 0.04);
-    const broken = page.getByRole("img", { name: /The connection of n1 and \w+ is broken/ });
+    const broken = page.getByRole("img", { name: /The connection between n1 and \w+ is broken/ });
     assert.equal(await broken.count(), 3);
     await seek(page, 0.065);
-    const opening = page.getByRole("img", { name: "The connection of n1 and h1 is being opened" });
+    const opening = page.getByRole("img", { name: "n1 and h1 are reconnecting" });
     assert.equal(await opening.count(), 1);
     await seek(page, 1.5);
     assert.equal(await page.locator(".joint").count(), 0);
@@ -227,7 +227,7 @@ test("Raft's connections are drawn as well", () =>
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
     await waitFor(page, () => document.querySelectorAll(".stage .server").length === 3);
     await seek(page, 0.9);
-    const broken = page.getByRole("img", { name: /^The connection of n1 and n[23] is broken$/ });
+    const broken = page.getByRole("img", { name: /^The connection between n1 and n[23] is broken$/ });
     assert.equal(await broken.count(), 2);
   }));
 
@@ -237,10 +237,10 @@ test("what is broken is said first, with the values that show it", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, await story("cache-bug-swap-on-shared"));
     await seek(page, 0.02);
-    assert.doesNotMatch(await page.locator("#headline").innerText(), /does not hold/);
+    assert.doesNotMatch(await page.locator("#headline").innerText(), /” fails/);
     await seek(page, 0.2);
     const shown = "n2 read x = 0, the last write was 1";
-    assert.equal(await page.locator("#headline").innerText(), `“Data value” does not hold: ${shown}`);
+    assert.equal(await page.locator("#headline").innerText(), `“Data value” fails: ${shown}`);
     await page.getByRole("tab", { name: /^Checks/ }).click();
     await panel(page).locator(".failure", { hasText: shown }).waitFor();
     await assertAccessible(page);
@@ -290,8 +290,8 @@ for (const [width, height, hasTouch] of [[1440, 900, false], [390, 844, true]]) 
       await seek(page, 0.15);
       if (hasTouch) await page.getByRole("button", { name: "Open details" }).click();
       await page.locator("#tab-rules").click();
-      await panel(page).getByRole("button", { name: "Open large" }).click();
-      const dialog = page.getByRole("dialog", { name: "The table of transitions" });
+      await panel(page).getByRole("button", { name: "Enlarge" }).click();
+      const dialog = page.getByRole("dialog", { name: "Transition table" });
       const cell = dialog.getByRole("button", { name: /send GetM → SM_AD \(seen\)/ });
       await cell.focus();
       await page.keyboard.press("Enter");

@@ -43,9 +43,9 @@ impl LabWords for CacheWords {
         match name {
             "cache_accesses" => choose!(language, "Hit rate", "Rasio hit"),
             "cache_access_latency" => choose!(language, "Access latency", "Latensi akses"),
-            "cache_misses" => choose!(language, "Misses", "Luput"),
+            "cache_misses" => choose!(language, "Misses", "Miss"),
             "cache_invalidations" => choose!(language, "Invalidations", "Invalidasi"),
-            "cache_write_backs" => choose!(language, "Write-backs", "Tulis balik"),
+            "cache_write_backs" => choose!(language, "Write-backs", "Write-back"),
             // The causes of misses.
             "cold" => language.stage(StageWord::Cold),
             "capacity" => language.stage(StageWord::Capacity),
@@ -117,12 +117,10 @@ impl LabWords for CacheWords {
     fn quiz(&self, language: Language) -> &'static str {
         choose!(
             language,
-            "One rule of the cache is broken in every node here. Read, write and evict, hold \
-                 messages back and crash nodes until a check fails; then say which rule is \
-                 missing.",
-            "Satu aturan cache dilanggar di semua node ini. Baca, tulis, dan evict, tahan \
-                 pesan, dan matikan node sampai ada uji yang dilanggar; lalu sebutkan aturan yang \
-                 hilang.",
+            "Every node here has the same planted bug. Read, write, evict, delay messages and \
+             crash nodes until a check fails, then name the bug.",
+            "Semua node di sini punya bug yang ditanam. Baca, tulis, evict, tunda pesan, dan \
+             matikan node sampai ada uji yang dilanggar, lalu sebutkan bug-nya.",
         )
     }
 
@@ -139,10 +137,10 @@ impl Language {
     pub const fn cache_area(self, area: Area) -> &'static str {
         match area {
             Area::Invalidations => choose!(self, "Invalidations", "Invalidasi"),
-            Area::Ownership => choose!(self, "Who may write", "Siapa boleh menulis"),
+            Area::Ownership => choose!(self, "Write permission", "Izin tulis"),
             Area::Requests => choose!(self, "Requests", "Permintaan"),
             Area::WriteBacks => choose!(self, "Write-backs", "Write-back"),
-            Area::Failures => choose!(self, "Nodes that fail", "Node yang gagal"),
+            Area::Failures => choose!(self, "Node failures", "Kegagalan node"),
         }
     }
 }

@@ -17,58 +17,58 @@ impl Language {
         match bug {
             Bug::InvalidationsNotAwaited => choose!(
                 self,
-                "Write as soon as the data are there, without waiting for Inv-Acks",
-                "Menulis begitu data tiba, tanpa menunggu Inv-Ack",
+                "Write as soon as the data arrives, without waiting for Inv-Acks",
+                "Tulis begitu data tiba, tanpa menunggu Inv-Ack",
             ),
             Bug::InvalidationIgnored => choose!(
                 self,
-                "Acknowledge an Inv that overtook the data, and keep the data",
-                "Jawab Inv yang mendahului data, lalu tetap simpan datanya",
+                "Acknowledge an Inv that overtook the data, but keep the data",
+                "Konfirmasi Inv yang mendahului data, tetapi simpan datanya",
             ),
             Bug::StaleWriteBack => choose!(
                 self,
-                "Take a write-back from a node that is no longer the owner",
+                "Accept a write-back from a node that is no longer the owner",
                 "Terima write-back dari node yang bukan pemilik lagi",
             ),
             Bug::AckCountShort => choose!(
                 self,
                 "Tell the writer to wait for one Inv-Ack too few",
-                "Suruh penulis menunggu satu Inv-Ack terlalu sedikit",
+                "Suruh penulis menunggu Inv-Ack, tetapi kurang satu",
             ),
             Bug::OwnerKeepsExclusive => choose!(
                 self,
-                "An owner that gave out a copy stays in E or M",
-                "Pemilik yang memberi salinan tetap di E atau M",
+                "Keep write permission after sharing a copy",
+                "Pertahankan izin tulis setelah membagikan salinan",
             ),
             Bug::SharerForgotten => choose!(
                 self,
-                "Do not write down who got a shared copy",
-                "Tidak mencatat siapa yang mendapat salinan bersama",
+                "Do not record new sharers in the directory",
+                "Jangan catat pembaca baru di direktori",
             ),
             Bug::SharedWritten => choose!(
                 self,
-                "Write a shared copy without asking",
-                "Tulis salinan bersama tanpa meminta izin",
+                "Write to a shared copy without asking",
+                "Tulis ke salinan shared tanpa meminta izin",
             ),
             Bug::WriteBackWithoutData => choose!(
                 self,
-                "Acknowledge a write-back and do not copy it to memory",
-                "Konfirmasi write-back tanpa menyalinnya ke memori",
+                "Acknowledge a write-back without updating memory",
+                "Konfirmasi write-back tanpa memperbarui memori",
             ),
             Bug::EvictionNotAwaited => choose!(
                 self,
-                "Forget an evicted line before the Put-Ack has come",
+                "Forget an evicted line before the Put-Ack arrives",
                 "Lupakan baris yang di-evict sebelum Put-Ack tiba",
             ),
             Bug::ForwardUnanswered => choose!(
                 self,
-                "Who evicts a line does not answer a forwarded request for it",
-                "Yang sedang meng-evict baris tak menjawab permintaan terusan",
+                "Ignore a forwarded request while evicting the line",
+                "Abaikan permintaan yang diteruskan saat meng-evict baris",
             ),
             Bug::OwnerNotChanged => choose!(
                 self,
-                "Forward a GetM and keep the old owner in the directory",
-                "Teruskan GetM tetapi pemilik lama tetap tercatat di direktori",
+                "Forward a GetM but keep the old owner in the directory",
+                "Teruskan GetM tanpa mengganti pemilik di direktori",
             ),
             Bug::AckSentHome => choose!(
                 self,
@@ -77,53 +77,53 @@ impl Language {
             ),
             Bug::MemoryReadWhileOwned => choose!(
                 self,
-                "Answer a reader from memory although there is an owner",
-                "Jawab pembaca dari memori padahal ada pemilik",
+                "Answer a read from memory although a cache owns the line",
+                "Jawab pembaca dari memori padahal barisnya punya pemilik",
             ),
             Bug::StalledForgotten => choose!(
                 self,
-                "Never take up again what had to wait in a cache",
-                "Tak pernah melanjutkan yang harus menunggu di cache",
+                "Never resume a request that a cache has stalled",
+                "Jangan pernah lanjutkan permintaan yang ditunda cache",
             ),
             Bug::SwapOnShared => choose!(
                 self,
-                "A compare-and-swap compares on a shared copy, and asks to write afterwards",
-                "Compare-and-swap membandingkan di salinan bersama, baru lalu minta menulis",
+                "In a compare-and-swap, compare before getting write permission",
+                "Pada compare-and-swap, bandingkan sebelum mendapat izin tulis",
             ),
             Bug::LeaseIgnored => choose!(
                 self,
-                "Go on using copies after the lease has run out",
-                "Terus memakai salinan setelah lease habis",
+                "Keep using copies after the lease has expired",
+                "Terus pakai salinan setelah lease habis",
             ),
             Bug::ReclaimTooEarly => choose!(
                 self,
-                "The home gives up a silent node before its lease is over",
-                "Home menyerah pada node yang diam sebelum lease-nya habis",
+                "Reclaim a node's lines before its lease expires",
+                "Tarik baris milik node sebelum lease-nya habis",
             ),
             Bug::LossNotReported => choose!(
                 self,
-                "Say nothing when what a lost owner may have written is gone",
-                "Diam saja ketika tulisan pemilik yang hilang mungkin ikut lenyap",
+                "Do not report that a failed owner's writes may be lost",
+                "Jangan laporkan bahwa data pemilik yang gagal mungkin hilang",
             ),
             Bug::WriteBackPostponed => choose!(
                 self,
-                "Count the time for a write-back from the last write, not from the first",
-                "Menghitung batas tulis balik dari tulisan terakhir, bukan dari yang pertama",
+                "Restart the write-back timer on every write",
+                "Mulai ulang timer write-back pada setiap penulisan",
             ),
             Bug::FlushNotAwaited => choose!(
                 self,
-                "Call a flush done as soon as it is sent",
+                "Report a flush as done as soon as it is sent",
                 "Anggap flush selesai begitu dikirim",
             ),
             Bug::CapacityIgnored => choose!(
                 self,
-                "Take a line without making room for it",
-                "Ambil baris tanpa menyediakan tempat",
+                "Load a line into a full cache without evicting one",
+                "Muat baris ke cache yang penuh tanpa eviction",
             ),
             Bug::LeaseNeverOver => choose!(
                 self,
-                "Wait for a silent cache for ever",
-                "Tunggu cache yang diam selamanya",
+                "Wait forever for a silent cache",
+                "Tunggu selamanya cache yang tidak menjawab",
             ),
         }
     }
@@ -134,114 +134,124 @@ impl Language {
         match bug {
             Bug::InvalidationsNotAwaited => choose!(
                 self,
-                "Until the last Inv-Ack somebody may still read the old value.",
-                "Sebelum Inv-Ack terakhir, masih ada yang bisa membaca nilai lama.",
+                "Until the last Inv-Ack arrives, another cache may still read the old value.",
+                "Sebelum Inv-Ack terakhir tiba, cache lain masih bisa membaca nilai lama.",
             ),
             Bug::InvalidationIgnored => choose!(
                 self,
-                "The writer believes that the copy is gone, and it is only just arriving.",
-                "Penulis mengira salinan itu sudah hilang, padahal baru akan tiba.",
+                "The writer thinks the copy is gone, but it has not even arrived yet.",
+                "Penulis mengira salinan itu sudah dibuang, padahal salinannya baru akan tiba.",
             ),
             Bug::StaleWriteBack => choose!(
                 self,
-                "A late PutM brings back a value that has been overwritten since.",
-                "PutM yang terlambat menghidupkan nilai yang sudah ditimpa.",
+                "A late PutM restores a value that was already overwritten.",
+                "PutM yang terlambat mengembalikan nilai yang sudah ditimpa.",
             ),
             Bug::AckCountShort => choose!(
                 self,
-                "One copy is still there when the writer begins to write.",
-                "Satu salinan masih ada ketika penulis mulai menulis.",
+                "One copy is still valid when the writer starts writing.",
+                "Satu salinan masih valid saat penulis mulai menulis.",
             ),
             Bug::OwnerKeepsExclusive => choose!(
                 self,
-                "A silent write to E or M reaches nobody who reads a shared copy.",
-                "Tulisan diam-diam di E atau M tak sampai ke pembaca salinan bersama.",
+                "A write in E or M sends no message, so the sharers keep the old value.",
+                "Penulisan di E atau M tidak mengirim pesan, jadi pembaca lain tetap memegang \
+                 nilai lama.",
             ),
             Bug::SharerForgotten => choose!(
                 self,
-                "Whom the directory does not know, nobody will invalidate.",
-                "Yang tak dikenal direktori tak akan pernah diinvalidasi.",
+                "The directory cannot invalidate a copy that it does not know about.",
+                "Direktori tidak bisa menginvalidasi salinan yang tidak tercatat.",
             ),
             Bug::SharedWritten => choose!(
                 self,
-                "S allows reading: others have the same copy, and keep the old value.",
-                "S hanya untuk membaca: yang lain punya salinan sama dengan nilai lama.",
+                "S is read-only: other caches may hold the line too, and they keep the old value.",
+                "S hanya untuk membaca: cache lain bisa punya baris yang sama dan tetap memegang \
+                 nilai lama.",
             ),
             Bug::WriteBackWithoutData => choose!(
                 self,
-                "Put-Ack says that memory has the value; after it nobody else does.",
-                "Put-Ack berarti memori sudah punya nilainya; sesudahnya tak ada lagi yang punya.",
+                "Put-Ack promises that memory has the value, so the cache drops the only copy.",
+                "Put-Ack menjamin nilainya sudah ada di memori, jadi cache membuang satu-satunya \
+                 salinan.",
             ),
             Bug::EvictionNotAwaited => choose!(
                 self,
-                "A forward may be on its way to the owner, and only it has the data.",
-                "Mungkin ada terusan menuju pemilik, dan hanya ia yang punya datanya.",
+                "A forwarded request may be in flight, and only the owner has the data.",
+                "Mungkin ada permintaan yang sedang diteruskan ke pemilik, dan hanya pemilik yang \
+                 punya datanya.",
             ),
             Bug::ForwardUnanswered => choose!(
                 self,
-                "The home believes that the request is served; the requester waits for ever.",
-                "Home mengira permintaan sudah dilayani; peminta menunggu selamanya.",
+                "The home thinks the request was served, but the requester waits forever.",
+                "Home mengira permintaan sudah dilayani, padahal peminta menunggu selamanya.",
             ),
             Bug::OwnerNotChanged => choose!(
                 self,
-                "The next request goes to somebody who has nothing any more.",
-                "Permintaan berikutnya diteruskan ke node yang sudah tak punya apa-apa.",
+                "The next request goes to a cache that no longer has the line.",
+                "Permintaan berikutnya diteruskan ke cache yang sudah tidak punya baris itu.",
             ),
             Bug::AckSentHome => choose!(
                 self,
-                "The writer counts, not the home: it waits for an ack that never comes.",
-                "Yang menghitung adalah penulis: ia menunggu konfirmasi yang tak datang.",
+                "The writer counts the acks, not the home, so it waits for one that never arrives.",
+                "Ack dihitung oleh penulis, bukan home, jadi penulis menunggu ack yang tak pernah \
+                 tiba.",
             ),
             Bug::MemoryReadWhileOwned => choose!(
                 self,
-                "While a line is owned, memory is out of date.",
-                "Selama sebuah baris ada pemiliknya, memori usang.",
+                "While a cache owns a line, memory may be stale.",
+                "Selama sebuah baris dimiliki cache, isi memori bisa usang.",
             ),
             Bug::StalledForgotten => choose!(
                 self,
-                "To stall is to answer later; not to answer at all is a deadlock.",
-                "Stall berarti menjawab nanti; tak menjawab sama sekali adalah deadlock.",
+                "A stalled request must be answered later, or the requester waits forever.",
+                "Permintaan yang ditunda (stall) tetap harus dijawab. Jika tidak, peminta menunggu \
+                 selamanya.",
             ),
             Bug::SwapOnShared => choose!(
                 self,
-                "Between comparing and writing somebody else may write.",
-                "Di antara membandingkan dan menulis, yang lain bisa menulis.",
+                "Another cache may write between the compare and the swap.",
+                "Cache lain bisa menulis di antara langkah membandingkan dan menukar.",
             ),
             Bug::LeaseIgnored => choose!(
                 self,
-                "Whoever was given up is not told of writes: its copies are stale.",
-                "Yang sudah dianggap hilang tak diberi tahu ada tulisan: salinannya usang.",
+                "After the lease expires, the home sends no more invalidations, so the copies go \
+                 stale.",
+                "Setelah lease habis, home tidak lagi mengirim invalidasi, jadi salinannya menjadi \
+                 usang.",
             ),
             Bug::ReclaimTooEarly => choose!(
                 self,
-                "Until its lease is over, a silent node may read and write what it has.",
-                "Sebelum lease-nya habis, node yang diam boleh membaca dan menulis miliknya.",
+                "Until its lease expires, a silent node may still read and write its copies.",
+                "Sebelum lease-nya habis, node yang diam masih boleh membaca dan menulis \
+                 salinannya.",
             ),
             Bug::LossNotReported => choose!(
                 self,
-                "Losing data is bad; losing it without a word is worse.",
+                "Losing data is bad; losing it silently is worse.",
                 "Kehilangan data itu buruk; kehilangan tanpa pemberitahuan lebih buruk.",
             ),
             Bug::WriteBackPostponed => choose!(
                 self,
-                "Who never stops writing never writes back: a crash loses any amount.",
-                "Yang terus menulis tak pernah menulis balik: sekali mati, berapa pun bisa \
-                 hilang.",
+                "A cache that keeps writing never writes back, so a crash can lose any amount of \
+                 data.",
+                "Cache yang terus menulis tidak pernah melakukan write-back, jadi crash bisa \
+                 menghilangkan data sebanyak apa pun.",
             ),
             Bug::FlushNotAwaited => choose!(
                 self,
-                "The processor goes on as if memory had what is still on its way.",
-                "Prosesor lanjut seolah memori sudah punya apa yang masih di jalan.",
+                "The processor assumes that the data is in memory while it is still in flight.",
+                "Prosesor mengira data sudah ada di memori, padahal belum sampai.",
             ),
             Bug::CapacityIgnored => choose!(
                 self,
-                "Nothing is ever replaced: hit rates are those of a cache without bounds.",
-                "Tak ada yang pernah diganti: hit rate-nya seperti cache tanpa batas.",
+                "Nothing is ever evicted, so the hit rate is that of an infinite cache.",
+                "Tidak pernah ada eviction, jadi rasio hit-nya seperti cache tanpa batas.",
             ),
             Bug::LeaseNeverOver => choose!(
                 self,
-                "One dead cache keeps all others from its lines.",
-                "Satu cache yang mati menghalangi semua yang lain dari baris miliknya.",
+                "One dead cache blocks all access to its lines.",
+                "Satu cache yang mati memblokir semua akses ke baris miliknya.",
             ),
         }
     }

@@ -12,8 +12,8 @@ impl Language {
                 choose!(self, "Single writer or many readers", "Satu penulis atau banyak pembaca"),
                 choose!(
                     self,
-                    "While one may write a line, nobody else may read or write it.",
-                    "Selama satu node boleh menulis sebuah baris, tak ada yang lain boleh membaca \
+                    "While one cache may write a line, no other cache may read or write it.",
+                    "Selama satu cache boleh menulis sebuah baris, cache lain tidak boleh membaca \
                      atau menulisnya.",
                 ),
             ],
@@ -21,102 +21,104 @@ impl Language {
                 choose!(self, "Data value", "Nilai data"),
                 choose!(
                     self,
-                    "A read gives what was written last, and every readable copy holds it.",
-                    "Bacaan memberi yang terakhir ditulis, dan setiap salinan yang boleh dibaca \
-                     memuatnya.",
+                    "A read returns the last value written, and every readable copy holds that \
+                     value.",
+                    "Pembacaan mengembalikan nilai yang terakhir ditulis, dan setiap salinan yang \
+                     boleh dibaca berisi nilai itu.",
                 ),
             ],
             CacheCheck::DirectoryAgrees => [
                 choose!(self, "The directory agrees", "Direktori sesuai"),
                 choose!(
                     self,
-                    "When nothing is under way for a line, the directory knows who has copies.",
-                    "Bila tak ada yang berjalan untuk sebuah baris, direktori tahu siapa yang \
-                     memiliki salinan.",
+                    "When a line has no transaction in progress, the directory knows which caches \
+                     hold it.",
+                    "Saat tidak ada transaksi untuk sebuah baris, direktori tahu cache mana saja \
+                     yang menyimpannya.",
                 ),
             ],
             CacheCheck::Answered => [
                 choose!(self, "Every request is answered", "Setiap permintaan dijawab"),
                 choose!(
                     self,
-                    "Whatever a processor asks for is answered in bounded time, once all nodes \
-                     run and reach each other.",
-                    "Semua yang diminta prosesor dijawab dalam waktu terbatas, begitu semua node \
-                     berjalan dan saling terhubung.",
+                    "Every processor request is answered in bounded time, once all nodes are up \
+                     and connected.",
+                    "Setiap permintaan prosesor dijawab dalam waktu terbatas, begitu semua node \
+                     hidup dan saling terhubung.",
                 ),
             ],
             CacheCheck::NoUnexpected => [
-                choose!(self, "Nothing unexpected", "Tak ada yang tak terduga"),
+                choose!(self, "No unexpected message", "Tak ada pesan tak terduga"),
                 choose!(
                     self,
-                    "Nothing comes for which the tables have no entry.",
-                    "Tak ada yang datang tanpa sel di tabel protokol.",
+                    "Every message that arrives has an entry in the transition tables.",
+                    "Setiap pesan yang tiba punya entri di tabel transisi.",
                 ),
             ],
             CacheCheck::LeaseRespected => [
-                choose!(self, "Leases respected", "Lease dihormati"),
+                choose!(self, "Leases respected", "Lease dipatuhi"),
                 choose!(
                     self,
-                    "A cache uses its copies only while its lease lasts, and is not given up \
-                     before.",
-                    "Cache memakai salinannya hanya selama lease berlaku, dan tidak dianggap \
-                     hilang sebelum itu.",
+                    "A cache uses its copies only while its lease is valid, and the home does not \
+                     reclaim them earlier.",
+                    "Cache memakai salinannya hanya selama lease berlaku, dan home tidak \
+                     menariknya sebelum itu.",
                 ),
             ],
             CacheCheck::LossReported => [
                 choose!(self, "Losses are reported", "Kehilangan dilaporkan"),
                 choose!(
                     self,
-                    "When what a lost node may have written is gone, the home says so.",
-                    "Bila yang mungkin ditulis node yang hilang lenyap, rumahnya melaporkannya.",
+                    "If a failed node's writes may have been lost, the home reports it.",
+                    "Jika data yang ditulis node yang gagal mungkin hilang, home melaporkannya.",
                 ),
             ],
             CacheCheck::LossBounded => [
                 choose!(self, "Losses are bounded", "Kehilangan terbatas"),
                 choose!(
                     self,
-                    "What is written is written back within the bound that is set. Not reached \
-                     before something was to be.",
-                    "Yang ditulis dikembalikan ke memori dalam batas waktu yang disetel. Belum \
-                     tercapai sebelum ada yang harus dikembalikan.",
+                    "Every write reaches memory within the write-back limit. Not reached until \
+                     there is something to write back.",
+                    "Setiap penulisan sampai ke memori dalam batas waktu write-back. Belum \
+                     tercapai selama belum ada yang perlu di-write-back.",
                 ),
             ],
             CacheCheck::CacheHistory => [
                 choose!(self, "Coherent history", "Riwayat yang koheren"),
                 choose!(
                     self,
-                    "Each address has one order of all reads and writes that fits what every \
-                     processor did.",
-                    "Setiap alamat punya satu urutan semua bacaan dan tulisan yang cocok dengan \
-                     yang dilakukan setiap prosesor.",
+                    "For each address, all reads and writes fit one order that agrees with every \
+                     processor's own order.",
+                    "Untuk setiap alamat, semua operasi baca dan tulis bisa disusun dalam satu \
+                     urutan yang sesuai dengan urutan di tiap prosesor.",
                 ),
             ],
             CacheCheck::DoneAsAsked => [
                 choose!(self, "Done means done", "Selesai berarti selesai"),
                 choose!(
                     self,
-                    "When a processor hears that a copy is given up or written back, the home has \
-                     acknowledged it.",
-                    "Saat prosesor mendengar bahwa salinan sudah dilepas atau ditulis balik, \
-                     rumahnya sudah mengakuinya.",
+                    "A processor is told that an eviction or write-back is done only after the \
+                     home has acknowledged it.",
+                    "Prosesor baru diberi tahu bahwa eviction atau write-back selesai setelah home \
+                     mengonfirmasinya.",
                 ),
             ],
             CacheCheck::CapacityKept => [
-                choose!(self, "Capacity is kept", "Kapasitas dipatuhi"),
+                choose!(self, "Capacity respected", "Kapasitas dipatuhi"),
                 choose!(
                     self,
-                    "No cache has more copies than it has room for.",
-                    "Tak ada cache yang punya salinan melebihi tempatnya.",
+                    "No cache holds more lines than its capacity.",
+                    "Tidak ada cache yang menyimpan baris melebihi kapasitasnya.",
                 ),
             ],
             CacheCheck::DeadGivenUp => [
-                choose!(self, "Dead caches stop nobody", "Cache mati tak menghalangi"),
+                choose!(self, "Dead caches don't block", "Cache mati tak menghalangi"),
                 choose!(
                     self,
-                    "With leases, whatever a processor asks for is answered in bounded time, \
-                     though other caches stay down.",
-                    "Dengan lease, semua yang diminta prosesor dijawab dalam waktu terbatas, \
-                     meski cache lain tetap mati.",
+                    "With leases, every processor request is answered in bounded time, even if \
+                     other caches stay down.",
+                    "Dengan lease, setiap permintaan prosesor dijawab dalam waktu terbatas, meski \
+                     cache lain tetap mati.",
                 ),
             ],
         }

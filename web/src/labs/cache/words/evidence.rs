@@ -37,8 +37,8 @@ impl Language {
                 }
                 say!(
                     self,
-                    "{home} says of {line}: {known}; but it is {copies}",
-                    "kata {home} tentang {line}: {known}; padahal {copies}",
+                    "{home} lists {line} as {known}, but it is {copies}",
+                    "{home} mencatat {line} sebagai {known}, padahal {copies}",
                 )
             }
             Evidence::Waits { node, since_us } => {
@@ -59,7 +59,7 @@ impl Language {
                 (choose!(self, "memory at ", "memori "), choose!(self, " says ", " memuat "))
             }
         };
-        let last = choose!(self, ", the last write was ", ", tulisan terakhir ");
+        let last = choose!(self, ", the last write was ", ", padahal terakhir ditulis ");
         [before, &node.to_string(), says, found, last, &written.to_string()].concat()
     }
 

@@ -18,13 +18,13 @@ impl Language {
             Note::Began { .. } | Note::Finished { .. } => self.processor_note(node, note),
             Note::Replaced { line } => say!(
                 self,
-                "{node} has no room: {line}, the least recently used, must go.",
-                "{node} penuh: {line}, yang paling lama tak dipakai, harus di-evict.",
+                "{node} is full and evicts {line}, its least recently used line.",
+                "{node} penuh dan meng-evict {line}, baris yang paling lama tak dipakai.",
             ),
             Note::WriteBackDue { line } => say!(
                 self,
-                "{node} finds {line} due, and writes it back.",
-                "{node} menganggap waktu {line} habis, lalu melakukan write-back.",
+                "{node} writes {line} back: its write-back timer has expired.",
+                "{node} melakukan write-back {line}: timer write-back-nya habis.",
             ),
             Note::LeaseOver { .. }
             | Note::GivenUp { .. }
@@ -49,7 +49,7 @@ impl Language {
                 say!(
                     self,
                     "{node}: {line} goes {from} → {to} on {event}.",
-                    "{node}: {line} berpindah {from} → {to} karena {event}.",
+                    "{node}: {line} berubah {from} → {to} karena {event}.",
                 )
             }
             Note::DirectoryMoved { line, from, event, to, transaction } => {
@@ -57,7 +57,7 @@ impl Language {
                 let of = match transaction {
                     Some(transaction) => {
                         let requester = names.name(transaction.requester);
-                        say!(self, ", for {requester}", ", demi {requester}")
+                        say!(self, ", for {requester}", ", untuk {requester}")
                     }
                     None => String::new(),
                 };
@@ -70,7 +70,7 @@ impl Language {
                     false => say!(
                         self,
                         "{node}'s directory: {line} goes {from} → {to} on {event}{of}.",
-                        "Direktori {node}: {line} berpindah {from} → {to} karena {event}{of}.",
+                        "Direktori {node}: {line} berubah {from} → {to} karena {event}{of}.",
                     ),
                 }
             }
@@ -78,21 +78,19 @@ impl Language {
                 let cell = crate::labs::cache::words::cell_name(*cell);
                 say!(
                     self,
-                    "{node} cannot answer about {line} yet: {cell} has to wait (a stall).",
-                    "{node} belum bisa menjawab soal {line}: {cell} harus menunggu (stall).",
+                    "{node} cannot handle {line} yet: {cell} stalls.",
+                    "{node} belum bisa menangani {line}: {cell} ditunda (stall).",
                 )
             }
             Note::Stalled { line, cell: None } => say!(
                 self,
-                "{node} cannot answer about {line} yet: the message has to wait.",
-                "{node} belum bisa menjawab soal {line}: pesannya harus menunggu (stall).",
+                "{node} cannot handle {line} yet: the message stalls.",
+                "{node} belum bisa menangani {line}: pesannya ditunda (stall).",
             ),
             Note::Unexpected { line } => say!(
                 self,
-                "{node} gets something about {line} for which its table has no entry, and drops \
-                 it.",
-                "{node} menerima sesuatu tentang {line} yang tak ada di tabelnya, lalu \
-                 membuangnya.",
+                "{node} drops a message about {line}: its transition table has no entry for it.",
+                "{node} membuang pesan tentang {line}: tidak ada entrinya di tabel transisi.",
             ),
             _ => String::new(),
         }
@@ -103,17 +101,19 @@ impl Language {
             Note::Began { operation: operation @ Operation::Evict(_), hit: true } => say!(
                 self,
                 "{node} begins {operation}: it has no copy, so there is nothing to do.",
-                "{node} memulai {operation}: ia tak punya salinan, jadi tak ada yang dilakukan.",
+                "{node} memulai {operation}: tidak ada salinan, jadi tidak ada yang perlu \
+                 dilakukan.",
             ),
             Note::Began { operation: operation @ Operation::Flush(_), hit: true } => say!(
                 self,
-                "{node} begins {operation}: it has not modified it, so there is nothing to do.",
-                "{node} memulai {operation}: ia tak mengubahnya, jadi tak ada yang dilakukan.",
+                "{node} begins {operation}: the line is not modified, so there is nothing to do.",
+                "{node} memulai {operation}: barisnya tidak diubah, jadi tidak ada yang perlu \
+                 dilakukan.",
             ),
             Note::Began { operation, hit: true } => say!(
                 self,
-                "{node} begins {operation}: a hit, its copy serves it.",
-                "{node} memulai {operation}: hit, dilayani salinannya sendiri.",
+                "{node} begins {operation}: a hit, served from its own copy.",
+                "{node} memulai {operation}: hit, dilayani dari salinannya sendiri.",
             ),
             Note::Began { operation, hit: false } => match operation.address() {
                 Some(_) => say!(
@@ -133,30 +133,32 @@ impl Language {
             Outcome::Read(value) => {
                 say!(
                     self,
-                    "{node}: {operation} gives {value}.",
-                    "{node}: {operation} memberi {value}."
+                    "{node}: {operation} returns {value}.",
+                    "{node}: {operation} mengembalikan {value}.",
                 )
             }
             Outcome::Done => {
                 say!(self, "{node}: {operation} is done.", "{node}: {operation} selesai.")
             }
-            Outcome::Swapped => say!(
-                self,
-                "{node}: {operation} has swapped.",
-                "{node}: {operation} berhasil menukar.",
-            ),
+            Outcome::Swapped => {
+                say!(self, "{node}: {operation} succeeds.", "{node}: {operation} berhasil.")
+            }
             Outcome::Differed(value) => say!(
                 self,
-                "{node}: {operation} found {value}, and changes nothing.",
-                "{node}: {operation} menemukan {value}, dan tak mengubah apa pun.",
+                "{node}: {operation} finds {value} and changes nothing.",
+                "{node}: {operation} menemukan {value} dan tidak mengubah apa pun.",
             ),
             Outcome::Unknown => say!(
                 self,
-                "{node} was lost in the middle of {operation}: nobody knows whether it happened.",
-                "{node} hilang di tengah {operation}: tak ada yang tahu apakah itu terjadi.",
+                "{node} failed during {operation}: the outcome is unknown.",
+                "{node} gagal di tengah {operation}: hasilnya tidak diketahui.",
             ),
             Outcome::Pending => {
-                say!(self, "{node}: {operation} is under way.", "{node}: {operation} berlangsung.")
+                say!(
+                    self,
+                    "{node}: {operation} is in progress.",
+                    "{node}: {operation} sedang berjalan.",
+                )
             }
         }
     }
@@ -167,7 +169,7 @@ impl Language {
                 let (home, lines) = (names.name(*home), self.lines_counted(*lines));
                 say!(
                     self,
-                    "{node}'s session with {home} is over: it drops {lines}.",
+                    "{node}'s session with {home} has ended: it drops {lines}.",
                     "Sesi {node} dengan {home} berakhir: ia membuang {lines}.",
                 )
             }
@@ -175,18 +177,18 @@ impl Language {
                 let given_up = names.name(*given_up);
                 say!(
                     self,
-                    "{node} gives {given_up} up, and does not count its copies any more.",
-                    "{node} menyerah pada {given_up}: salinannya tak dihitung lagi.",
+                    "{node} gives up on {given_up} and reclaims its lines.",
+                    "{node} berhenti menunggu {given_up} dan menarik semua barisnya.",
                 )
             }
             Note::PossiblyLost { line, node: owner } => {
                 let owner = names.name(*owner);
                 say!(
                     self,
-                    "{node} reports {line} as possibly lost: {owner} owned it and may have written \
+                    "{node} reports {line} as possibly lost: its owner, {owner}, may have modified \
                      it.",
                     "{node} melaporkan {line} mungkin hilang: pemiliknya, {owner}, mungkin sudah \
-                     menulisnya.",
+                     mengubahnya.",
                 )
             }
             Note::HomeMoved { line, from, to } => {
@@ -201,8 +203,8 @@ impl Language {
                 let with = names.name(*with);
                 say!(
                     self,
-                    "{node} and {with} know each other: session {session}.",
-                    "{node} dan {with} saling mengenal: sesi {session}.",
+                    "{node} and {with} start session {session}.",
+                    "{node} dan {with} memulai sesi {session}.",
                 )
             }
             _ => String::new(),
@@ -214,8 +216,8 @@ impl Language {
         match lines {
             0 => choose!(
                 self,
-                "nothing, it has none of its lines",
-                "tak satu pun, karena memang kosong"
+                "nothing, as it holds no lines from that home",
+                "0 baris, karena tidak menyimpan baris dari home itu",
             )
             .to_owned(),
             1 => choose!(self, "its line", "satu barisnya").to_owned(),

@@ -13,16 +13,16 @@ impl Asked<'_> {
             "state" => [
                 say!(
                     language,
-                    "Which state is {line} in, in {of}?",
-                    "Dalam keadaan apa {line} di {of}?",
+                    "What is the state of {line} in {of}?",
+                    "Apa status {line} di {of}?",
                 ),
-                say!(language, "{line} is {answer} in {of}", "{line} adalah {answer} di {of}"),
+                say!(language, "{line} is {answer} in {of}", "{line} berstatus {answer} di {of}"),
             ],
             "copy" => [
                 say!(
                     language,
-                    "Which value of {line} does {of} have?",
-                    "Nilai {line} berapa yang dimiliki {of}?",
+                    "What value of {line} does {of} have?",
+                    "Berapa nilai {line} di {of}?",
                 ),
                 match answer {
                     NOTHING => say!(
@@ -38,22 +38,22 @@ impl Asked<'_> {
             "memory" => [
                 say!(
                     language,
-                    "Which value of {of} does memory have?",
-                    "Nilai {of} berapa yang ada di memori?",
+                    "What is the value of {of} in memory?",
+                    "Berapa nilai {of} di memori?",
                 ),
-                say!(language, "memory has {of} = {answer}", "memori punya {of} = {answer}"),
+                say!(language, "memory has {of} = {answer}", "memori berisi {of} = {answer}"),
             ],
             _ => [
                 choose!(
                     language,
-                    "How many messages are on their way?",
-                    "Berapa pesan yang sedang di jalan?",
+                    "How many messages are in flight?",
+                    "Berapa pesan yang sedang dikirim?",
                 )
                 .to_owned(),
                 self.how_many([
-                    "message is on its way",
-                    "messages are on their way",
-                    "pesan di jalan",
+                    "message is in flight",
+                    "messages are in flight",
+                    "pesan sedang dikirim",
                 ]),
             ],
         }

@@ -18,13 +18,13 @@ impl Language {
     /// The title of how coherence is kept.
     #[must_use]
     pub const fn cache_protocol(self) -> &'static str {
-        choose!(self, "The protocol", "Protokolnya")
+        choose!(self, "Protocol", "Protokol")
     }
 
     /// The title of what processors do by themselves.
     #[must_use]
     pub const fn cache_workload(self) -> &'static str {
-        choose!(self, "What processors do", "Pekerjaan prosesor")
+        choose!(self, "Workload", "Beban kerja")
     }
 
     /// A number that only cache labs have: its name, and what it does.
@@ -43,25 +43,25 @@ impl Language {
                 choose!(self, "homes", "home"),
                 choose!(
                     self,
-                    "Each keeps the directory and the memory of the lines that hash to it.",
-                    "Masing-masing menyimpan direktori dan memori baris yang di-hash ke sana.",
+                    "Each home holds the directory and memory for the lines that hash to it.",
+                    "Setiap home menyimpan direktori dan memori untuk baris yang di-hash ke sana.",
                 ),
             ],
             CacheBlank::Lines => [
                 choose!(self, "lines", "baris"),
                 choose!(
                     self,
-                    "How many lines memory has: x, y, z, w, a, b, …",
-                    "Banyaknya baris memori: x, y, z, w, a, b, …",
+                    "Number of lines in memory: x, y, z, w, a, b, …",
+                    "Jumlah baris di memori: x, y, z, w, a, b, …",
                 ),
             ],
             CacheBlank::Words => [
-                choose!(self, "words of a line", "word per baris"),
+                choose!(self, "words per line", "word per baris"),
                 choose!(
                     self,
-                    "With more than one, nodes that share nothing can disturb each other: false \
+                    "With more than one, nodes that share no data can slow each other down: false \
                      sharing.",
-                    "Bila lebih dari satu, node yang tak berbagi apa pun bisa saling mengganggu: \
+                    "Jika lebih dari satu, node yang tidak berbagi data bisa saling memperlambat: \
                      false sharing.",
                 ),
             ],
@@ -74,18 +74,18 @@ impl Language {
     const fn workload_number(self, blank: CacheBlank) -> [&'static str; 2] {
         match blank {
             CacheBlank::Writes => [
-                choose!(self, "writes", "tulisan"),
+                choose!(self, "writes", "penulisan"),
                 choose!(
                     self,
-                    "So many accesses are writes; the others read.",
-                    "Sebanyak ini akses menulis; sisanya membaca.",
+                    "The share of accesses that are writes. The rest are reads.",
+                    "Porsi akses yang menulis. Sisanya membaca.",
                 ),
             ],
             CacheBlank::Think => [
                 choose!(self, "an access every", "akses tiap"),
                 choose!(
                     self,
-                    "Mean pause of a processor between two accesses.",
+                    "Mean time between a processor's accesses.",
                     "Jeda rata-rata prosesor di antara dua akses.",
                 ),
             ],
@@ -93,9 +93,10 @@ impl Language {
                 choose!(self, "skew", "kemiringan"),
                 choose!(
                     self,
-                    "The s of Zipf's law: 0 is even; the greater, the more go to the first lines.",
-                    "Nilai s pada hukum Zipf: 0 berarti merata; makin besar, makin banyak ke baris \
-                     pertama.",
+                    "The exponent s in Zipf's law: 0 is uniform; higher values favour the first \
+                     lines.",
+                    "Eksponen s pada hukum Zipf: 0 berarti merata; makin besar, makin sering \
+                     baris-baris awal diakses.",
                 ),
             ],
         }
@@ -107,8 +108,8 @@ impl Language {
         match field {
             Field::DelayMax => Some(choose!(
                 self,
-                "And the slowest: one that is asked first may answer last.",
-                "Dan yang terlambat: yang pertama ditanya bisa terakhir menjawab.",
+                "The longest delay. The node that is asked first may answer last.",
+                "Tundaan terlama. Node yang ditanya pertama bisa menjawab terakhir.",
             )),
             _ => None,
         }
@@ -121,10 +122,10 @@ impl Language {
             choose!(self, "interconnect", "interkoneksi"),
             choose!(
                 self,
-                "A directory knows who has what and asks only them; on a bus everybody sees every \
-                 request, one after the other.",
-                "Direktori tahu siapa punya apa dan hanya bertanya ke mereka; di bus semua melihat \
-                 setiap permintaan, satu per satu.",
+                "A directory tracks which caches hold a line and contacts only those. On a bus, \
+                 every cache sees every request, one at a time.",
+                "Direktori mencatat cache yang menyimpan tiap baris dan hanya menghubungi cache \
+                 itu. Di bus, semua cache melihat setiap permintaan, satu per satu.",
             ),
         ]
     }
@@ -142,15 +143,15 @@ impl Language {
     #[must_use]
     pub const fn reliable_links(self) -> [&'static str; 2] {
         [
-            choose!(self, "reliable links", "tautan andal"),
+            choose!(self, "reliable links", "jalur andal"),
             choose!(
                 self,
-                "Nodes number what they send, acknowledge it and send it again. The protocol needs \
-                 order and no loss between two nodes: take this away over datagrams, and the \
-                 checks show what goes wrong.",
-                "Node memberi nomor pada kiriman, mengonfirmasi, dan mengirim ulang. Protokol \
-                 perlu urutan tanpa kehilangan di antara dua node: tanpa ini di atas datagram, uji \
-                 menunjukkan yang salah.",
+                "Nodes number, acknowledge and resend their messages. The protocol needs in-order, \
+                 lossless delivery between two nodes: turn this off over datagrams, and the checks \
+                 show what goes wrong.",
+                "Node menomori, mengonfirmasi, dan mengirim ulang pesannya. Protokol ini butuh \
+                 pesan antara dua node tiba berurutan dan tidak hilang: matikan opsi ini pada \
+                 datagram, dan uji akan menunjukkan akibatnya.",
             ),
         ]
     }
@@ -169,7 +170,7 @@ impl Language {
             Pattern::Uniform => choose!(self, "uniform", "merata"),
             Pattern::Zipf => "Zipf",
             Pattern::ReadMostly => {
-                choose!(self, "read-mostly, Zipf", "kebanyakan baca, Zipf")
+                choose!(self, "read-mostly, Zipf", "dominan baca, Zipf")
             }
             Pattern::ProducerConsumer => {
                 choose!(self, "producer and consumers", "produsen dan konsumen")
@@ -186,26 +187,26 @@ impl Language {
     #[must_use]
     pub const fn pattern_effect(self, pattern: Pattern) -> &'static str {
         match pattern {
-            Pattern::None => choose!(self, "Only what you ask for.", "Hanya yang Anda minta.",),
-            Pattern::Uniform => choose!(
-                self,
-                "Every line is as likely as every other.",
-                "Semua baris sama peluangnya.",
-            ),
+            Pattern::None => {
+                choose!(self, "Only the accesses that you request.", "Hanya akses yang Anda minta.")
+            }
+            Pattern::Uniform => {
+                choose!(self, "All lines are equally likely.", "Semua baris sama peluangnya.")
+            }
             Pattern::Zipf => choose!(
                 self,
-                "A few lines are used often, many seldom: the k-th in proportion to 1/k^s.",
-                "Sedikit baris sering dipakai, banyak yang jarang: yang ke-k sebanding 1/k^s.",
+                "A few lines are used often, most rarely: the k-th in proportion to 1/k^s.",
+                "Beberapa baris sering dipakai, sisanya jarang: baris ke-k sebanding dengan 1/k^s.",
             ),
             Pattern::ReadMostly => choose!(
                 self,
-                "As Zipf's law has it, and at most 3 of 100 accesses write.",
-                "Menurut hukum Zipf, dan paling banyak 3 dari 100 akses menulis.",
+                "Zipf's law, with at most 3 writes per 100 accesses.",
+                "Mengikuti hukum Zipf, dengan paling banyak 3 penulisan per 100 akses.",
             ),
             Pattern::ProducerConsumer => choose!(
                 self,
-                "One node writes, the others read what it wrote.",
-                "Satu node menulis, yang lain membaca tulisannya.",
+                "One node writes, and the others read what it wrote.",
+                "Satu node menulis, node lain membaca hasilnya.",
             ),
             Pattern::Migratory => choose!(
                 self,
@@ -214,13 +215,14 @@ impl Language {
             ),
             Pattern::FalseSharing => choose!(
                 self,
-                "Each node writes a word of its own, but the words share lines.",
-                "Setiap node menulis word-nya sendiri, tetapi word-word itu sebaris.",
+                "Each node writes its own word, but the words share a line.",
+                "Setiap node menulis word-nya sendiri, tetapi word-word itu ada di baris yang \
+                 sama.",
             ),
             Pattern::Padded => choose!(
                 self,
-                "Each node writes a word of its own, in a line of its own.",
-                "Setiap node menulis word-nya sendiri, di barisnya sendiri.",
+                "Each node writes its own word, in a separate line.",
+                "Setiap node menulis word-nya sendiri, di baris yang terpisah.",
             ),
         }
     }
@@ -233,7 +235,7 @@ impl Language {
             AccessKind::Write => choose!(self, "write", "write (tulis)"),
             AccessKind::CompareAndSwap => "cas",
             AccessKind::Own => choose!(self, "own (read for ownership)", "own (minta kepemilikan)"),
-            AccessKind::Evict => choose!(self, "evict", "evict (gusur)"),
+            AccessKind::Evict => choose!(self, "evict", "evict (keluarkan)"),
             AccessKind::Flush => choose!(self, "flush", "flush (tulis balik)"),
             AccessKind::Invalidate => choose!(self, "invalidate", "invalidate (batalkan semua)"),
         }
@@ -242,11 +244,7 @@ impl Language {
     /// A value that is typed is none.
     #[must_use]
     pub const fn not_a_value(self) -> &'static str {
-        choose!(
-            self,
-            "A value is a whole number below 2³².",
-            "Nilainya bilangan bulat di bawah 2³².",
-        )
+        choose!(self, "Enter a whole number below 2³².", "Masukkan bilangan bulat di bawah 2³².")
     }
 
     /// Which cache is asked.

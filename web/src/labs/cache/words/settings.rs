@@ -11,7 +11,7 @@ impl Language {
             Setting::AnswerInvalidations => {
                 choose!(self, "Inv while waiting for data", "Inv saat menunggu data")
             }
-            Setting::Capacity => choose!(self, "Capacity of a cache", "Kapasitas cache"),
+            Setting::Capacity => choose!(self, "Cache capacity", "Kapasitas cache"),
             Setting::Lease => choose!(self, "Lease", "Lease"),
             Setting::WriteBackWithin => choose!(self, "Write back within", "Write-back dalam"),
         }
@@ -21,40 +21,42 @@ impl Language {
         match setting {
             Setting::Exclusive => choose!(
                 self,
-                "MESI knows E: who alone has a line writes it without a message, E → M. With MSI \
-                 the first write after a read always asks.",
-                "MESI mengenal E: yang sendirian punya sebuah baris menulis tanpa pesan, E → M. \
-                 Pada MSI tulisan pertama setelah membaca selalu bertanya.",
+                "MESI adds the E state: a cache with the only copy writes without a message, E → \
+                 M. With MSI, the first write after a read always needs a request.",
+                "MESI menambah status E: cache yang punya satu-satunya salinan menulis tanpa \
+                 pesan, E → M. Pada MSI, penulisan pertama setelah membaca selalu perlu izin.",
             ),
             Setting::AnswerInvalidations => choose!(
                 self,
-                "Stalled: an Inv that comes before the data waits for them, as in the primer. \
-                 Answered (IS_D_I): the writer goes on sooner, and the data serve one load.",
-                "Ditunda: Inv yang datang sebelum data menunggu data itu, seperti di buku. \
-                 Dijawab (IS_D_I): penulis lebih cepat lanjut, dan datanya melayani satu load.",
+                "Stalled: an Inv that overtakes the data waits for it, as in the textbook. \
+                 Answered (IS_D_I): the writer continues sooner, and the data serves only one \
+                 read.",
+                "Ditunda: Inv yang mendahului data menunggu data itu, seperti di buku teks. \
+                 Dijawab (IS_D_I): penulis lanjut lebih cepat, dan datanya hanya dipakai untuk \
+                 satu pembacaan.",
             ),
             Setting::Capacity => choose!(
                 self,
-                "How many lines fit. Where there is no room, the least recently used one goes \
-                 (LRU), and the next access to it misses.",
-                "Banyaknya baris yang muat. Bila penuh, yang paling lama tak dipakai di-evict \
-                 (LRU), dan akses berikutnya ke sana miss.",
+                "How many lines fit in a cache. A full cache evicts the least recently used line \
+                 (LRU), and the next access to that line misses.",
+                "Jumlah baris yang muat di cache. Jika penuh, baris yang paling lama tak dipakai \
+                 di-evict (LRU), dan akses berikutnya ke baris itu miss.",
             ),
             Setting::Lease => choose!(
                 self,
-                "A cache uses its copies only so long after it was last heard; then the home may \
-                 give it up. Shorter finds a crash sooner, and costs messages. 0: no leases, and a \
-                 crash blocks its lines.",
-                "Cache hanya memakai salinannya selama ini sejak terakhir terdengar; lalu home \
-                 boleh menyerah padanya. Makin pendek, crash makin cepat ketahuan, tetapi pesannya \
-                 bertambah. 0: tanpa lease, dan crash memblokir barisnya.",
+                "How long a cache may use its copies without a renewal. After that, the home may \
+                 reclaim them. A shorter lease detects a crash sooner but costs more messages. 0: \
+                 no leases, so a crashed cache blocks its lines.",
+                "Berapa lama cache boleh memakai salinannya tanpa perpanjangan. Setelah itu, home \
+                 boleh menariknya. Lease yang pendek mendeteksi crash lebih cepat, tetapi butuh \
+                 lebih banyak pesan. 0: tanpa lease, jadi cache yang crash memblokir barisnya.",
             ),
             Setting::WriteBackWithin => choose!(
                 self,
-                "A modified line goes back to memory at the latest so long after its first write: \
-                 a crash loses no more than that. 0: only when it must.",
-                "Baris yang berubah kembali ke memori paling lambat selama ini sejak tulisan \
-                 pertama: crash tak menghilangkan lebih dari itu. 0: hanya bila terpaksa.",
+                "A modified line is written back within this time after its first write, so a \
+                 crash loses only the most recent writes. 0: write back only when necessary.",
+                "Baris yang diubah di-write-back dalam waktu ini sejak penulisan pertamanya, jadi \
+                 crash hanya menghilangkan penulisan terbaru. 0: write-back hanya jika perlu.",
             ),
         }
     }

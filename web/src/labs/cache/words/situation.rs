@@ -13,43 +13,39 @@ impl Language {
         match &view.situation.going {
             Going::Lost { line, node, .. } => say!(
                 self,
-                "{line} is possibly lost with {node}",
+                "{line} may have been lost with {node}",
                 "{line} mungkin hilang bersama {node}",
             ),
-            Going::WaitingOut { node, home, .. } => say!(
-                self,
-                "{home} has not given {node} up yet",
-                "{home} belum menyerah pada {node}",
-            ),
+            Going::WaitingOut { node, home, .. } => {
+                say!(self, "{home} is still waiting for {node}", "{home} masih menunggu {node}")
+            }
             Going::Invalidating { writer, line, left, .. } => say!(
                 self,
-                "{writer} wants to write {line}, waits for {left} Inv-Ack",
-                "{writer} ingin menulis {line}: menunggu {left} Inv-Ack",
+                "{writer} needs {left} more Inv-Ack to write {line}",
+                "{writer} perlu {left} Inv-Ack lagi untuk menulis {line}",
             ),
             Going::Handing { from, to, line, .. } => {
                 say!(
                     self,
-                    "{line} goes from {from} to {to}",
-                    "{line} berpindah dari {from} ke {to}"
+                    "{line} moves from {from} to {to}",
+                    "{line} berpindah dari {from} ke {to}",
                 )
             }
             Going::Fetching { node, line, .. } => {
                 say!(self, "{node} waits for {line}", "{node} menunggu {line}")
             }
             Going::GivingUp { node, line } => {
-                say!(self, "{node} gives {line} up", "{node} melepas {line}")
+                say!(self, "{node} releases {line}", "{node} melepas {line}")
             }
             Going::Pending { node, operation } => {
                 say!(self, "{node} waits: {operation}", "{node} menunggu: {operation}")
             }
             Going::Travelling { says, line, from, to } => say!(
                 self,
-                "{says} {line} is on its way from {from} to {to}",
-                "{says} {line} sedang menuju {to} dari {from}",
+                "{says} {line} is in flight from {from} to {to}",
+                "{says} {line} sedang dikirim dari {from} ke {to}",
             ),
-            Going::Quiet => {
-                choose!(self, "Nothing is under way", "Tak ada yang sedang berlangsung").to_owned()
-            }
+            Going::Quiet => choose!(self, "Nothing in progress", "Tidak ada transaksi").to_owned(),
         }
     }
 
@@ -59,24 +55,25 @@ impl Language {
         match &view.situation.going {
             Going::Lost { node, kept: true, .. } => say!(
                 self,
-                "But {node} runs, and has its copy still.",
-                "Padahal {node} berjalan, dan salinannya masih ada.",
+                "But {node} is up and still has its copy.",
+                "Padahal {node} hidup dan salinannya masih ada.",
             ),
             Going::Lost { .. } => choose!(
                 self,
-                "It was the owner, and memory has only what was written back.",
-                "Ia pemiliknya, dan memori hanya punya yang sudah di-write-back.",
+                "That node was the owner, and memory has only what it wrote back.",
+                "Node itu pemiliknya, dan memori hanya berisi data yang sudah di-write-back.",
             )
             .to_owned(),
             Going::WaitingOut { node, line, .. } => say!(
                 self,
-                "By the directory {node} has {line}; but it is down, or its lease is over.",
-                "Menurut direktori {node} punya {line}; padahal ia mati atau lease-nya habis.",
+                "The directory says {node} has {line}, but {node} is down or its lease has \
+                 expired.",
+                "Menurut direktori {node} punya {line}, padahal {node} mati atau lease-nya habis.",
             ),
             Going::Invalidating { readers, .. } if readers.is_empty() => choose!(
                 self,
                 "No other cache has a copy now.",
-                "Kini tak ada salinan di cache lain."
+                "Tidak ada lagi salinan di cache lain.",
             )
             .to_owned(),
             Going::Invalidating { readers, .. } => {
@@ -92,13 +89,13 @@ impl Language {
                 match keeps {
                     Some(state) => say!(
                         self,
-                        "{asked}: {from} sends its copy, and keeps one in {state}.",
-                        "{asked}: {from} mengirim salinannya, dan menyimpan satu di {state}.",
+                        "{asked}: {from} sends the data and keeps a copy in {state}.",
+                        "{asked}: {from} mengirim data dan menyimpan salinan berstatus {state}.",
                     ),
                     None => say!(
                         self,
-                        "{asked}: {from} sends its copy, and keeps none.",
-                        "{asked}: {from} mengirim salinannya, tanpa menyimpan satu pun.",
+                        "{asked}: {from} sends the data and drops its copy.",
+                        "{asked}: {from} mengirim data dan membuang salinannya.",
                     ),
                 }
             }
@@ -107,24 +104,26 @@ impl Language {
                 match message {
                     Some((says, from, to)) => say!(
                         self,
-                        "{asked}: {says} is on its way from {from} to {to}.",
-                        "{asked}: {says} sedang menuju {to} dari {from}.",
+                        "{asked}: {says} is in flight from {from} to {to}.",
+                        "{asked}: {says} sedang dikirim dari {from} ke {to}.",
                     ),
                     None => say!(
                         self,
-                        "{asked}: nothing is on its way for that.",
-                        "{asked}: tak ada pesan di jalan untuk itu.",
+                        "{asked}: no message is in flight for it.",
+                        "{asked}: tidak ada pesan yang sedang dikirim untuk itu.",
                     ),
                 }
             }
-            Going::GivingUp { .. } => {
-                choose!(self, "That is not acknowledged yet.", "Itu belum dikonfirmasi.",)
-                    .to_owned()
-            }
+            Going::GivingUp { .. } => choose!(
+                self,
+                "The home has not acknowledged it yet.",
+                "Home belum mengonfirmasinya.",
+            )
+            .to_owned(),
             Going::Pending { .. } => choose!(
                 self,
-                "Its processor waits, and its cache has not asked for the line yet.",
-                "Prosesornya menunggu, dan cache-nya belum meminta baris itu.",
+                "Its processor is waiting, but its cache has not requested the line yet.",
+                "Prosesornya menunggu, tetapi cache-nya belum meminta baris itu.",
             )
             .to_owned(),
             Going::Travelling { .. } | Going::Quiet => self.memory_behind(view),
@@ -145,15 +144,15 @@ impl Language {
         if let Some((node, line)) = outdated {
             return say!(
                 self,
-                "{node}'s copy of {line} is out of date.",
+                "{node}'s copy of {line} is stale.",
                 "Salinan {line} di {node} sudah usang.",
             );
         }
         if *modified == 0 {
             return choose!(
                 self,
-                "Every copy says what memory says.",
-                "Setiap salinan sama dengan memori.",
+                "Every copy matches memory.",
+                "Setiap salinan sama dengan memori."
             )
             .to_owned();
         }
@@ -163,12 +162,12 @@ impl Language {
             true => say!(
                 self,
                 "Memory lacks the last write to {late}: only a cache has it.",
-                "Memori belum punya tulisan terakhir ke {late}: hanya cache yang punya.",
+                "Nilai terbaru {late} belum ada di memori, hanya di cache.",
             ),
             false => say!(
                 self,
                 "Memory lacks the last write to {late}.",
-                "Memori belum punya tulisan terakhir ke {late}.",
+                "Nilai terbaru {late} tidak ada di memori.",
             ),
         }
     }

@@ -147,15 +147,15 @@ impl Language {
             W::Directory => choose!(self, "directory", "direktori"),
             W::Memory => choose!(self, "memory", "memori"),
             W::Sharers => choose!(self, "shared by", "pembaca"),
-            W::Waits => choose!(self, "waits", "menunggu"),
-            W::Modified => choose!(self, "modified", "diubah"),
-            W::Exclusive => choose!(self, "exclusive", "eksklusif"),
-            W::Shared => choose!(self, "shared", "bersama"),
-            W::Invalid => choose!(self, "invalid", "tak sah"),
-            W::Transient => choose!(self, "on its way", "sedang berubah"),
+            W::Waits => choose!(self, "waiting", "menunggu"),
+            W::Modified => choose!(self, "modified", "modified"),
+            W::Exclusive => choose!(self, "exclusive", "exclusive"),
+            W::Shared => choose!(self, "shared", "shared"),
+            W::Invalid => choose!(self, "invalid", "invalid"),
+            W::Transient => choose!(self, "transient", "transisi"),
             W::Stale => choose!(self, "stale", "usang"),
             W::Timeline => choose!(self, "states of", "status"),
-            W::Underway => choose!(self, "under way", "sedang berjalan"),
+            W::Underway => choose!(self, "in progress", "sedang berjalan"),
             W::Finished => choose!(self, "finished", "selesai"),
             W::Nothing => choose!(self, "nothing", "tidak ada"),
             W::Idle => choose!(self, "idle", "diam"),
@@ -163,10 +163,10 @@ impl Language {
             W::Miss => choose!(self, "miss", "miss"),
             W::Differed => choose!(self, "not swapped", "tak ditukar"),
             W::Owner => choose!(self, "owner", "pemilik"),
-            W::Stalled => choose!(self, "has to wait", "harus menunggu"),
-            W::NextOut => choose!(self, "next to make room", "giliran keluar berikutnya"),
-            W::LeaseOver => choose!(self, "lease over", "lease habis"),
-            W::Serves => choose!(self, "serves", "melayani"),
+            W::Stalled => choose!(self, "stalled", "ditunda"),
+            W::NextOut => choose!(self, "next to evict", "di-evict berikutnya"),
+            W::LeaseOver => choose!(self, "lease expired", "lease habis"),
+            W::Serves => choose!(self, "serving", "melayani"),
             W::Unanswered => choose!(self, "not yet answered", "belum menjawab"),
             W::MaybeLost => choose!(self, "possibly lost", "mungkin hilang"),
             W::OfCaches => choose!(self, "Cache", "Cache"),
@@ -175,28 +175,28 @@ impl Language {
             W::Seen => choose!(self, "seen", "sudah terlihat"),
             W::Unseen => choose!(self, "not yet seen", "belum terlihat"),
             W::Stall => choose!(self, "stall", "stall"),
-            W::Never => choose!(self, "no run comes to this", "tak pernah terjadi"),
-            W::Large => choose!(self, "Open large", "Buka besar"),
-            W::Primer => choose!(self, "the primer's", "dari primer"),
-            W::Own => choose!(self, "our own", "buatan kami"),
+            W::Never => choose!(self, "never happens", "tak pernah terjadi"),
+            W::Large => choose!(self, "Enlarge", "Perbesar"),
+            W::Primer => choose!(self, "from the textbook", "dari buku teks"),
+            W::Own => choose!(self, "our addition", "tambahan kami"),
             W::EarlierExample => choose!(self, "Earlier example", "Contoh sebelumnya"),
             W::LaterExample => choose!(self, "Later example", "Contoh berikutnya"),
             W::NoAction => choose!(self, "nothing is sent", "tak ada yang dikirim"),
-            W::AskIt => choose!(self, "Ask its processor", "Minta prosesornya"),
+            W::AskIt => choose!(self, "Run an operation", "Jalankan operasi"),
             W::Copies => choose!(self, "Copies", "Salinan"),
             W::Lease => choose!(self, "lease", "lease"),
             W::Accesses => choose!(self, "Accesses", "Akses"),
             W::HitRate => choose!(self, "hit rate", "rasio hit"),
-            W::Misses => choose!(self, "Misses by cause", "Luput menurut sebab"),
+            W::Misses => choose!(self, "Misses by cause", "Penyebab miss"),
             W::Cold => choose!(self, "cold", "pertama kali"),
             W::Capacity => choose!(self, "capacity", "kapasitas"),
             W::Dropped => choose!(self, "dropped", "dilepas"),
             W::Coherence => choose!(self, "coherence", "koherensi"),
             W::FalseSharing => choose!(self, "false sharing", "false sharing"),
-            W::SilentUpgrades => choose!(self, "silent upgrades", "naik diam-diam"),
+            W::SilentUpgrades => choose!(self, "silent upgrades", "silent upgrade"),
             W::Invalidations => choose!(self, "invalidations", "invalidasi"),
-            W::Messages => choose!(self, "messages, with leases", "pesan, termasuk lease"),
-            W::WriteBacks => choose!(self, "write-backs", "tulis balik"),
+            W::Messages => choose!(self, "messages, incl. leases", "pesan, termasuk lease"),
+            W::WriteBacks => choose!(self, "write-backs", "write-back"),
             W::Latency => choose!(self, "Latency", "Latensi"),
             W::AllAccesses => choose!(self, "all accesses", "semua akses"),
             W::Missed => choose!(self, "misses", "miss"),
@@ -205,8 +205,9 @@ impl Language {
             W::Variant => choose!(self, "protocol", "protokol"),
             W::Hint => choose!(
                 self,
-                "Select a cache, a home or a message to look inside; a line, to follow it.",
-                "Pilih cache, home, atau pesan untuk melihat isinya; baris, untuk mengikutinya.",
+                "Select a cache, a home or a message to inspect it. Select a line to follow it.",
+                "Pilih cache, home, atau pesan untuk melihat isinya. Pilih baris untuk \
+                 mengikutinya.",
             ),
             W::TableTab => choose!(self, "Table", "Tabel"),
             W::FiguresTab => choose!(self, "Figures", "Angka"),
@@ -218,7 +219,7 @@ impl Language {
     pub const fn coherence_group(self, group: Group) -> &'static str {
         match group {
             Group::Clients => choose!(self, "requests", "permintaan"),
-            Group::Votes => choose!(self, "forwards, Inv", "teruskan, Inv"),
+            Group::Votes => choose!(self, "forwards, Inv", "forward, Inv"),
             Group::Entries => choose!(self, "data", "data"),
             Group::Acks => choose!(self, "acks", "ack"),
             Group::Beats => choose!(self, "leases", "lease"),
@@ -238,8 +239,8 @@ impl Language {
     #[must_use]
     pub fn under_way(self, queued: u64) -> String {
         match queued {
-            0 => say!(self, "waits …", "menunggu …"),
-            _ => say!(self, "{queued} more wait", "{queued} lagi antre"),
+            0 => say!(self, "waiting …", "menunggu …"),
+            _ => say!(self, "{queued} more queued", "{queued} lagi antre"),
         }
     }
 
@@ -293,8 +294,8 @@ impl Language {
     pub const fn seen_astray(self) -> &'static str {
         choose!(
             self,
-            "seen under a broken rule or another protocol: does not count",
-            "terlihat saat aturan dilanggar atau protokolnya lain: tak dihitung",
+            "seen with a planted bug or another protocol: does not count",
+            "terlihat dengan bug yang ditanam atau protokol lain: tak dihitung",
         )
     }
 
@@ -309,8 +310,8 @@ impl Language {
     pub const fn no_story(self) -> &'static str {
         choose!(
             self,
-            "No story of the gallery comes to it. Other runs may.",
-            "Tak ada kisah di galeri yang sampai ke sini. Simulasi lain mungkin.",
+            "No story reaches this transition. Other runs may.",
+            "Tidak ada cerita yang mencapai transisi ini. Simulasi lain mungkin bisa.",
         )
     }
 
@@ -325,10 +326,10 @@ impl Language {
     pub const fn press_a_cell(self) -> &'static str {
         choose!(
             self,
-            "Press a cell: what is done there, and where in this run. Dashed: not yet seen. ‖: it \
-             has to wait.",
-            "Tekan sel: apa yang dilakukan, dan di mana dalam simulasi ini. Putus-putus: belum \
-             terlihat. ‖: harus menunggu.",
+            "Select a cell to see its actions and where it occurs in this run. Dashed: not yet \
+             seen. ‖: stall.",
+            "Pilih sel untuk melihat aksinya dan kapan terjadi di simulasi ini. Putus-putus: belum \
+             terlihat. ‖: stall (ditunda).",
         )
     }
 

@@ -8,33 +8,33 @@ impl Language {
     /// The title of a scenario.
     pub(crate) const fn cache_story(self, story: CacheStory) -> &'static str {
         match story {
-            CacheStory::SilentUpgrade => choose!(self, "A silent upgrade", "Naik diam-diam"),
+            CacheStory::SilentUpgrade => choose!(self, "A silent upgrade", "Silent upgrade"),
             CacheStory::ReadModified => {
-                choose!(self, "Reading a modified line", "Membaca baris yang berubah")
+                choose!(self, "Reading a modified line", "Membaca baris modified")
             }
             CacheStory::UpgradeRace => {
-                choose!(self, "Two sharers both write", "Dua pembagi sama-sama menulis")
+                choose!(self, "Two sharers both write", "Dua pembaca sama-sama menulis")
             }
             CacheStory::InvalidationRace => {
-                choose!(self, "Invalidation races data", "Invalidasi berpacu dengan data")
+                choose!(self, "An Inv overtakes the data", "Inv mendahului data")
             }
             CacheStory::EvictionRace => {
-                choose!(self, "Eviction races a forward", "Eviction berpacu dengan terusan")
+                choose!(self, "Eviction races a request", "Eviction berpacu dengan permintaan")
             }
             CacheStory::FalseSharing => choose!(self, "False sharing", "False sharing"),
             CacheStory::Padding => {
                 choose!(self, "False sharing, padded", "False sharing setelah padding")
             }
             CacheStory::PrivateData => {
-                choose!(self, "MESI against MSI", "MESI melawan MSI")
+                choose!(self, "MESI versus MSI", "MESI vs MSI")
             }
-            CacheStory::ReadMostly => choose!(self, "A day of reading", "Sehari penuh membaca"),
-            CacheStory::OwnerCrash => choose!(self, "The owner crashes", "Pemiliknya mati"),
+            CacheStory::ReadMostly => choose!(self, "A read-mostly workload", "Beban dominan baca"),
+            CacheStory::OwnerCrash => choose!(self, "The owner crashes", "Pemiliknya crash"),
             CacheStory::PartitionedSharer => {
-                choose!(self, "A sharer is cut off", "Pembagi terputus")
+                choose!(self, "A sharer is cut off", "Pembaca terputus")
             }
             CacheStory::Bus => choose!(self, "A snooping bus", "Bus snooping"),
-            CacheStory::Datagrams => choose!(self, "Over datagrams", "Di atas datagram"),
+            CacheStory::Datagrams => choose!(self, "Over datagrams", "Lewat datagram"),
             CacheStory::Broken(bug) => self.cache_bug_rule(bug),
         }
     }
@@ -44,8 +44,8 @@ impl Language {
         match story {
             CacheStory::SilentUpgrade => choose!(
                 self,
-                "How do four letters keep caches right?",
-                "Bagaimana empat huruf menjaga cache tetap benar?",
+                "How does MESI keep caches coherent?",
+                "Bagaimana MESI menjaga cache tetap koheren?",
             ),
             CacheStory::ReadModified => choose!(
                 self,
@@ -54,36 +54,40 @@ impl Language {
             ),
             CacheStory::UpgradeRace => choose!(
                 self,
-                "What if two that share a line want to write it at once?",
-                "Bagaimana jika dua node yang berbagi baris ingin menulis bersamaan?",
+                "What if two caches write a shared line at once?",
+                "Bagaimana jika dua cache menulis baris yang sama bersamaan?",
             ),
             CacheStory::InvalidationRace => choose!(
                 self,
-                "What if a copy is to go before it has come?",
-                "Bagaimana jika salinan harus dibuang sebelum ia tiba?",
+                "What if an invalidation overtakes the data?",
+                "Bagaimana jika invalidasi mendahului data?",
             ),
             CacheStory::EvictionRace => choose!(
                 self,
-                "Who answers for a line that its owner is giving up?",
-                "Siapa yang menjawab untuk baris yang sedang dilepas pemiliknya?",
+                "What if a line is requested while its owner evicts it?",
+                "Bagaimana jika baris diminta saat pemiliknya meng-evict-nya?",
             ),
             CacheStory::FalseSharing => choose!(
                 self,
-                "Why is a program slow whose threads share nothing?",
-                "Mengapa program lambat padahal thread-nya tak berbagi apa pun?",
+                "Why can threads that share nothing slow each other down?",
+                "Mengapa thread yang tak berbagi data bisa saling memperlambat?",
             ),
             CacheStory::Padding => choose!(
                 self,
-                "What do a few unused bytes buy?",
-                "Apa untungnya beberapa bita yang tak terpakai?",
+                "Why can a little padding speed up a program?",
+                "Mengapa sedikit padding bisa mempercepat program?",
             ),
             CacheStory::PrivateData => {
-                choose!(self, "What is the state E good for?", "Apa gunanya status E?",)
+                choose!(
+                    self,
+                    "What does it cost to write data that is not shared?",
+                    "Apa ongkos menulis data yang tidak dipakai bersama?",
+                )
             }
             CacheStory::ReadMostly => choose!(
                 self,
-                "How often does a cache help, and why not always?",
-                "Seberapa sering cache menolong, dan mengapa tak selalu?",
+                "How often does a cache hit, and why does it miss?",
+                "Seberapa sering cache hit, dan apa penyebab miss?",
             ),
             _ => self.failure_question(story),
         }
@@ -94,23 +98,21 @@ impl Language {
         match story {
             CacheStory::OwnerCrash => choose!(
                 self,
-                "What is lost with the only copy?",
-                "Apa yang hilang bersama satu-satunya salinan?",
+                "What is lost when a line's owner crashes?",
+                "Apa yang hilang saat pemilik baris crash?",
             ),
             CacheStory::PartitionedSharer => choose!(
                 self,
-                "How long may somebody read whom nobody can reach?",
-                "Berapa lama node yang tak terjangkau masih boleh membaca?",
+                "How long may a cache keep reading after it is cut off?",
+                "Berapa lama cache yang terputus masih boleh membaca?",
             ),
-            CacheStory::Bus => choose!(
-                self,
-                "How is it done if everybody hears everything?",
-                "Bagaimana caranya bila semua mendengar semuanya?",
-            ),
+            CacheStory::Bus => {
+                choose!(self, "How does a snooping bus work?", "Bagaimana cara kerja bus snooping?")
+            }
             CacheStory::Datagrams => choose!(
                 self,
                 "What does the protocol need from its network?",
-                "Apa yang dituntut protokol dari jaringannya?",
+                "Apa yang dibutuhkan protokol dari jaringannya?",
             ),
             // The list of scenarios has no room for all of it.
             CacheStory::Broken(bug) => self.cache_bug_rule(bug),
@@ -136,12 +138,11 @@ impl Language {
             }
             CacheStory::Broken(_) => choose!(
                 self,
-                "The captions say what happens; Checks says which promise is broken, and when. \
-                 Then begin a new run that keeps these interventions, without the bug: no check \
-                 fails.",
-                "Keterangannya menjelaskan yang terjadi; Uji menunjukkan janji mana yang \
-                 dilanggar, dan kapan. Lalu mulai simulasi baru dengan intervensi ini tanpa \
-                 bug-nya: tak ada uji yang gagal.",
+                "Follow the captions, then open Checks to see which check fails, and when. Start a \
+                 new run with the same interventions but without the bug: no check fails.",
+                "Ikuti keterangannya, lalu buka Uji untuk melihat uji mana yang dilanggar, dan \
+                 kapan. Mulai simulasi baru dengan intervensi yang sama tanpa bug: tidak ada uji \
+                 yang dilanggar.",
             ),
         }
     }
@@ -150,24 +151,25 @@ impl Language {
         match story {
             CacheStory::SilentUpgrade => choose!(
                 self,
-                "Watch n1's line go I → IS_D → E → M, and the directory: it says E all along. \
-                 Then compare with MSI, under Settings: the write asks.",
-                "Amati baris n1 berpindah I → IS_D → E → M, dan direktorinya: tetap E. Lalu \
-                 bandingkan dengan MSI, di Setelan: tulisannya bertanya dulu.",
+                "Watch x in n1 go I → IS_D → E → M, while the directory stays at E. Then switch to \
+                 MSI under Settings: the write now needs a request.",
+                "Amati x di n1 berubah I → IS_D → E → M, sementara direktori tetap E. Lalu ganti \
+                 ke MSI di Setelan: penulisan harus meminta izin dulu.",
             ),
             CacheStory::ReadModified => choose!(
                 self,
-                "Follow one transaction: GetS to the home, Fwd-GetS to the owner, and data to two. \
-                 While the home waits for its data it is in S_D, and holds others up.",
-                "Ikuti satu transaksi: GetS ke home, Fwd-GetS ke pemilik, lalu data ke dua tujuan. \
-                 Selama menunggu datanya, home berada di S_D dan menahan yang lain.",
+                "Follow one transaction: GetS to the home, Fwd-GetS to the owner, then data to \
+                 both the reader and the home. Until its data arrives, the home is in S_D and \
+                 stalls other requests.",
+                "Ikuti satu transaksi: GetS ke home, Fwd-GetS ke pemilik, lalu data ke pembaca dan \
+                 home. Selama menunggu data, home berstatus S_D dan menunda permintaan lain.",
             ),
             _ => choose!(
                 self,
-                "The captions say what happens. Then look at the other branch, and compare the \
-                 number of messages: the work is the same, the protocol is another.",
-                "Keterangannya menjelaskan yang terjadi. Lalu lihat cabang yang lain, dan \
-                 bandingkan jumlah pesan: pekerjaannya sama, protokolnya berbeda.",
+                "Follow the captions, then open the other branch and compare the message counts: \
+                 same work, different protocol.",
+                "Ikuti keterangannya, lalu buka cabang lain dan bandingkan jumlah pesannya: \
+                 pekerjaannya sama, protokolnya berbeda.",
             ),
         }
     }
@@ -176,32 +178,33 @@ impl Language {
         match story {
             CacheStory::UpgradeRace => choose!(
                 self,
-                "The home decides by which GetM comes first. Watch the other one: SM_AD becomes \
-                 IM_AD when its copy is invalidated, and it writes all the same, later.",
-                "Home memutuskan menurut GetM yang tiba lebih dulu. Amati yang lain: SM_AD menjadi \
-                 IM_AD ketika salinannya diinvalidasi, dan ia tetap menulis, belakangan.",
+                "The first GetM to reach the home wins. Watch the other cache: it goes from SM_AD \
+                 to IM_AD when its copy is invalidated, and writes second.",
+                "GetM yang pertama tiba di home menang. Amati cache satunya: statusnya berubah \
+                 dari SM_AD ke IM_AD saat salinannya diinvalidasi, lalu ia menulis belakangan.",
             ),
             CacheStory::InvalidationRace => choose!(
                 self,
-                "Order holds between the same two nodes only; these two messages come from \
-                 different ones. Compare with the setting that answers at once: IS_D_I.",
-                "Urutan hanya berlaku di antara dua node yang sama; dua pesan ini dari node \
-                 berbeda. Bandingkan dengan setelan yang langsung menjawab: IS_D_I.",
+                "Messages stay in order only between the same two nodes, and these two have \
+                 different senders. Compare with the setting that answers the Inv at once: IS_D_I.",
+                "Urutan pesan hanya terjaga di antara dua node yang sama, sedangkan dua pesan ini \
+                 berbeda pengirim. Bandingkan dengan setelan yang langsung menjawab Inv: IS_D_I.",
             ),
             CacheStory::EvictionRace => choose!(
                 self,
-                "MI_A is not I: the owner keeps the line until its PutM is acknowledged. Plant \
-                 “Forget an evicted line”, and see who waits in vain.",
-                "MI_A bukan I: pemilik menyimpan baris itu sampai PutM-nya dikonfirmasi. Pasang \
-                 bug “Lupakan baris yang di-evict”, dan lihat siapa yang menunggu sia-sia.",
+                "MI_A is not I: the owner keeps the line until its PutM is acknowledged. Plant the \
+                 bug “Forget an evicted line” and see which cache waits forever.",
+                "MI_A bukan I: pemilik menyimpan baris itu sampai PutM-nya dikonfirmasi. Tanam bug \
+                 “Lupakan baris yang di-evict”, lalu lihat cache mana yang menunggu selamanya.",
             ),
             _ => choose!(
                 self,
-                "One transaction at a time, shown to all: no races, and no directory. Count the \
-                 messages of one miss, and compare with the same run over a directory.",
-                "Satu transaksi setiap kali, tampil ke semua: tanpa balapan, tanpa direktori. \
-                 Hitung pesan sebuah miss, dan bandingkan dengan simulasi yang sama lewat \
-                 direktori.",
+                "The bus broadcasts one transaction at a time, so there are no races and no \
+                 directory. Count the messages for one miss, and compare with the same run using a \
+                 directory.",
+                "Bus menyiarkan transaksi satu per satu, jadi tidak ada race dan tidak perlu \
+                 direktori. Hitung pesan untuk satu miss, lalu bandingkan dengan simulasi yang \
+                 sama yang memakai direktori.",
             ),
         }
     }
@@ -210,24 +213,24 @@ impl Language {
         match story {
             CacheStory::FalseSharing => choose!(
                 self,
-                "Each node uses a word of its own. Look at the misses by cause, and then at the \
-                 next story, in which only the layout of memory differs.",
-                "Setiap node memakai word-nya sendiri. Lihat miss menurut sebabnya, lalu lihat \
-                 cerita berikutnya: hanya tata letak memorinya yang berbeda.",
+                "Each node uses its own word. Look at the misses by cause, then at the next story, \
+                 where only the memory layout differs.",
+                "Setiap node memakai word-nya sendiri. Lihat penyebab miss, lalu buka cerita \
+                 berikutnya: hanya tata letak memorinya yang berbeda.",
             ),
             CacheStory::Padding => choose!(
                 self,
-                "The same accesses as in the story before. After the first of each node there is \
-                 no message any more.",
-                "Akses yang sama dengan cerita sebelumnya. Setelah akses pertama tiap node, tak \
-                 ada lagi pesan.",
+                "The accesses are the same as in the previous story. After each node's first \
+                 access, no more messages are sent.",
+                "Aksesnya sama dengan cerita sebelumnya. Setelah akses pertama tiap node, tidak \
+                 ada lagi pesan yang dikirim.",
             ),
             _ => choose!(
                 self,
-                "Nine of ten accesses or so are hits. Make the caches smaller, let more accesses \
-                 write, make the use more even: which misses grow?",
-                "Sekitar sembilan dari sepuluh akses hit. Perkecil cache, perbanyak tulisan, \
-                 ratakan pemakaian: miss mana yang bertambah?",
+                "About nine in ten accesses are hits. Try smaller caches, more writes or less \
+                 skew: which kinds of miss increase?",
+                "Sekitar sembilan dari sepuluh akses adalah hit. Coba perkecil cache, perbanyak \
+                 penulisan, atau ratakan aksesnya: jenis miss mana yang bertambah?",
             ),
         }
     }
@@ -236,24 +239,26 @@ impl Language {
         match story {
             CacheStory::OwnerCrash => choose!(
                 self,
-                "The home cannot know what a dead owner wrote. In the other branch every write \
-                 goes back within a bound: compare what memory has.",
-                "Home tak mungkin tahu apa yang ditulis pemilik yang mati. Di cabang lain setiap \
-                 tulisan kembali dalam batas waktu: bandingkan isi memorinya.",
+                "The home cannot know what a crashed owner wrote. In the other branch, every write \
+                 is written back within a time limit: compare the values in memory.",
+                "Home tidak bisa tahu apa yang ditulis pemilik yang crash. Di cabang lain, setiap \
+                 penulisan di-write-back dalam batas waktu: bandingkan isi memorinya.",
             ),
             CacheStory::PartitionedSharer => choose!(
                 self,
-                "Neither side asks the other: each looks at its own clock. Make the lease longer \
-                 in a new run: the writer waits longer.",
-                "Kedua pihak tak saling bertanya: masing-masing melihat jamnya sendiri. \
-                 Perpanjang lease di simulasi baru: penulis menunggu lebih lama.",
+                "The two sides cannot talk, so each relies on its own clock. Try a longer lease in \
+                 a new run: the writer waits longer.",
+                "Kedua pihak tidak bisa berkomunikasi, jadi masing-masing mengandalkan jamnya \
+                 sendiri. Coba lease yang lebih panjang di simulasi baru: penulis menunggu lebih \
+                 lama.",
             ),
             _ => choose!(
                 self,
-                "Checks says what has failed, and what rests on a network that keeps order. Then \
-                 begin the same run over streams: it goes through.",
-                "Uji menunjukkan apa yang gagal, dan apa yang bertumpu pada jaringan yang menjaga \
-                 urutan. Lalu mulai simulasi yang sama di atas stream: berjalan lancar.",
+                "Open Checks to see what went wrong and which checks assume in-order delivery. \
+                 Then start the same run over streams: every request completes.",
+                "Buka Uji untuk melihat apa yang salah dan uji mana yang mengandaikan pesan tiba \
+                 berurutan. Lalu jalankan simulasi yang sama lewat stream: semua permintaan \
+                 selesai.",
             ),
         }
     }
