@@ -48,11 +48,11 @@ fn told(model: &Model) -> String {
 
 #[test]
 fn the_headline_follows_a_message_until_it_is_done() {
-    assert_eq!(told(&at(90_000)), "No message waits");
-    assert_eq!(told(&at(170_000)), "1 handed out, 0 wait");
-    assert_eq!(told(&at(900_000)), "No message waits");
+    assert_eq!(told(&at(90_000)), "No messages waiting");
+    assert_eq!(told(&at(170_000)), "1 delivered, 0 waiting");
+    assert_eq!(told(&at(900_000)), "No messages waiting");
     let again = at(680_000);
-    assert_eq!(told(&again), "p1-1 is with c2: delivery 2");
+    assert_eq!(told(&again), "c2 holds p1-1: delivery 2");
 }
 
 #[test]

@@ -11,38 +11,38 @@ impl Language {
             Bug::AckBeforeSync => [
                 choose!(
                     self,
-                    "Say that a message is stored before it is on disk",
-                    "Jawab bahwa pesan sudah disimpan sebelum ada di disk",
+                    "Acknowledge a message before it is on disk",
+                    "Konfirmasi pesan sebelum tersimpan di disk",
                 ),
                 choose!(
                     self,
-                    "If the broker crashes now, the message is gone, and its producer does not \
-                     put it again.",
-                    "Jika broker crash saat itu, pesan hilang, dan producer tak mengirimnya lagi.",
+                    "If the broker then crashes, the message is lost, and the producer does not \
+                     resend it.",
+                    "Jika broker lalu crash, pesan hilang, dan producer tidak mengirimnya ulang.",
                 ),
             ],
             Bug::OneCopyEnough => [
                 choose!(
                     self,
-                    "Say that a message is stored as soon as one broker has it",
-                    "Jawab bahwa pesan sudah disimpan begitu satu broker memilikinya",
+                    "Acknowledge a message as soon as one broker has it",
+                    "Konfirmasi pesan begitu satu broker menyimpannya",
                 ),
                 choose!(
                     self,
-                    "If the disk of that broker fails, no other one has the message.",
+                    "If that broker's disk fails, no other broker has the message.",
                     "Jika disk broker itu rusak, tak ada broker lain yang punya pesannya.",
                 ),
             ],
             Bug::GiveAndForget => [
                 choose!(
                     self,
-                    "Delete a message as soon as it was sent to its new owner",
+                    "Delete a message as soon as it is sent to its new owner",
                     "Hapus pesan begitu dikirim ke pemilik barunya",
                 ),
                 choose!(
                     self,
-                    "It may be lost on the way, and then nobody can send it again.",
-                    "Pesan bisa hilang di perjalanan, lalu tak ada yang bisa mengirimnya lagi.",
+                    "If the message is lost in flight, no broker can resend it.",
+                    "Jika pesan hilang saat dikirim, tak ada broker yang bisa mengirimnya ulang.",
                 ),
             ],
             Bug::TrimUndone => [
@@ -53,108 +53,107 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Under load, messages are deleted before anybody has worked on them.",
-                    "Saat beban tinggi, pesan terhapus sebelum ada yang mengerjakannya.",
+                    "Under load, messages are deleted before they are processed.",
+                    "Saat beban tinggi, pesan terhapus sebelum diproses.",
                 ),
             ],
             Bug::LeaverTakesAll => [
                 choose!(
                     self,
-                    "When a consumer leaves, delete the messages that it has",
-                    "Saat consumer pergi, hapus pesan yang dipegangnya",
+                    "When a consumer leaves, delete the messages it holds",
+                    "Saat consumer keluar, hapus pesan yang dipegangnya",
                 ),
                 choose!(
                     self,
-                    "It has not finished them: another consumer has to do that work.",
-                    "Pesan itu belum selesai: consumer lain harus mengerjakannya.",
+                    "Those messages are not done: another consumer must process them.",
+                    "Pesan itu belum selesai: consumer lain harus memprosesnya.",
                 ),
             ],
             Bug::SlotReused => [
                 choose!(
                     self,
-                    "Deliver a message with the content of one that is done",
-                    "Berikan pesan dengan isi dari pesan lain yang sudah selesai",
+                    "Deliver a message with the content of an older one",
+                    "Kirim pesan dengan isi pesan lama",
                 ),
                 choose!(
                     self,
-                    "Old work is done twice, and the new work never, though it counts as done.",
-                    "Pekerjaan lama dilakukan dua kali; yang baru tak pernah, tetapi dianggap \
+                    "The old job runs twice. The new one never runs, but counts as done.",
+                    "Tugas lama diproses dua kali. Tugas baru tak pernah diproses, tetapi dianggap \
                      selesai.",
                 ),
             ],
             Bug::AckOnDelivery => [
                 choose!(
                     self,
-                    "Count a message as done when it is delivered",
-                    "Anggap pesan selesai begitu diberikan ke consumer",
+                    "Mark a message as done as soon as it is delivered",
+                    "Anggap pesan selesai begitu dikirim ke consumer",
                 ),
                 choose!(
                     self,
-                    "If the consumer crashes, the work is not done, and nobody else is given it.",
-                    "Jika consumer crash, pekerjaan belum selesai, dan tak diberikan ke yang \
-                     lain.",
+                    "If the consumer crashes, the message is neither processed nor redelivered.",
+                    "Jika consumer crash, pesan tidak selesai diproses dan tidak dikirim ulang.",
                 ),
             ],
             Bug::AckAllBefore => [
                 choose!(
                     self,
-                    "Take an ack for all messages that were delivered before",
-                    "Anggap satu ack berlaku untuk semua pesan yang sudah diberikan",
+                    "Apply one ack to all messages delivered so far",
+                    "Anggap satu ack berlaku untuk semua pesan yang sudah dikirim",
                 ),
                 choose!(
                     self,
-                    "Other consumers are still working on them, and may crash before they finish.",
-                    "Consumer lain masih mengerjakannya, dan bisa crash sebelum selesai.",
+                    "Other consumers are still processing them, and may crash before they finish.",
+                    "Consumer lain masih memprosesnya, dan bisa crash sebelum selesai.",
                 ),
             ],
             Bug::NeverReclaimed => [
                 choose!(
                     self,
-                    "Do not deliver again what was not acknowledged in time",
-                    "Jangan berikan lagi pesan yang tak di-ack tepat waktu",
+                    "Never redeliver a message whose timeout has expired",
+                    "Jangan kirim ulang pesan yang timeout-nya habis",
                 ),
                 choose!(
                     self,
-                    "A consumer that has crashed sends no ack: its message would wait for ever.",
-                    "Consumer yang crash tak mengirim ack: pesannya akan menunggu selamanya.",
+                    "A crashed consumer sends no ack, so its message waits forever.",
+                    "Consumer yang crash tidak mengirim ack, jadi pesannya menunggu selamanya.",
                 ),
             ],
             Bug::TimersLost => [
                 choose!(
                     self,
-                    "After a restart, set no timers for messages that consumers have",
+                    "After a restart, set no timers for messages that consumers hold",
                     "Setelah restart, jangan pasang timer untuk pesan yang dipegang consumer",
                 ),
                 choose!(
                     self,
-                    "If such a consumer has crashed too, its message is on disk and never \
-                     delivered again.",
-                    "Jika consumer itu juga crash, pesannya ada di disk, tetapi tak pernah \
-                     diberikan lagi.",
+                    "If the consumer has crashed too, its message stays on disk and is never \
+                     redelivered.",
+                    "Jika consumer itu juga crash, pesannya tetap di disk dan tak pernah dikirim \
+                     ulang.",
                 ),
             ],
             Bug::Stranded => [
                 choose!(
                     self,
-                    "Do not deliver copies while the broker is gone that took the message",
-                    "Jangan berikan salinan selama broker yang menerima pesannya tak ada",
+                    "Do not deliver copies when their original broker is gone",
+                    "Jangan kirim salinan saat broker asalnya tidak ada",
                 ),
                 choose!(
                     self,
-                    "Copies are there so that work goes on without that broker.",
-                    "Salinan dibuat supaya pekerjaan tetap berjalan tanpa broker itu.",
+                    "Copies exist so that delivery can continue without that broker.",
+                    "Salinan dibuat supaya pengiriman tetap berjalan tanpa broker itu.",
                 ),
             ],
             Bug::ExtensionIgnored => [
                 choose!(
                     self,
-                    "Grant a consumer more time, but do not set its timer anew",
-                    "Setujui tambahan waktu untuk consumer, tetapi jangan perpanjang timer-nya",
+                    "Grant a timeout extension, but do not reset the timer",
+                    "Setujui perpanjangan timeout, tetapi jangan setel ulang timer",
                 ),
                 choose!(
                     self,
-                    "Another consumer is given the same message, and the work is done twice.",
-                    "Consumer lain diberi pesan yang sama, dan pekerjaan dilakukan dua kali.",
+                    "Another consumer receives the same message, so it is processed twice.",
+                    "Consumer lain menerima pesan yang sama, jadi pesan diproses dua kali.",
                 ),
             ],
             Bug::AckNotCopied => [
@@ -165,57 +164,57 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "When one of them becomes the owner, it delivers the message again.",
-                    "Begitu salah satunya menjadi pemilik, ia memberikan pesan itu lagi.",
+                    "When one of them becomes the owner, it redelivers the message.",
+                    "Begitu salah satunya menjadi pemilik, broker itu mengirim ulang pesannya.",
                 ),
             ],
             Bug::OwnHashSeed => [
                 choose!(
                     self,
-                    "Compute the ring with a seed of one's own",
-                    "Hitung ring dengan seed sendiri-sendiri",
+                    "Compute the ring with a different seed on each broker",
+                    "Hitung ring dengan seed berbeda di tiap broker",
                 ),
                 choose!(
                     self,
-                    "Brokers must agree on who owns a message, or two of them deliver it, or \
-                     none.",
-                    "Broker harus sepakat siapa pemilik pesan; jika tidak, dua yang \
-                     memberikannya, atau tak ada.",
+                    "Brokers must agree on a message's owner. Otherwise two of them deliver it, or \
+                     none does.",
+                    "Broker harus sepakat siapa pemilik pesan. Jika tidak, pesan dikirim oleh dua \
+                     broker atau tidak dikirim sama sekali.",
                 ),
             ],
             Bug::NeverGivenBack => [
                 choose!(
                     self,
-                    "Keep messages that belong to others by the new ring",
+                    "Keep messages that the new ring assigns to other brokers",
                     "Tetap simpan pesan yang menurut ring baru milik broker lain",
                 ),
                 choose!(
                     self,
-                    "Their new owner can only deliver what it has.",
-                    "Pemilik barunya hanya bisa memberikan pesan yang ia punya.",
+                    "The new owner cannot deliver messages that it never received.",
+                    "Pemilik baru tidak bisa mengirim pesan yang tak pernah diterimanya.",
                 ),
             ],
             Bug::ModuloPlacement => [
                 choose!(
                     self,
-                    "Deal messages out by the remainder of a division, not by the ring",
-                    "Bagikan pesan menurut sisa pembagian, bukan menurut ring",
+                    "Place messages by hash modulo broker count, not by the ring",
+                    "Tempatkan pesan menurut hash modulo jumlah broker, bukan ring",
                 ),
                 choose!(
                     self,
-                    "When one broker comes or goes, nearly all messages have to move.",
-                    "Begitu satu broker datang atau pergi, hampir semua pesan harus pindah.",
+                    "When one broker joins or leaves, nearly all messages have to move.",
+                    "Begitu satu broker masuk atau keluar, hampir semua pesan harus pindah.",
                 ),
             ],
             Bug::BoundForgotten => [
                 choose!(
                     self,
-                    "Take every message, however much there is to do already",
-                    "Terima setiap pesan, sebanyak apa pun yang sudah menunggu",
+                    "Accept every message, even above the load limit",
+                    "Terima setiap pesan, meski batas beban terlampaui",
                 ),
                 choose!(
                     self,
-                    "One broker gets more than its share, while others have little to do.",
+                    "One broker gets more than its share, while others are almost idle.",
                     "Satu broker mendapat lebih dari bagiannya, sedangkan yang lain hampir \
                      menganggur.",
                 ),
@@ -223,51 +222,51 @@ impl Language {
             Bug::NextAfterTimeout => [
                 choose!(
                     self,
-                    "When a message was not acknowledged in time, deliver the next of its group",
-                    "Jika pesan tak di-ack tepat waktu, berikan pesan berikutnya dari grupnya",
+                    "When a message times out, deliver the next one in its group",
+                    "Saat timeout pesan habis, kirim pesan berikutnya dalam grupnya",
                 ),
                 choose!(
                     self,
-                    "The first one is not done: the next overtakes it, and the order is broken.",
-                    "Yang pertama belum selesai: yang berikutnya menyalip, dan urutannya rusak.",
+                    "The first message is not done yet, so the group is processed out of order.",
+                    "Pesan pertama belum selesai, jadi urutan grup tertukar.",
                 ),
             ],
             Bug::BackOfLine => [
                 choose!(
                     self,
-                    "Put a message that comes back at the end of its group",
-                    "Taruh pesan yang kembali di akhir grupnya",
+                    "Requeue a message at the end of its group",
+                    "Kembalikan pesan ke urutan terakhir grupnya",
                 ),
                 choose!(
                     self,
-                    "All that were put after it are now delivered before it.",
-                    "Semua yang dikirim sesudahnya kini diberikan lebih dulu.",
+                    "Later messages are then delivered before it.",
+                    "Pesan yang lebih baru jadi dikirim lebih dulu.",
                 ),
             ],
             Bug::NewOwnerHurries => [
                 choose!(
                     self,
-                    "Deliver as a new owner before the others have handed over what they have",
-                    "Sebagai pemilik baru, berikan pesan sebelum yang lain menyerahkan miliknya",
+                    "As the new owner, deliver before the handover is complete",
+                    "Sebagai pemilik baru, kirim pesan sebelum serah terima selesai",
                 ),
                 choose!(
                     self,
-                    "Somebody may still have an older message of the same group, which has to go \
-                     first.",
-                    "Mungkin masih ada pesan lebih lama dari grup yang sama, yang harus \
-                     didahulukan.",
+                    "Another broker may still have an older message of the same group, which must \
+                     go first.",
+                    "Broker lain mungkin masih menyimpan pesan lebih lama dari grup yang sama, \
+                     yang harus didahulukan.",
                 ),
             ],
             Bug::DedupInMemory => [
                 choose!(
                     self,
-                    "Remember only in memory which puts have come",
-                    "Ingat put yang sudah datang hanya di memori",
+                    "Keep deduplication records only in memory",
+                    "Simpan catatan deduplikasi hanya di memori",
                 ),
                 choose!(
                     self,
-                    "After a restart, a put that comes again is taken for a new message.",
-                    "Setelah restart, put yang datang lagi dianggap pesan baru.",
+                    "After a restart, a retried put is treated as a new message.",
+                    "Setelah restart, put yang diulang dianggap pesan baru.",
                 ),
             ],
             Bug::DedupUntilDone => [
@@ -278,137 +277,133 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "A producer that missed the answer puts it again, and the work is done twice.",
-                    "Producer yang tak menerima jawaban mengirim lagi, dan pekerjaan dilakukan \
-                     dua kali.",
+                    "A producer that missed the reply retries, and the message is processed twice.",
+                    "Producer yang tak menerima jawaban mengirim ulang, dan pesan diproses dua \
+                     kali.",
                 ),
             ],
             Bug::DedupLeftBehind => [
                 choose!(
                     self,
-                    "Do not hand over to a new owner what is done",
-                    "Jangan serahkan pesan yang sudah selesai ke pemilik baru",
+                    "Do not tell the new owner which messages are done",
+                    "Jangan beri tahu pemilik baru pesan mana yang sudah selesai",
                 ),
                 choose!(
                     self,
-                    "The new owner does not know the put: if it comes again, the work is done \
+                    "The new owner does not recognise a retried put, so the message is processed \
                      again.",
-                    "Pemilik baru tak mengenal put-nya: jika datang lagi, pekerjaan dilakukan \
-                     lagi.",
+                    "Pemilik baru tidak mengenali put yang diulang, jadi pesan diproses lagi.",
                 ),
             ],
             Bug::CountInMemory => [
                 choose!(
                     self,
-                    "Count only in memory how often a message was delivered",
-                    "Hitung hanya di memori berapa kali pesan diberikan",
+                    "Keep the delivery count only in memory",
+                    "Simpan hitungan pengiriman hanya di memori",
                 ),
                 choose!(
                     self,
-                    "Each restart begins at 0: a message that always fails may never become a \
-                     dead letter.",
-                    "Tiap restart mulai dari 0: pesan yang selalu gagal bisa tak pernah jadi dead \
-                     letter.",
+                    "Each restart resets the count, so a message that always fails may never \
+                     become a dead letter.",
+                    "Tiap restart mengembalikan hitungan ke 0, jadi pesan yang selalu gagal bisa \
+                     tak pernah menjadi dead letter.",
                 ),
             ],
             Bug::DoneSaidOnce => [
+                choose!(self, "Do not reply to a repeated ack", "Jangan jawab ack yang diulang",),
                 choose!(
                     self,
-                    "Do not answer who says again that a message is done",
-                    "Jangan jawab yang melapor lagi bahwa pesan sudah selesai",
-                ),
-                choose!(
-                    self,
-                    "The first answer may be lost: then the consumer says it for ever.",
-                    "Jawaban pertama bisa hilang: lalu konsumen melapor tanpa henti.",
+                    "If the first reply is lost, the consumer resends its ack forever.",
+                    "Jika jawaban pertama hilang, consumer mengirim ulang ack tanpa henti.",
                 ),
             ],
             Bug::OldRingTrusted => [
                 choose!(
                     self,
-                    "After a crash, take messages again before asking which ring is the newest",
-                    "Setelah crash, terima pesan lagi sebelum menanyakan ring yang terbaru",
+                    "After a restart, accept messages before fetching the latest ring",
+                    "Setelah restart, terima pesan sebelum meminta ring terbaru",
                 ),
                 choose!(
                     self,
-                    "By the newest one the group may belong to somebody else, who has its earlier \
-                     messages: then a later one overtakes them.",
-                    "Menurut ring terbaru, grup itu mungkin milik broker lain, yang memegang \
-                     pesan-pesan sebelumnya: lalu pesan yang lebih baru mendahuluinya.",
+                    "The latest ring may assign the group to another broker, which has its earlier \
+                     messages. A later message then overtakes them.",
+                    "Menurut ring terbaru, grup itu mungkin milik broker lain yang menyimpan \
+                     pesan-pesan sebelumnya. Akibatnya, pesan yang lebih baru mendahuluinya.",
                 ),
             ],
             Bug::SilenceFreesCredit => [
                 choose!(
                     self,
-                    "Give a silent consumer more when its time is over",
-                    "Beri lagi consumer yang diam begitu waktunya habis",
+                    "Keep delivering to a silent consumer after each timeout",
+                    "Terus kirim pesan ke consumer yang diam setiap timeout habis",
                 ),
                 choose!(
                     self,
-                    "A frozen consumer uses up all deliveries: a dead letter that nobody has \
-                     worked on.",
-                    "Consumer yang beku menghabiskan semua pemberian: dead letter yang tak pernah \
-                     dikerjakan.",
+                    "A paused consumer uses up the delivery limit, so the message becomes a dead \
+                     letter without being processed.",
+                    "Consumer yang dijeda menghabiskan batas pengiriman, jadi pesan menjadi dead \
+                     letter tanpa pernah diproses.",
                 ),
             ],
             Bug::LateAckCounts => [
                 choose!(
                     self,
-                    "Take a late acknowledgement though that is off",
-                    "Terima ack yang terlambat meski itu dimatikan",
+                    "Accept a late ack even though late acks are off",
+                    "Terima ack yang terlambat meski setelannya tidak aktif",
                 ),
                 choose!(
                     self,
-                    "The message is done while another consumer has it by right.",
+                    "The message is marked as done while another consumer rightfully holds it.",
                     "Pesan dianggap selesai selagi consumer lain sah memegangnya.",
                 ),
             ],
             Bug::ExtendsOnce => [
-                choose!(self, "Ask for more time only once", "Minta tambahan waktu hanya sekali"),
+                choose!(self, "Extend the timeout only once", "Perpanjang timeout hanya sekali"),
                 choose!(
                     self,
-                    "Long work is given to a second consumer, though the first is well.",
-                    "Kerja yang lama diberikan kepada consumer kedua, padahal yang pertama sehat.",
+                    "A long job is redelivered to a second consumer, although the first is \
+                     healthy.",
+                    "Tugas panjang dikirim ulang ke consumer kedua, padahal yang pertama sehat.",
                 ),
             ],
             Bug::LedgerForgets => [
                 choose!(
                     self,
-                    "Book an effect again that is known",
-                    "Catat lagi efek yang sudah dikenal",
+                    "Record a duplicate effect in the ledger",
+                    "Catat efek duplikat di ledger",
                 ),
                 choose!(
                     self,
-                    "The queue delivers at least once: only the ledger can make that exactly \
-                     once.",
-                    "Antrean memberikan pesan minimal sekali: hanya ledger yang bisa \
-                     menjadikannya tepat sekali.",
+                    "The queue delivers at least once. Only the ledger can make the effect happen \
+                     exactly once.",
+                    "Antrean mengirim pesan setidaknya sekali. Hanya ledger yang bisa membuat \
+                     efeknya terjadi tepat sekali.",
                 ),
             ],
             Bug::GraceIgnored => [
                 choose!(
                     self,
-                    "Drop a silent broker without any grace",
+                    "Remove a silent broker without a grace period",
                     "Keluarkan broker yang diam tanpa masa tenggang",
                 ),
                 choose!(
                     self,
-                    "Each short restart makes two new rings, and moves messages twice.",
-                    "Setiap restart singkat membuat dua ring baru, dan memindahkan pesan dua \
-                     kali.",
+                    "Even a quick restart changes the ring twice and moves messages twice.",
+                    "Restart singkat pun mengubah ring dua kali dan memindahkan pesan dua kali.",
                 ),
             ],
             Bug::FlushedOnce => [
                 choose!(
                     self,
-                    "Write the file to the disk only the first time",
-                    "Tulis berkas ke disk hanya pertama kali",
+                    "Flush to disk only the first time",
+                    "Tulis ke disk hanya sekali, di awal",
                 ),
                 choose!(
                     self,
-                    "A crash was to cost one second at most, and costs all since then.",
-                    "Crash mestinya memakan paling banyak satu detik, tetapi memakan semua sejak \
-                     itu.",
+                    "A crash should lose at most one second of data, but it loses everything since \
+                     that first flush.",
+                    "Crash mestinya menghilangkan paling banyak data satu detik, tetapi semua data \
+                     sejak penulisan pertama ikut hilang.",
                 ),
             ],
         }

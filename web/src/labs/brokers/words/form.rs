@@ -8,17 +8,17 @@ use crate::words::{Language, choose};
 impl Language {
     /// The head of what a queue lab consists of.
     pub(in crate::labs::brokers) const fn queue_lab(self) -> &'static str {
-        choose!(self, "Who is there", "Siapa yang ada")
+        choose!(self, "Nodes and workload", "Node dan beban")
     }
 
     /// The head of its settings.
     pub(in crate::labs::brokers) const fn queue_switches(self) -> &'static str {
-        choose!(self, "How the queue is set", "Pengaturan antrean")
+        choose!(self, "Queue settings", "Setelan antrean")
     }
 
     /// The head of its bugs.
     pub(in crate::labs::brokers) const fn queue_rules(self) -> &'static str {
-        choose!(self, "Broken rules of the queue", "Aturan antrean yang dilanggar")
+        choose!(self, "Planted bugs in the queue", "Bug yang ditanam di antrean")
     }
 
     /// A number of a new run: its name, and what it does.
@@ -31,56 +31,62 @@ impl Language {
                 choose!(self, "brokers", "broker"),
                 choose!(
                     self,
-                    "They store messages and deliver them; each owns a part of the ring.",
-                    "Mereka menyimpan dan memberikan pesan; tiap broker punya bagian dari ring.",
+                    "Brokers store and deliver messages. Each owns a part of the hash ring.",
+                    "Broker menyimpan dan mengirim pesan. Tiap broker memiliki sebagian hash ring.",
                 ),
             ],
             QueueBlank::Members => [
-                choose!(self, "on the ring at first", "di ring pada awalnya"),
+                choose!(self, "initially on the ring", "di ring pada awalnya"),
                 choose!(
                     self,
-                    "So many of them, from n1 on; the others can be taken in later. 0: all.",
-                    "Sebanyak ini, mulai dari n1; yang lain bisa dimasukkan nanti. 0: semua.",
+                    "Brokers that start on the ring, counting from n1. You can add the others \
+                     later. 0: all.",
+                    "Jumlah broker di ring pada awalnya, mulai dari n1. Sisanya bisa dimasukkan \
+                     nanti. 0: semua.",
                 ),
             ],
             QueueBlank::Consumers => [
                 choose!(self, "consumers", "consumer"),
                 choose!(
                     self,
-                    "They work on messages, one at a time.",
-                    "Mereka mengerjakan pesan, satu per satu.",
+                    "Each consumer processes one message at a time.",
+                    "Tiap consumer memproses pesan satu per satu.",
                 ),
             ],
             QueueBlank::Producers => [
                 choose!(self, "producers", "producer"),
                 choose!(
                     self,
-                    "They put messages, each until it hears that it is stored.",
-                    "Mereka mengirim pesan, masing-masing sampai tahu bahwa sudah tersimpan.",
+                    "Producers send (put) messages, and retry each one until a broker acknowledges \
+                     it.",
+                    "Producer mengirim pesan (put), dan mengulanginya sampai broker mengonfirmasi.",
                 ),
             ],
             QueueBlank::Load => [
                 choose!(self, "a message every", "satu pesan tiap"),
                 choose!(
                     self,
-                    "How often a producer puts a message by itself; nothing: only when told to.",
-                    "Seberapa sering producer mengirim sendiri; kosong: hanya bila disuruh.",
+                    "How often a producer sends a message automatically. Empty: only when you tell \
+                     it to.",
+                    "Seberapa sering producer mengirim pesan otomatis. Kosong: hanya bila \
+                     diperintah.",
                 ),
             ],
             QueueBlank::WorkMin => [
-                choose!(self, "work takes from", "kerja dari"),
+                choose!(self, "shortest job", "tugas tercepat"),
                 choose!(
                     self,
-                    "How long a consumer works on a message at least.",
-                    "Waktu tersingkat consumer mengerjakan satu pesan.",
+                    "The shortest time a consumer takes to process a message.",
+                    "Waktu tersingkat untuk memproses satu pesan.",
                 ),
             ],
             QueueBlank::WorkMax => [
-                choose!(self, "work takes to", "kerja sampai"),
+                choose!(self, "longest job", "tugas terlama"),
                 choose!(
                     self,
-                    "At most. Longer than the visibility timeout, and it is done twice.",
-                    "Waktu terlama. Lebih lama dari visibility timeout, kerja dilakukan dua kali.",
+                    "The longest time. A job that outlasts the visibility timeout is processed \
+                     twice.",
+                    "Waktu terlama. Tugas yang melebihi visibility timeout diproses dua kali.",
                 ),
             ],
         }
@@ -92,10 +98,10 @@ impl Language {
             "ledger",
             choose!(
                 self,
-                "A place where work has its effect, such as an account. It shows what is done \
+                "Records the effect of each job, such as a payment, so you can see what happened \
                  twice.",
-                "Tempat kerja punya efek, misalnya sebuah rekening. Di sini terlihat apa yang \
-                 terjadi dua kali.",
+                "Mencatat efek tiap tugas, misalnya pembayaran, sehingga terlihat apa yang terjadi \
+                 dua kali.",
             ),
         ]
     }
@@ -105,14 +111,14 @@ impl Language {
         Some(match field {
             Field::DelayMax => choose!(
                 self,
-                "And the slowest. Who waits for less long than that asks again for nothing.",
-                "Dan yang paling lambat. Yang menunggu lebih singkat dari itu bertanya lagi \
-                 sia-sia.",
+                "The longest network delay. A timeout shorter than this causes needless retries.",
+                "Tundaan jaringan terlama. Timeout yang lebih pendek dari ini memicu pengiriman \
+                 ulang yang tak perlu.",
             ),
             Field::RequestTimeout => choose!(
                 self,
-                "For how long a producer waits for an answer before it puts a message again.",
-                "Berapa lama producer menunggu jawaban sebelum mengirim pesannya lagi.",
+                "How long a producer waits for a reply before it resends a message.",
+                "Lama producer menunggu jawaban sebelum mengirim ulang pesan.",
             ),
             _ => return None,
         })
@@ -124,10 +130,10 @@ impl Language {
         work_outcome: WorkOutcome,
     ) -> &'static str {
         match work_outcome {
-            WorkOutcome::Works => choose!(self, "does the work", "mengerjakannya"),
+            WorkOutcome::Works => choose!(self, "succeeds", "berhasil"),
             WorkOutcome::FailsOnce => choose!(self, "fails once", "gagal sekali"),
             WorkOutcome::Fails => choose!(self, "always fails", "selalu gagal"),
-            WorkOutcome::Kills => choose!(self, "crashes over it", "mati karenanya"),
+            WorkOutcome::Kills => choose!(self, "crashes", "crash"),
         }
     }
 }

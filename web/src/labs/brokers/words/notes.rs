@@ -20,59 +20,59 @@ impl Language {
         let message = note.id().map(|id| id_name(id, names)).unwrap_or_default();
         match note {
             Note::Accepted(_) => {
-                say!(self, "{node} takes {message} in.", "{node} menerima {message}.")
+                say!(self, "{node} accepts {message}.", "{node} menerima {message}.")
             }
             Note::Deduplicated(_) => say!(
                 self,
-                "{node} knows {message} already, and does not store it again.",
-                "{node} sudah mengenal {message}, dan tak menyimpannya lagi.",
+                "{node} recognises {message} as a duplicate and does not store it again.",
+                "{node} mengenali {message} sebagai duplikat dan tidak menyimpannya lagi.",
             ),
             Note::PassedOn(_, to) => {
                 let to = names.name(*to);
                 say!(
                     self,
-                    "{node} has enough to do: it passes {message} on to {to}.",
-                    "{node} sudah cukup sibuk: {message} diteruskan ke {to}.",
+                    "{node} is at its load limit and forwards {message} to {to}.",
+                    "{node} mencapai batas beban dan meneruskan {message} ke {to}.",
                 )
             }
             Note::Delivered(_, to, 1) => {
                 let to = names.name(*to);
                 say!(
                     self,
-                    "{node} gives {message} to {to}.",
-                    "{node} memberikan {message} ke {to}."
+                    "{node} delivers {message} to {to}.",
+                    "{node} mengirim {message} ke {to}."
                 )
             }
             Note::Delivered(_, to, delivery) => {
                 let to = names.name(*to);
                 say!(
                     self,
-                    "{node} gives {message} to {to}: delivery {delivery}.",
-                    "{node} memberikan {message} ke {to}: pemberian ke-{delivery}.",
+                    "{node} redelivers {message} to {to} (delivery {delivery}).",
+                    "{node} mengirim ulang {message} ke {to} (pengiriman ke-{delivery}).",
                 )
             }
             Note::TimedOut(_) => say!(
                 self,
-                "{message}'s visibility timeout is over: it can be delivered again.",
-                "Visibility timeout {message} habis: pesan ini bisa diberikan lagi.",
+                "{message}'s visibility timeout expires, so it can be redelivered.",
+                "Visibility timeout {message} habis, jadi pesan ini bisa dikirim ulang.",
             ),
             Note::Requeued(_) => {
-                say!(self, "{message} comes back to {node}.", "{message} kembali ke {node}.")
+                say!(self, "{node} requeues {message}.", "{node} mengantrekan lagi {message}.")
             }
             Note::DeadLettered(_) => say!(
                 self,
-                "{message} was delivered too often: it is a dead letter now.",
-                "{message} terlalu sering diberikan: kini menjadi dead letter.",
+                "{message} reaches the delivery limit and becomes a dead letter.",
+                "{message} mencapai batas pengiriman dan menjadi dead letter.",
             ),
             Note::Done(_) => say!(
                 self,
-                "{node} hears that {message} is done.",
+                "{node} learns that {message} is done.",
                 "{node} tahu bahwa {message} selesai.",
             ),
             Note::TooLate(_) => say!(
                 self,
-                "{message}'s ack comes too late: {node} refuses it.",
-                "Ack {message} terlambat: {node} menolaknya.",
+                "The ack for {message} arrives too late, so {node} rejects it.",
+                "Ack untuk {message} terlambat, jadi {node} menolaknya.",
             ),
             Note::RingChanged(_)
             | Note::Settled
@@ -91,28 +91,28 @@ impl Language {
                 let members = members.join(", ");
                 say!(
                     self,
-                    "{node} goes by ring {epoch}: {members}.",
-                    "{node} memakai ring {epoch}: {members}.",
+                    "{node} switches to ring {epoch}: {members}.",
+                    "{node} beralih ke ring {epoch}: {members}.",
                 )
             }
             Note::Settled => say!(
                 self,
-                "{node} has all that belongs to it now.",
-                "{node} kini punya semua yang menjadi miliknya.",
+                "{node} now has all the messages it owns.",
+                "{node} sudah menerima semua pesan miliknya.",
             ),
             Note::Missed(broker) => {
                 let broker = names.name(*broker);
                 say!(
                     self,
-                    "{broker} has been silent for too long: the ring goes on without it.",
-                    "{broker} terlalu lama diam: ring berjalan tanpanya.",
+                    "{broker} has been silent for too long and is removed from the ring.",
+                    "{broker} terlalu lama diam dan dikeluarkan dari ring.",
                 )
             }
             Note::Joined(broker) => {
                 let broker = names.name(*broker);
                 say!(
                     self,
-                    "{node} takes {broker} into the ring.",
+                    "{node} adds {broker} to the ring.",
                     "{node} memasukkan {broker} ke ring."
                 )
             }
@@ -120,7 +120,7 @@ impl Language {
                 let broker = names.name(*broker);
                 say!(
                     self,
-                    "{node} takes {broker} out of the ring.",
+                    "{node} removes {broker} from the ring.",
                     "{node} mengeluarkan {broker} dari ring.",
                 )
             }
@@ -133,40 +133,40 @@ impl Language {
             Note::Began(_) => {
                 say!(
                     self,
-                    "{node} begins to work on {message}.",
-                    "{node} mulai mengerjakan {message}."
+                    "{node} starts processing {message}.",
+                    "{node} mulai memproses {message}."
                 )
             }
             Note::Worked(_) => {
                 say!(
                     self,
-                    "{node} has worked on {message}.",
-                    "{node} selesai mengerjakan {message}."
+                    "{node} finishes processing {message}.",
+                    "{node} selesai memproses {message}."
                 )
             }
             Note::Failed(_) => say!(
                 self,
-                "{node} fails at {message}, and refuses it.",
-                "{node} gagal mengerjakan {message}, dan menolaknya.",
+                "{node} fails to process {message} and rejects it.",
+                "{node} gagal memproses {message} dan menolaknya.",
             ),
             Note::Killed(_) => say!(
                 self,
-                "{node} crashes over {message}, and begins anew with empty hands.",
-                "{node} mati karena {message}, lalu mulai lagi dengan tangan kosong.",
+                "{node} crashes on {message} and restarts with an empty buffer.",
+                "{node} crash karena {message}, lalu hidup lagi dengan buffer kosong.",
             ),
-            Note::Put(_) => say!(self, "{node} puts {message}.", "{node} mengirim {message}."),
+            Note::Put(_) => say!(self, "{node} sends {message}.", "{node} mengirim {message}."),
             Note::Stored(_) => say!(
                 self,
-                "{node} hears that {message} is stored.",
+                "{node} is told that {message} is stored.",
                 "{node} diberi tahu bahwa {message} tersimpan.",
             ),
             Note::Booked(_) => {
-                say!(self, "The ledger books {message}.", "Ledger mencatat {message}.")
+                say!(self, "The ledger records {message}.", "Ledger mencatat {message}.")
             }
             Note::BookedBefore(_) => say!(
                 self,
-                "The ledger knows {message} already: there is no second effect.",
-                "Ledger sudah mengenal {message}: tak ada efek kedua.",
+                "The ledger has already recorded {message} and ignores the duplicate.",
+                "Ledger sudah mencatat {message} dan mengabaikan duplikatnya.",
             ),
             _ => String::new(),
         }
@@ -177,39 +177,39 @@ impl Language {
         match order {
             Order::Put(Draft { body, group, .. }, times) => {
                 let group = group.as_ref().map(|group| match self {
-                    Self::English => format!(", of group {group}"),
-                    Self::Indonesian => format!(", dari grup {group}"),
+                    Self::English => format!(", in group {group}"),
+                    Self::Indonesian => format!(", dalam grup {group}"),
                 });
                 let group = group.unwrap_or_default();
                 match times {
                     1 => say!(
                         self,
-                        "{node} is to put “{body}”{group}.",
-                        "{node} disuruh mengirim “{body}”{group}.",
+                        "{node} is told to send “{body}”{group}.",
+                        "{node} diminta mengirim “{body}”{group}.",
                     ),
                     _ => say!(
                         self,
-                        "{node} is to put “{body}” {times} times{group}.",
-                        "{node} disuruh mengirim “{body}” {times} kali{group}.",
+                        "{node} is told to send “{body}” {times} times{group}.",
+                        "{node} diminta mengirim “{body}” {times} kali{group}.",
                     ),
                 }
             }
-            Order::Leave => say!(self, "{node} is told to leave.", "{node} disuruh pergi."),
-            Order::Join => say!(self, "{node} is told to come back.", "{node} disuruh kembali."),
+            Order::Leave => say!(self, "{node} is told to leave.", "{node} diminta keluar."),
+            Order::Join => say!(self, "{node} is told to rejoin.", "{node} diminta kembali."),
             Order::Add(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(
                     self,
-                    "{node} is to take {broker} into the ring.",
-                    "{node} disuruh memasukkan {broker} ke ring.",
+                    "{node} is told to add {broker} to the ring.",
+                    "{node} diminta memasukkan {broker} ke ring.",
                 )
             }
             Order::Remove(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(
                     self,
-                    "{node} is to take {broker} out of the ring.",
-                    "{node} disuruh mengeluarkan {broker} dari ring.",
+                    "{node} is told to remove {broker} from the ring.",
+                    "{node} diminta mengeluarkan {broker} dari ring.",
                 )
             }
         }
@@ -219,8 +219,8 @@ impl Language {
     pub(in crate::labs::brokers) const fn queue_areas(self) -> [&'static str; 3] {
         [
             choose!(self, "Copies", "Salinan"),
-            choose!(self, "Delivery", "Pemberian"),
-            choose!(self, "Order and repeats", "Urutan dan pengulangan"),
+            choose!(self, "Delivery", "Pengiriman"),
+            choose!(self, "Order and duplicates", "Urutan dan duplikat"),
         ]
     }
 }

@@ -10,84 +10,94 @@ impl Language {
                 choose!(self, "Stored", "Tersimpan"),
                 choose!(
                     self,
-                    "As many brokers have the message on disk as must. Only then does its producer \
-                     hear so.",
-                    "Cukup banyak broker punya pesannya di disk. Baru setelah itu producer diberi \
-                     tahu.",
+                    "The required number of brokers have the message on disk. Only then does the \
+                     producer get a reply.",
+                    "Pesan sudah ada di disk pada broker sebanyak yang disyaratkan. Baru setelah \
+                     itu producer mendapat jawaban.",
                 ),
                 choose!(
                     self,
-                    "A producer that hears nothing knows nothing: it asks again.",
-                    "Producer yang tak mendapat jawaban tak tahu apa-apa: ia bertanya lagi.",
+                    "Without a reply, the producer cannot tell whether the message is stored, so \
+                     it retries.",
+                    "Tanpa jawaban, producer tak tahu apakah pesannya tersimpan, jadi ia mengirim \
+                     ulang.",
                 ),
             ],
             [
-                choose!(self, "Delivered at least once", "Diberikan setidaknya satu kali"),
+                choose!(self, "Delivered at least once", "Dikirim setidaknya satu kali"),
                 choose!(
                     self,
-                    "Until somebody acknowledges it, the message comes back.",
-                    "Sampai ada yang meng-ack, pesannya kembali lagi.",
+                    "The message is redelivered until a consumer acknowledges it.",
+                    "Pesan terus dikirim ulang sampai ada consumer yang mengonfirmasinya (ack).",
                 ),
                 choose!(
                     self,
-                    "Not only once: whoever is slow, or crashes after the work, has it done twice.",
-                    "Bukan hanya satu kali: consumer yang lambat, atau mati setelah bekerja, \
-                     membuatnya dikerjakan dua kali.",
+                    "It may be processed twice if a consumer is slow, or crashes just before its \
+                     ack.",
+                    "Pesan bisa diproses dua kali jika consumer lambat, atau crash tepat sebelum \
+                     mengirim ack.",
                 ),
             ],
             [
                 "Visibility timeout",
                 choose!(
                     self,
-                    "For so long the broker gives the message to nobody else.",
-                    "Selama itu broker tak memberikan pesannya ke yang lain.",
+                    "Until it expires, the broker does not deliver the message to another \
+                     consumer.",
+                    "Sebelum timeout habis, broker tidak mengirim pesan itu ke consumer lain.",
                 ),
                 choose!(
                     self,
-                    "It is no lock: when it is over, two may work on the same message.",
-                    "Ini bukan lock: setelah habis, dua consumer bisa mengerjakan pesan yang sama.",
+                    "It is not a lock: once it expires, two consumers may process the same \
+                     message.",
+                    "Ini bukan lock: setelah timeout habis, dua consumer bisa memproses pesan yang \
+                     sama.",
                 ),
             ],
             [
                 choose!(self, "Confirmed ack", "Ack dikonfirmasi"),
                 choose!(
                     self,
-                    "The message is done, and as many brokers know it as must. It does not come \
-                     back.",
-                    "Pesannya selesai, dan cukup banyak broker tahu. Ia tak kembali lagi.",
+                    "The required number of brokers know that the message is done. It is not \
+                     redelivered.",
+                    "Broker sebanyak yang disyaratkan tahu bahwa pesan selesai. Pesan tidak \
+                     dikirim ulang.",
                 ),
                 choose!(
                     self,
-                    "An ack that was not answered may be lost.",
-                    "Ack yang tak dijawab mungkin hilang.",
+                    "An unconfirmed ack may have been lost.",
+                    "Ack yang belum dikonfirmasi mungkin hilang.",
                 ),
             ],
             [
                 choose!(self, "Order in a group", "Urutan dalam grup"),
                 choose!(
                     self,
-                    "The next message of a group is delivered when the one before it is done, or \
-                     dead.",
-                    "Pesan berikutnya dari satu grup diberikan setelah yang sebelumnya selesai, \
-                     atau mati.",
+                    "The next message in a group is delivered only after the previous one is done \
+                     or a dead letter.",
+                    "Pesan berikutnya dalam grup baru dikirim setelah pesan sebelumnya selesai \
+                     atau menjadi dead letter.",
                 ),
                 choose!(
                     self,
-                    "Between groups, and without one, there is no order.",
-                    "Antargrup, dan tanpa grup, tak ada urutan.",
+                    "Order is not guaranteed across groups, or for messages without a group.",
+                    "Urutan tidak dijamin antargrup, atau untuk pesan tanpa grup.",
                 ),
             ],
             [
                 choose!(self, "Exactly once", "Tepat satu kali"),
                 choose!(
                     self,
-                    "An effect can happen once: whoever has it remembers which messages it knows.",
-                    "Efek bisa terjadi satu kali: penerimanya mengingat pesan yang sudah dikenal.",
+                    "An effect can happen exactly once if its receiver remembers which messages it \
+                     has seen.",
+                    "Efek bisa terjadi tepat satu kali jika penerimanya mengingat pesan yang sudah \
+                     dicatat.",
                 ),
                 choose!(
                     self,
-                    "A delivery cannot: no queue can know whether the last ack was lost.",
-                    "Pemberian tidak bisa: antrean tak bisa tahu apakah ack terakhir hilang.",
+                    "A delivery cannot: the queue cannot tell a lost ack from a crashed consumer.",
+                    "Pengiriman tidak bisa: antrean tak bisa membedakan ack yang hilang dari \
+                     consumer yang crash.",
                 ),
             ],
         ]

@@ -10,45 +10,52 @@ impl Asked<'_> {
     pub(in crate::labs::brokers) fn of_queue(&self) -> [String; 2] {
         let Self { language, word, about: [of, ..], .. } = *self;
         match word {
-            "state" => [
-                say!(language, "What has become of {of}?", "Bagaimana nasib {of}?"),
-                self.message_state(),
-            ],
+            "state" => {
+                [say!(language, "What state is {of} in?", "Apa status {of}?"), self.message_state()]
+            }
             "owner" => [
-                say!(language, "Which broker delivers {of}?", "Broker mana yang memberikan {of}?"),
-                format!("{} {of}", self.who(["delivers", "deliver", "memberikan"])),
+                say!(language, "Which broker delivers {of}?", "Broker mana yang mengirim {of}?"),
+                format!("{} {of}", self.who(["delivers", "deliver", "mengirim"])),
             ],
             "copies" => [
                 say!(language, "Which brokers store {of}?", "Broker mana yang menyimpan {of}?"),
                 format!("{} {of}", self.who(["stores", "store", "menyimpan"])),
             ],
             "deliveries" => [
-                say!(language, "How often has {of} been delivered?", "Berapa kali {of} diberikan?"),
+                say!(
+                    language,
+                    "How many times has {of} been delivered?",
+                    "Berapa kali {of} dikirim?",
+                ),
                 {
                     let times = self.how_many(["time", "times", "kali"]);
-                    say!(language, "{of} has been delivered {times}", "{of} diberikan {times}")
+                    say!(language, "{of} has been delivered {times}", "{of} dikirim {times}")
                 },
             ],
             "works" => [
                 say!(
                     language,
-                    "How often has {of} been worked on?",
-                    "Berapa kali {of} dikerjakan?",
+                    "How many times has {of} been processed?",
+                    "Berapa kali {of} diproses?",
                 ),
                 {
                     let times = self.how_many(["time", "times", "kali"]);
-                    say!(language, "{of} has been worked on {times}", "{of} dikerjakan {times}")
+                    say!(language, "{of} has been processed {times}", "{of} diproses {times}")
                 },
             ],
             "holder" => [
-                say!(language, "Which consumer has {of}?", "Siapa yang memegang {of}?"),
-                format!("{} {of}", self.who(["has", "have", "memegang"])),
+                say!(language, "Which consumer holds {of}?", "Consumer mana yang memegang {of}?"),
+                format!("{} {of}", self.who(["holds", "hold", "memegang"])),
             ],
             "pocket" => [
-                say!(language, "How many messages has {of}?", "Berapa pesan yang dipegang {of}?"),
+                say!(
+                    language,
+                    "How many messages does {of} hold?",
+                    "Berapa pesan yang dipegang {of}?",
+                ),
                 {
                     let messages = self.how_many(["message", "messages", "pesan"]);
-                    say!(language, "{of} has {messages}", "{of} memegang {messages}")
+                    say!(language, "{of} holds {messages}", "{of} memegang {messages}")
                 },
             ],
             "members" => [
@@ -67,11 +74,11 @@ impl Asked<'_> {
     fn message_state(&self) -> String {
         let Self { language, about: [of, ..], answer, .. } = *self;
         match answer {
-            "waiting" => say!(language, "{of} waits", "{of} menunggu"),
+            "waiting" => say!(language, "{of} is waiting", "{of} menunggu"),
             "out" => say!(language, "{of} is with a consumer", "{of} ada di consumer"),
             "done" => say!(language, "{of} is done", "{of} selesai"),
             "dead" => say!(language, "{of} is a dead letter", "{of} menjadi dead letter"),
-            NOTHING => say!(language, "{of} is not there yet", "{of} belum ada"),
+            NOTHING => say!(language, "{of} does not exist yet", "{of} belum ada"),
             _ => say!(language, "{of} is lost", "{of} hilang"),
         }
     }
@@ -80,16 +87,20 @@ impl Asked<'_> {
     fn of_all_messages(&self) -> [String; 2] {
         let (question, words) = match self.word {
             "waiting" => (
-                choose!(self.language, "How many messages wait?", "Berapa pesan yang menunggu?"),
-                ["message waits", "messages wait", "pesan menunggu"],
+                choose!(
+                    self.language,
+                    "How many messages are waiting?",
+                    "Berapa pesan yang menunggu?",
+                ),
+                ["message is waiting", "messages are waiting", "pesan menunggu"],
             ),
             "worked" => (
                 choose!(
                     self.language,
-                    "How often has work been done?",
-                    "Berapa kali pekerjaan dilakukan?",
+                    "How many times have messages been processed?",
+                    "Berapa kali pesan diproses?",
                 ),
-                ["piece of work is done", "pieces of work are done", "kali pekerjaan dilakukan"],
+                ["job run has finished", "job runs have finished", "kali pesan diproses"],
             ),
             "done" => (
                 choose!(self.language, "How many messages are done?", "Berapa pesan yang selesai?"),
@@ -106,19 +117,19 @@ impl Asked<'_> {
             "moved" => (
                 choose!(
                     self.language,
-                    "How many messages have another owner?",
+                    "How many messages have changed owner?",
                     "Berapa pesan yang berganti pemilik?",
                 ),
                 [
-                    "message has another owner",
-                    "messages have another owner",
+                    "message has changed owner",
+                    "messages have changed owner",
                     "pesan berganti pemilik",
                 ],
             ),
             _ => (
                 choose!(
                     self.language,
-                    "How many effects has the ledger?",
+                    "How many effects are in the ledger?",
                     "Berapa efek yang ada di ledger?",
                 ),
                 ["effect is in the ledger", "effects are in the ledger", "efek ada di ledger"],

@@ -16,91 +16,91 @@ impl Language {
                 "Visibility timeout",
                 choose!(
                     self,
-                    "For so long nobody else is given what a consumer has; then it is delivered \
-                     again. Shorter makes up for a crash sooner, and has slow work done twice. \
-                     Amazon SQS: 30 s.",
-                    "Selama ini pesan yang dipegang consumer tak diberikan ke yang lain; lalu \
-                     diberikan lagi. Makin pendek makin cepat mengatasi crash, tetapi kerja yang \
-                     lambat dilakukan dua kali. Amazon SQS: 30 detik.",
+                    "How long a delivered message stays hidden from other consumers. Without an \
+                     ack by then, it is redelivered. A shorter timeout recovers from a crash \
+                     sooner, but slow jobs run twice. Amazon SQS: 30 s.",
+                    "Lama pesan yang sudah dikirim disembunyikan dari consumer lain. Bila belum \
+                     ada ack, pesan dikirim ulang. Timeout pendek mempercepat pemulihan dari \
+                     crash, tetapi tugas yang lambat diproses dua kali. Amazon SQS: 30 detik.",
                 ),
             ],
             Setting::MostDeliveries => [
-                choose!(self, "Most deliveries", "Batas pemberian"),
+                choose!(self, "Delivery limit", "Batas pengiriman"),
                 choose!(
                     self,
-                    "After so many deliveries a message becomes a dead letter, and its group goes \
-                     on without it. Without a limit (0), one that always fails comes back for \
-                     ever. RabbitMQ's quorum queues: 20.",
-                    "Setelah diberikan sebanyak ini, pesan menjadi dead letter, dan grupnya lanjut \
-                     tanpanya. Tanpa batas (0), pesan yang selalu gagal kembali selamanya. \
-                     Quorum queue di RabbitMQ: 20.",
+                    "After this many deliveries, a message becomes a dead letter and its group \
+                     continues without it. With no limit (0), a message that always fails is \
+                     redelivered forever. RabbitMQ's quorum queues: 20.",
+                    "Setelah dikirim sebanyak ini, pesan menjadi dead letter dan grupnya berlanjut \
+                     tanpa pesan itu. Tanpa batas (0), pesan yang selalu gagal terus dikirim \
+                     ulang. Quorum queue di RabbitMQ: 20.",
                 ),
             ],
             Setting::LateAcks => [
                 choose!(self, "Late acks", "Ack terlambat"),
                 choose!(
                     self,
-                    "Accepted, as with Redis, finished work counts even after the timeout; who was \
-                     given the message meanwhile works in vain. Refused, as with SQS FIFO, work \
-                     that takes longer than the timeout is never done.",
-                    "Bila diterima, seperti di Redis, kerja yang selesai tetap dihitung walau \
-                     timeout sudah lewat; yang sementara itu diberi pesannya bekerja sia-sia. Bila \
-                     ditolak, seperti di SQS FIFO, kerja yang lebih lama dari timeout tak pernah \
-                     selesai.",
+                    "If on, as in Redis, an ack counts even after the timeout, and a consumer that \
+                     received the message in the meantime works for nothing. If off, as in SQS \
+                     FIFO, a job that takes longer than the timeout is never done.",
+                    "Bila aktif, seperti di Redis, ack tetap dihitung setelah timeout, dan \
+                     consumer yang telanjur menerima pesan itu bekerja sia-sia. Bila tidak, \
+                     seperti di SQS FIFO, tugas yang lebih lama dari timeout tak pernah selesai.",
                 ),
             ],
             Setting::ConfirmedAcks => [
                 choose!(self, "Confirmed acks", "Ack dikonfirmasi"),
                 choose!(
                     self,
-                    "A consumer repeats its ack until it is answered, so no work is done again \
-                     because an ack was lost. That costs one more message each time.",
-                    "Consumer mengulang ack sampai dijawab, jadi tak ada kerja yang diulang karena \
-                     ack hilang. Biayanya satu pesan lagi setiap kali.",
+                    "A consumer resends its ack until the broker confirms it, so a lost ack does \
+                     not cause repeated work. This costs one extra message per ack.",
+                    "Consumer mengirim ulang ack sampai broker mengonfirmasinya, jadi ack yang \
+                     hilang tidak membuat pesan diproses ulang. Ongkosnya satu pesan tambahan per \
+                     ack.",
                 ),
             ],
             Setting::Extending => [
-                choose!(self, "Ask for more time", "Minta tambahan waktu"),
+                choose!(self, "Extend timeouts", "Perpanjang timeout"),
                 choose!(
                     self,
-                    "A consumer extends the timeout while it has a message, so a short one will do \
-                     for long work. A consumer that is stuck and still extends keeps its message \
-                     for ever.",
-                    "Consumer memperpanjang timeout selama memegang pesan, jadi timeout pendek \
-                     cukup untuk kerja panjang. Consumer yang macet tetapi terus memperpanjang \
-                     menahan pesannya selamanya.",
+                    "A consumer keeps extending the timeout while it holds a message, so a short \
+                     timeout works even for long jobs. A stuck consumer that still extends holds \
+                     its message forever.",
+                    "Consumer terus memperpanjang timeout selama memegang pesan, jadi timeout \
+                     pendek pun cukup untuk tugas panjang. Consumer yang macet tetapi terus \
+                     memperpanjang akan menahan pesannya selamanya.",
                 ),
             ],
             Setting::Ordered => [
-                choose!(self, "Order in groups", "Urutan dalam grup"),
+                choose!(self, "Ordered groups", "Grup berurutan"),
                 choose!(
                     self,
-                    "Messages of one group are delivered one after the other. So one that is slow \
-                     or fails holds up all behind it.",
-                    "Pesan dari satu grup diberikan satu per satu. Jadi satu yang lambat atau \
-                     gagal menahan semua di belakangnya.",
+                    "Messages in a group are delivered one at a time, in order. A slow or failing \
+                     message blocks all those behind it.",
+                    "Pesan dalam satu grup dikirim satu per satu sesuai urutan. Pesan yang lambat \
+                     atau gagal menahan semua pesan di belakangnya.",
                 ),
             ],
             Setting::Credit => [
                 "Credit",
                 choose!(
                     self,
-                    "So many messages of each broker a consumer may have at once; RabbitMQ calls \
-                     it prefetch. More saves waiting for the next one, but the timeouts of all run \
-                     while it works on the first.",
-                    "Sebanyak ini pesan dari tiap broker boleh dipegang consumer sekaligus; \
-                     RabbitMQ menyebutnya prefetch. Makin banyak makin jarang menunggu, tetapi \
-                     timeout semuanya berjalan selagi yang pertama dikerjakan.",
+                    "How many messages a consumer may hold from each broker at once. RabbitMQ \
+                     calls this prefetch. More credit means less waiting for the next message, but \
+                     all their timeouts run while the consumer processes the first.",
+                    "Jumlah pesan dari tiap broker yang boleh dipegang consumer sekaligus. \
+                     RabbitMQ menyebutnya prefetch. Makin besar, makin jarang consumer menunggu, \
+                     tetapi timeout semua pesan berjalan selagi pesan pertama diproses.",
                 ),
             ],
             Setting::Rest => [
-                choose!(self, "Rest after a failure", "Jeda setelah gagal"),
+                choose!(self, "Retry delay", "Jeda setelah gagal"),
                 choose!(
                     self,
-                    "For so long a message rests that a consumer has refused. Longer gives time to \
-                     repair what made it fail, and holds up its group.",
-                    "Selama ini pesan yang ditolak consumer beristirahat. Makin lama makin ada \
-                     waktu untuk memperbaiki penyebabnya, tetapi grupnya tertahan.",
+                    "How long a rejected message waits before it is redelivered. A longer delay \
+                     leaves time to fix the cause, but blocks the message's group.",
+                    "Lama pesan yang ditolak menunggu sebelum dikirim ulang. Jeda panjang memberi \
+                     waktu untuk memperbaiki penyebabnya, tetapi menahan grup pesan itu.",
                 ),
             ],
             _ => self.queue_storing_setting(setting),
@@ -114,47 +114,47 @@ impl Language {
                 choose!(self, "Dedup window", "Jendela dedup"),
                 choose!(
                     self,
-                    "For so long a put that comes again is known, and leads to no second message. \
-                     Longer helps producers that were cut off for long, and costs memory. 0: not \
-                     at all. Amazon SQS, FIFO queues only: 5 minutes.",
-                    "Selama ini put yang datang lagi dikenali, dan tak menghasilkan pesan kedua. \
-                     Makin lama makin menolong producer yang lama terputus, tetapi memakan memori. \
-                     0: tidak sama sekali. Amazon SQS, hanya antrean FIFO: 5 menit.",
+                    "How long a broker recognises a retried put and does not store it twice. A \
+                     longer window helps producers after a long disconnection, but uses more \
+                     memory. 0: no deduplication. Amazon SQS, FIFO queues only: 5 minutes.",
+                    "Lama broker mengenali put yang diulang sehingga tidak menyimpannya dua kali. \
+                     Jendela panjang menolong producer yang lama terputus, tetapi memakan memori. \
+                     0: tanpa deduplikasi. Amazon SQS, hanya antrean FIFO: 5 menit.",
                 ),
             ],
             Setting::Sync => [
                 choose!(self, "Write to disk", "Tulis ke disk"),
                 choose!(
                     self,
-                    "Before each answer is safest. Later is faster, and a crash takes what was not \
-                     on the disk yet, though its producer heard that it is stored: with Redis \
-                     usually up to a second.",
-                    "Sebelum setiap jawaban paling aman. Makin lambat ditulis makin cepat dijawab, \
-                     tetapi crash menghilangkan yang belum ada di disk, padahal producer mendengar \
-                     pesannya tersimpan: pada Redis biasanya sampai satu detik.",
+                    "Writing before each reply is safest. Writing later is faster, but a crash \
+                     loses acknowledged messages that are not yet on disk: in Redis, usually up to \
+                     one second's worth.",
+                    "Menulis sebelum setiap jawaban paling aman. Menunda penulisan lebih cepat, \
+                     tetapi crash menghilangkan pesan yang sudah dikonfirmasi dan belum ada di \
+                     disk: di Redis, biasanya sampai satu detik terakhir.",
                 ),
             ],
             Setting::Copies => [
                 choose!(self, "Copies", "Salinan"),
                 choose!(
                     self,
-                    "Each message is stored on so many brokers. More copies survive more failures, \
-                     and each costs messages and disk writes.",
-                    "Setiap pesan disimpan di sebanyak ini broker. Makin banyak salinan, makin \
-                     banyak broker boleh gagal, tetapi masing-masing menambah pesan dan tulisan ke \
-                     disk.",
+                    "How many brokers store each message. More copies survive more failures, but \
+                     each one costs network traffic and disk writes.",
+                    "Jumlah broker yang menyimpan tiap pesan. Makin banyak salinan, makin tahan \
+                     terhadap kegagalan, tetapi tiap salinan menambah lalu lintas jaringan dan \
+                     penulisan ke disk.",
                 ),
             ],
             Setting::Confirm => [
-                choose!(self, "Copies before the answer", "Salinan sebelum jawaban"),
+                choose!(self, "Copies before the reply", "Salinan sebelum jawaban"),
                 choose!(
                     self,
-                    "So many brokers must have a message on disk before its producer hears that it \
-                     is stored. Fewer answer sooner; if they fail before the others have it, it is \
-                     lost.",
-                    "Sebanyak ini broker harus punya pesan di disk sebelum producer mendengar \
-                     bahwa pesannya tersimpan. Makin sedikit makin cepat dijawab; bila gagal \
-                     sebelum yang lain memilikinya, pesan hilang.",
+                    "How many brokers must have a message on disk before the producer is told that \
+                     it is stored. Fewer means a faster reply, but the message is lost if they \
+                     fail before the others have a copy.",
+                    "Jumlah broker yang harus menyimpan pesan di disk sebelum producer mendapat \
+                     konfirmasi. Makin sedikit, makin cepat jawabannya, tetapi pesan hilang bila \
+                     broker itu gagal sebelum yang lain punya salinan.",
                 ),
             ],
             _ => self.queue_placing_setting(setting),
@@ -168,38 +168,39 @@ impl Language {
                 "Grace",
                 choose!(
                     self,
-                    "A broker may be silent for so long before others take over its messages. \
-                     Shorter has them delivered sooner, and copies everything there and back for a \
-                     short absence. Elasticsearch: 1 minute.",
-                    "Broker boleh diam selama ini sebelum yang lain mengambil alih pesannya. Makin \
-                     pendek makin cepat pesannya diberikan, tetapi semuanya disalin bolak-balik \
-                     hanya karena pergi sebentar. Elasticsearch: 1 menit.",
+                    "The grace period: how long a broker may be silent before others take over its \
+                     messages. A shorter one resumes delivery sooner, but even a brief outage then \
+                     copies everything away and back. Elasticsearch: 1 minute.",
+                    "Masa tenggang: lama broker boleh diam sebelum broker lain mengambil alih \
+                     pesannya. Makin pendek, makin cepat pengiriman berlanjut, tetapi gangguan \
+                     singkat pun membuat semua pesan disalin bolak-balik. Elasticsearch: 1 menit.",
                 ),
             ],
             Setting::Placement => [
                 choose!(self, "Placement", "Penempatan"),
                 choose!(
                     self,
-                    "When a broker comes or goes, a ring moves few messages, and modulo nearly \
-                     all. A bounded ring spares busy brokers, and passes messages on for that; a \
-                     jump hash shares most evenly, but only the last broker can leave without \
-                     moving others' messages.",
-                    "Saat broker datang atau pergi, ring memindahkan sedikit pesan, dan modulo \
-                     hampir semuanya. Ring berbatas meringankan broker yang sibuk dengan \
-                     meneruskan pesan; jump hash membagi paling rata, tetapi hanya broker terakhir \
-                     yang bisa pergi tanpa memindahkan pesan broker lain.",
+                    "When a broker joins or leaves, a hash ring moves few messages, while modulo \
+                     moves nearly all. A bounded ring relieves busy brokers by forwarding \
+                     messages. Jump hash spreads them most evenly, but only the last broker can \
+                     leave without moving other brokers' messages.",
+                    "Saat broker masuk atau keluar, hash ring memindahkan sedikit pesan, sedangkan \
+                     modulo hampir semuanya. Ring berbatas meringankan broker yang sibuk dengan \
+                     meneruskan pesan. Jump hash membagi paling rata, tetapi hanya broker terakhir \
+                     yang bisa keluar tanpa memindahkan pesan broker lain.",
                 ),
             ],
             Setting::Points => [
                 choose!(self, "Points on the ring", "Titik di ring"),
                 choose!(
                     self,
-                    "Each broker has so many points on the ring. More make shares more even; but \
-                     then each broker has copies in common with more others, and two crashes hit \
-                     both copies of something more often. Cassandra: 16, once 256.",
-                    "Setiap broker punya sebanyak ini titik di ring. Makin banyak makin rata \
-                     pembagiannya; tetapi tiap broker lalu berbagi salinan dengan lebih banyak \
-                     broker, dan dua crash lebih sering mengenai kedua salinan suatu pesan. \
+                    "How many points (virtual nodes) each broker has on the ring. More points even \
+                     out the load. But each broker then shares copies with more brokers, so two \
+                     crashes are more likely to hit both copies of a message. Cassandra: 16, \
+                     formerly 256.",
+                    "Jumlah titik (virtual node) tiap broker di ring. Makin banyak, makin rata \
+                     bebannya. Namun tiap broker jadi berbagi salinan dengan lebih banyak broker, \
+                     sehingga dua crash lebih mungkin mengenai kedua salinan suatu pesan. \
                      Cassandra: 16, dulu 256.",
                 ),
             ],
@@ -207,23 +208,25 @@ impl Language {
                 choose!(self, "Replace silent brokers", "Ganti broker yang diam"),
                 choose!(
                     self,
-                    "A broker that is silent for longer than the grace is taken out of the ring by \
-                     itself, and put back when it returns. Off, nothing moves by mistake, but the \
-                     messages of a dead broker wait until it is back.",
-                    "Broker yang diam lebih lama dari grace otomatis dikeluarkan dari ring, dan \
-                     dimasukkan lagi saat kembali. Bila dimatikan, tak ada yang pindah karena \
-                     salah sangka, tetapi pesan broker yang mati menunggu sampai broker itu \
-                     kembali.",
+                    "A broker that stays silent past the grace period is removed from the ring \
+                     automatically, and added again when it returns. If off, nothing moves by \
+                     mistake, but a crashed broker's messages wait until it restarts.",
+                    "Broker yang diam melewati masa tenggang otomatis dikeluarkan dari ring, lalu \
+                     dimasukkan lagi saat kembali. Bila tidak aktif, tak ada pesan yang pindah \
+                     karena salah sangka, tetapi pesan di broker yang mati menunggu sampai broker \
+                     itu hidup lagi.",
                 ),
             ],
             _ => [
                 choose!(self, "Effects once", "Efek satu kali"),
                 choose!(
                     self,
-                    "The ledger books the effect of a message once, however often the work is \
-                     done. For that it must remember every message that it has booked.",
-                    "Ledger mencatat efek sebuah pesan satu kali, sesering apa pun pekerjaannya \
-                     dilakukan. Untuk itu ia harus mengingat setiap pesan yang sudah dicatat.",
+                    "The ledger is idempotent: it records a message's effect once, however often \
+                     the message is processed. To do so, it must remember every message it has \
+                     recorded.",
+                    "Ledger bersifat idempoten: efek sebuah pesan dicatat satu kali, berapa kali \
+                     pun pesan itu diproses. Untuk itu ledger harus mengingat setiap pesan yang \
+                     sudah dicatat.",
                 ),
             ],
         }
@@ -232,9 +235,9 @@ impl Language {
     /// When what a broker has written reaches its disk.
     pub(in crate::labs::brokers) const fn queue_sync(self, sync: Sync) -> &'static str {
         match sync {
-            Sync::Always => choose!(self, "before each answer", "sebelum setiap jawaban"),
+            Sync::Always => choose!(self, "before each reply", "sebelum setiap jawaban"),
             Sync::EverySecond => choose!(self, "every second", "setiap detik"),
-            Sync::Never => choose!(self, "when the system likes", "terserah sistem operasi"),
+            Sync::Never => choose!(self, "when the OS decides", "terserah sistem operasi"),
         }
     }
 

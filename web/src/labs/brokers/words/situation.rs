@@ -24,37 +24,37 @@ impl Language {
             }
             QueueSituation::Moving { brokers } => {
                 let brokers = listed(brokers);
-                say!(self, "Messages move to {brokers}", "Pesan berpindah ke {brokers}")
+                say!(self, "Messages are moving to {brokers}", "Pesan berpindah ke {brokers}")
             }
             QueueSituation::Twice { message, consumers } => {
                 let consumers = listed(consumers);
                 say!(
                     self,
-                    "{consumers} both have {message}",
+                    "{consumers} both hold {message}",
                     "{consumers} sama-sama memegang {message}"
                 )
             }
             QueueSituation::Again { message, delivery, consumer } => say!(
                 self,
-                "{message} is with {consumer}: delivery {delivery}",
-                "{message} di {consumer}: pemberian ke-{delivery}",
+                "{consumer} holds {message}: delivery {delivery}",
+                "{message} di {consumer}: pengiriman ke-{delivery}",
             ),
             QueueSituation::NobodyWorks { waiting } => {
                 say!(
                     self,
-                    "{waiting} wait, and nobody takes them",
-                    "{waiting} menunggu, tak ada yang mengambil"
+                    "{waiting} waiting, no consumer available",
+                    "{waiting} menunggu, tak ada consumer aktif"
                 )
             }
             QueueSituation::Working { out, waiting } => {
                 say!(
                     self,
-                    "{out} handed out, {waiting} wait",
-                    "{out} diberikan, {waiting} menunggu"
+                    "{out} delivered, {waiting} waiting",
+                    "{out} dikirim, {waiting} menunggu"
                 )
             }
             QueueSituation::Quiet => {
-                choose!(self, "No message waits", "Tak ada pesan yang menunggu").to_owned()
+                choose!(self, "No messages waiting", "Tak ada pesan yang menunggu").to_owned()
             }
         }
     }
@@ -65,54 +65,56 @@ impl Language {
         match &view.situation {
             QueueSituation::Lost { .. } => choose!(
                 self,
-                "Its producer has heard that it is stored, and no broker has it",
-                "Producer sudah diberi tahu bahwa pesan tersimpan, tetapi tak ada broker punya",
+                "The producer was told it was stored, but no broker has it",
+                "Producer sudah mendapat konfirmasi, tetapi tak ada broker yang menyimpannya",
             )
             .to_owned(),
             QueueSituation::OwnerDown { .. } => choose!(
                 self,
-                "When it has been silent for the grace period, the others go on without it",
-                "Setelah ia diam selama masa tenggang, yang lain lanjut tanpanya",
+                "They wait until it restarts, or until a broker with copies takes over",
+                "Pesan menunggu sampai ia hidup lagi atau broker dengan salinan mengambil alih",
             )
             .to_owned(),
             QueueSituation::Awaiting { awaited, .. } if awaited.contains(&NodeName::Keeper) => {
                 choose!(
                     self,
-                    "Who may have lost messages takes no part until the keeper has made a new ring",
-                    "Broker yang mungkin kehilangan pesan tak ikut sampai keeper membuat ring baru",
+                    "A broker that may have lost messages waits for a new ring from the keeper",
+                    "Broker yang mungkin kehilangan pesan menunggu ring baru dari keeper",
                 )
                 .to_owned()
             }
             QueueSituation::Awaiting { .. } => choose!(
                 self,
-                "It may have messages that others are to deliver by the new ring",
-                "Ia mungkin punya pesan yang menurut ring baru harus diberikan broker lain",
+                "It may still have messages that the new ring assigns to other brokers",
+                "Ia mungkin masih menyimpan pesan yang menurut ring baru milik broker lain",
             )
             .to_owned(),
             QueueSituation::Moving { .. } => {
                 let (moved, all) = (metrics.moved, metrics.moved_of);
                 say!(
                     self,
-                    "The new ring gives {moved} of {all} messages another owner",
-                    "Ring baru memberi {moved} dari {all} pesan pemilik lain",
+                    "On the new ring, {moved} of {all} messages change owner",
+                    "Di ring baru, {moved} dari {all} pesan berganti pemilik",
                 )
             }
             QueueSituation::Twice { .. } => choose!(
                 self,
-                "The visibility timeout was over before the work was",
-                "Visibility timeout habis sebelum kerjanya selesai",
+                "The visibility timeout expired before processing finished",
+                "Visibility timeout habis sebelum pesan selesai diproses",
             )
             .to_owned(),
-            QueueSituation::Again { .. } => {
-                choose!(self, "Nobody acknowledged it before", "Sebelumnya tak ada yang meng-ack",)
-                    .to_owned()
-            }
+            QueueSituation::Again { .. } => choose!(
+                self,
+                "The previous delivery was not acknowledged",
+                "Pengiriman sebelumnya tidak dikonfirmasi",
+            )
+            .to_owned(),
             _ => {
                 let (done, works) = (metrics.done, metrics.works);
                 say!(
                     self,
-                    "Messages done: {done}. Worked on: {works}",
-                    "{done} pesan selesai, dikerjakan {works} kali",
+                    "Messages done: {done}. Times processed: {works}",
+                    "{done} pesan selesai, diproses {works} kali",
                 )
             }
         }
@@ -123,9 +125,9 @@ impl Language {
         match broker {
             BrokerView { member: false, .. } => choose!(self, "outside", "di luar").to_owned(),
             BrokerView { settled: false, .. } => {
-                choose!(self, "takes over", "mengambil alih").to_owned()
+                choose!(self, "taking over", "mengambil alih").to_owned()
             }
-            BrokerView { syncing: true, .. } => choose!(self, "writes", "menulis").to_owned(),
+            BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
             _ => String::new(),
         }
     }
@@ -134,13 +136,13 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
-                choose!(self, "has left", "sudah pergi").to_owned()
+                choose!(self, "has left", "sudah keluar").to_owned()
             }
             ConsumerView { works: 0, since_us: Some(_), .. } => {
-                choose!(self, "works", "bekerja").to_owned()
+                choose!(self, "working", "memproses").to_owned()
             }
             ConsumerView { works: 0, .. } => choose!(self, "idle", "menganggur").to_owned(),
-            ConsumerView { works, .. } => say!(self, "{works} worked on", "{works} dikerjakan"),
+            ConsumerView { works, .. } => say!(self, "{works} processed", "{works} diproses"),
         }
     }
 
@@ -153,25 +155,25 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_producer(self, producer: &ProducerView) -> String {
         let ProducerView { waiting, puts, .. } = producer;
         match waiting {
-            0 => say!(self, "{puts} put", "{puts} dikirim"),
-            _ => say!(self, "{puts} put, {waiting} to go", "{puts} dikirim, sisa {waiting}"),
+            0 => say!(self, "{puts} sent", "{puts} dikirim"),
+            _ => say!(self, "{puts} sent, {waiting} left", "{puts} dikirim, sisa {waiting}"),
         }
     }
 
     /// Whom the keeper misses.
     pub(in crate::labs::brokers) fn queue_missing(self, missing: &[NodeName]) -> String {
         if missing.is_empty() {
-            return choose!(self, "all are there", "semua ada").to_owned();
+            return choose!(self, "none missing", "semua ada").to_owned();
         }
         let missing = listed(missing);
-        say!(self, "misses {missing}", "tanpa {missing}")
+        say!(self, "{missing} missing", "tanpa {missing}")
     }
 
     /// What a ledger has.
     pub(in crate::labs::brokers) fn queue_effects(self, effects: u64, messages: u64) -> String {
         say!(
             self,
-            "{effects} effects of {messages} messages",
+            "effects: {effects}, messages: {messages}",
             "{effects} efek dari {messages} pesan"
         )
     }
@@ -179,7 +181,7 @@ impl Language {
     /// Where a message is in its life.
     pub(in crate::labs::brokers) const fn queue_state(self, state: MessageState) -> &'static str {
         match state {
-            MessageState::Waiting => choose!(self, "waits", "menunggu"),
+            MessageState::Waiting => choose!(self, "waiting", "menunggu"),
             MessageState::Out => choose!(self, "with a consumer", "di consumer"),
             MessageState::Done => choose!(self, "done", "selesai"),
             MessageState::Dead => "dead letter",
@@ -193,7 +195,7 @@ impl Language {
             Group::Votes => "ring",
             Group::Entries => choose!(self, "copies", "salinan"),
             Group::Acks => "ack",
-            Group::Clients => choose!(self, "put, deliver", "kirim, beri"),
+            Group::Clients => choose!(self, "put, deliver", "put, kirim"),
             Group::Beats => choose!(self, "heartbeats", "heartbeat"),
         }
     }

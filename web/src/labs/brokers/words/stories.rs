@@ -31,36 +31,35 @@ impl Language {
     const fn queue_timeout_story(self, story: BrokerStory) -> [&'static str; 3] {
         match story {
             BrokerStory::FiftyRuns => [
-                choose!(self, "Ten messages, fifty runs", "Sepuluh pesan, lima puluh kali kerja"),
+                choose!(self, "Ten messages, fifty runs", "Sepuluh pesan, diproses 50 kali"),
                 choose!(
                     self,
-                    "Why were ten messages worked on fifty times?",
-                    "Mengapa sepuluh pesan dikerjakan lima puluh kali?",
+                    "Why were 10 messages processed 50 times?",
+                    "Mengapa 10 pesan diproses 50 kali?",
                 ),
                 choose!(
                     self,
-                    "Look at what c1 has: the timeouts of all these messages run at once. Then \
-                     begin a new run with a visibility timeout of 5 s: ten runs, with a credit of \
-                     10 too.",
-                    "Lihat yang dipegang c1: timeout semua pesan itu berjalan sekaligus. Lalu \
-                     mulai simulasi baru dengan visibility timeout 5 detik: sepuluh kali kerja, \
-                     dengan credit 10 pun.",
+                    "Look at c1's prefetch buffer: the timeouts of all its messages run at the \
+                     same time. Then start a new run with a visibility timeout of 5 s: each \
+                     message is processed once, even with a credit of 10.",
+                    "Lihat buffer prefetch c1: timeout semua pesannya berjalan bersamaan. Lalu \
+                     mulai simulasi baru dengan visibility timeout 5 detik: tiap pesan diproses \
+                     sekali, meski credit-nya 10.",
                 ),
             ],
             BrokerStory::EveryHour => [
-                choose!(self, "A job that begins again", "Tugas yang dimulai lagi"),
+                choose!(self, "A job that keeps restarting", "Tugas yang terus diulang"),
                 choose!(
                     self,
-                    "Why does a long job begin again and again?",
-                    "Mengapa tugas yang panjang dimulai berulang kali?",
+                    "Why does a long job keep starting over?",
+                    "Mengapa tugas panjang terus dimulai ulang?",
                 ),
                 choose!(
                     self,
-                    "With a timeout of one hour, a longer job begins again every hour. In the \
-                     other branch c1 asks for more time: crash it there, and the job soon goes to \
-                     c2.",
-                    "Dengan timeout satu jam, tugas yang lebih lama dimulai lagi setiap jam. Di \
-                     cabang lain c1 meminta tambahan waktu: matikan c1 di sana, dan tugasnya \
+                    "With a one-hour timeout, a longer job starts over every hour. In the other \
+                     branch, c1 extends its timeout. Crash c1 there, and the job soon goes to c2.",
+                    "Dengan timeout satu jam, tugas yang lebih lama dimulai ulang setiap jam. Di \
+                     cabang lain, c1 memperpanjang timeout. Matikan c1 di sana, dan tugasnya \
                      segera pindah ke c2.",
                 ),
             ],
@@ -68,15 +67,16 @@ impl Language {
                 choose!(self, "Finished too late", "Selesai terlambat"),
                 choose!(
                     self,
-                    "What is work worth that is finished too late?",
-                    "Apa gunanya pekerjaan yang selesai terlambat?",
+                    "What happens when an ack arrives too late?",
+                    "Apa yang terjadi jika ack datang terlambat?",
                 ),
                 choose!(
                     self,
-                    "The two branches differ only in what becomes of a late ack. Then begin a new \
-                     run with a visibility timeout of 800 ms: the work is done once.",
-                    "Kedua cabang hanya berbeda dalam nasib ack yang terlambat. Lalu mulai \
-                     simulasi baru dengan visibility timeout 800 ms: pekerjaannya cukup sekali.",
+                    "The two branches differ only in whether a late ack counts. Then start a new \
+                     run with a visibility timeout of 800 ms: the message is processed once.",
+                    "Kedua cabang hanya berbeda dalam satu hal: apakah ack yang terlambat \
+                     dihitung. Lalu mulai simulasi baru dengan visibility timeout 800 ms: pesan \
+                     diproses sekali saja.",
                 ),
             ],
         }
@@ -86,22 +86,22 @@ impl Language {
     const fn queue_failure_story(self, story: BrokerStory) -> [&'static str; 3] {
         match story {
             BrokerStory::Poison => [
-                choose!(self, "The poison's neighbours", "Tetangga pesan beracun"),
+                choose!(self, "A poison message", "Pesan beracun"),
                 choose!(
                     self,
-                    "What does a message that kills its consumer do to others?",
-                    "Apa akibat pesan yang mematikan consumer-nya bagi pesan lain?",
+                    "How does a poison message harm other messages?",
+                    "Bagaimana pesan beracun merugikan pesan lain?",
                 ),
                 choose!(
                     self,
-                    "Whatever c1 has when it crashes was delivered in vain, and that is counted. \
-                     Begin a new run with a credit of 2: there are two dead letters.",
-                    "Semua yang dipegang c1 saat crash diberikan dengan sia-sia, dan itu dihitung. \
-                     Mulai simulasi baru dengan credit 2: ada dua dead letter.",
+                    "Every message that c1 holds when it crashes uses up one delivery. Start a new \
+                     run with a credit of 2: you get two dead letters.",
+                    "Setiap pesan yang dipegang c1 saat crash kehilangan satu jatah pengiriman. \
+                     Mulai simulasi baru dengan credit 2: hasilnya dua dead letter.",
                 ),
             ],
             BrokerStory::HeadOfLine => [
-                choose!(self, "The head of the line", "Pesan terdepan di antrean"),
+                choose!(self, "Head-of-line blocking", "Tertahan pesan terdepan"),
                 choose!(
                     self,
                     "What waits behind a message that always fails?",
@@ -109,27 +109,27 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Only messages of the same group wait. Then begin a new run without a limit of \
-                     deliveries: p1-2 never gets its turn.",
+                    "Only messages in the same group wait. Then start a new run with no delivery \
+                     limit: p1-2 never gets its turn.",
                     "Hanya pesan dari grup yang sama yang menunggu. Lalu mulai simulasi baru tanpa \
-                     batas pemberian: p1-2 tak pernah mendapat giliran.",
+                     batas pengiriman: p1-2 tak pernah mendapat giliran.",
                 ),
             ],
             _ => [
                 choose!(self, "Exactly once", "Tepat satu kali"),
                 choose!(
                     self,
-                    "Can delivery be exactly once?",
-                    "Bisakah pesan diberikan tepat satu kali?",
+                    "Can a message be delivered exactly once?",
+                    "Bisakah pesan dikirim tepat satu kali?",
                 ),
                 choose!(
                     self,
-                    "Delivery cannot be exactly once, but its effect can: compare the ledger in \
-                     the two branches. Then crash c1 instead of breaking its link: the outcome is \
-                     the same.",
-                    "Pemberian pesan tak mungkin tepat satu kali, tetapi efeknya bisa: bandingkan \
-                     ledger di kedua cabang. Lalu matikan c1 alih-alih memutus link-nya: hasilnya \
-                     sama.",
+                    "A queue cannot guarantee exactly-once delivery, but the effect can happen \
+                     exactly once: compare the ledger in the two branches. Then crash c1 instead \
+                     of cutting its link: the outcome is the same.",
+                    "Antrean tak bisa menjamin pengiriman tepat satu kali, tetapi efeknya bisa \
+                     terjadi tepat satu kali: bandingkan ledger di kedua cabang. Lalu matikan c1 \
+                     alih-alih memutus jalurnya: hasilnya sama.",
                 ),
             ],
         }
@@ -139,11 +139,11 @@ impl Language {
     const fn queue_broker_story(self, story: BrokerStory) -> [&'static str; 3] {
         match story {
             BrokerStory::AcknowledgedGone => [
-                choose!(self, "Stored, then gone", "Sudah disimpan, lalu hilang"),
+                choose!(self, "Acknowledged, then lost", "Sudah dikonfirmasi, lalu hilang"),
                 choose!(
                     self,
-                    "How can a message be gone that was stored?",
-                    "Bagaimana pesan yang sudah disimpan bisa hilang?",
+                    "How can an acknowledged message be lost?",
+                    "Bagaimana pesan yang sudah dikonfirmasi bisa hilang?",
                 ),
                 choose!(
                     self,
@@ -169,18 +169,18 @@ impl Language {
                 ),
             ],
             _ => [
-                choose!(self, "Away for a second", "Pergi sedetik"),
+                choose!(self, "Down for a second", "Mati sedetik"),
                 choose!(
                     self,
-                    "What does it cost to be quick to do without a broker?",
-                    "Apa ruginya terlalu cepat meninggalkan sebuah broker?",
+                    "What does it cost to give up on a broker too soon?",
+                    "Apa ruginya terlalu cepat mengeluarkan broker?",
                 ),
                 choose!(
                     self,
-                    "Compare the copies that are sent in the two branches. Then keep n1 down for \
-                     longer than the grace: its messages move in the other branch, too.",
-                    "Bandingkan salinan yang dikirim di kedua cabang. Lalu biarkan n1 mati lebih \
-                     lama dari grace: di cabang lain pun pesannya pindah.",
+                    "Compare how many copies are sent in the two branches. Then keep n1 down for \
+                     longer than the grace period: its messages move in the other branch too.",
+                    "Bandingkan jumlah salinan yang dikirim di kedua cabang. Lalu biarkan n1 mati \
+                     melewati masa tenggang: di cabang lain pun pesannya pindah.",
                 ),
             ],
         }
@@ -193,13 +193,13 @@ impl Language {
                 choose!(self, "One broker leaves", "Satu broker keluar"),
                 choose!(
                     self,
-                    "What moves when one broker leaves?",
-                    "Apa yang pindah ketika satu broker keluar?",
+                    "Which messages move when a broker leaves?",
+                    "Pesan mana yang pindah saat satu broker keluar?",
                 ),
                 choose!(
                     self,
-                    "Compare how many messages move in the two branches. Then take n4 into the \
-                     ring again: as many move back.",
+                    "Compare how many messages move in the two branches. Then add n4 to the ring \
+                     again: the same number move back.",
                     "Bandingkan berapa pesan yang pindah di kedua cabang. Lalu masukkan n4 ke ring \
                      lagi: sebanyak itu pula yang pindah kembali.",
                 ),
@@ -208,15 +208,15 @@ impl Language {
                 choose!(self, "One big customer", "Satu pelanggan besar"),
                 choose!(
                     self,
-                    "What if one customer has half of the load?",
-                    "Bagaimana jika satu pelanggan membawa separuh beban?",
+                    "What if one customer sends half of all messages?",
+                    "Bagaimana jika separuh pesan berasal dari satu pelanggan?",
                 ),
                 choose!(
                     self,
-                    "Compare how much each broker has in the two branches. Then begin a new run \
-                     with bounded loads and groups in order: the big customer stays on one broker.",
+                    "Compare each broker's load in the two branches. Then start a new run with a \
+                     bounded ring and ordered groups: the big customer stays on one broker.",
                     "Bandingkan beban tiap broker di kedua cabang. Lalu mulai simulasi baru dengan \
-                     beban dibatasi dan grup berurutan: pelanggan besar tetap di satu broker.",
+                     ring berbatas dan grup berurutan: pelanggan besar tetap di satu broker.",
                 ),
             ],
         }
@@ -225,18 +225,18 @@ impl Language {
     /// What the network loses by chance.
     const fn queue_futures_story(self) -> [&'static str; 3] {
         [
-            choose!(self, "Delivered twice", "Diberikan dua kali"),
+            choose!(self, "Delivered twice", "Dikirim dua kali"),
             choose!(
                 self,
-                "Why is a message delivered twice though nobody crashes?",
-                "Mengapa pesan diberikan dua kali padahal tidak ada yang crash?",
+                "Why is a message delivered twice when nothing crashes?",
+                "Mengapa pesan dikirim dua kali padahal tidak ada yang crash?",
             ),
             choose!(
                 self,
-                "Look at what is lost on the timeline. Copies and acknowledgements are soon sent \
-                 again; a delivery only after the visibility timeout.",
-                "Lihat apa saja yang hilang di lini masa. Salinan dan ack segera dikirim ulang; \
-                 pemberian pesan baru diulang setelah visibility timeout.",
+                "Look for the lost packets on the timeline. Copies and acks are resent quickly, \
+                 but a delivery is repeated only after the visibility timeout.",
+                "Cari paket yang hilang di lini masa. Salinan dan ack segera dikirim ulang, tetapi \
+                 pengiriman ke consumer baru diulang setelah visibility timeout habis.",
             ),
         ]
     }
