@@ -25,7 +25,7 @@ test("one detector after the other finds a crash out", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
     await seek(page, 1.9);
-    assert.equal(await page.locator("#headline").innerText(), "Everybody is alive");
+    assert.equal(await page.locator("#headline").innerText(), "All nodes are alive");
     await seek(page, 2.3);
     assert.equal(await page.locator("#headline").innerText(), "n3 is down");
     const { state: seen } = await state(page);
@@ -33,15 +33,15 @@ test("one detector after the other finds a crash out", () =>
     const failed = thought.opinions.filter(({ opinion }) => opinion === "failed").map(({ by }) => by);
     assert.deepEqual(failed, ["connection", "phi"]);
     await seek(page, 4.9);
-    assert.equal(await page.locator("#headline").innerText(), "n3 is down, and all know it");
+    assert.equal(await page.locator("#headline").innerText(), "n3 is down, detected by all");
     assert.equal(await page.locator(".detector-card .given-up").count(), 3);
     await shoot(page, "detectors-crash");
   }));
 
-test("a card says how much its node doubts itself", () =>
+test("a card shows its node's local health penalty", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=detector-bug-doubt-stays&step=3" });
-    await node(page, "n1").getByText("doubts itself: 4 of 7").waitFor();
+    await node(page, "n1").getByText("health penalty: 4 of 7").waitFor();
     await seek(page, 0.4);
     assert.match(await node(page, "n1").textContent(), /thinks/);
   }));

@@ -42,11 +42,11 @@ fn told(model: &Model) -> (String, String) {
 
 #[test]
 fn the_headline_says_who_has_noticed() {
-    assert_eq!(told(&at(1_900_000)).0, "Everybody is alive");
+    assert_eq!(told(&at(1_900_000)).0, "All nodes are alive");
     let soon = told(&at(2_300_000));
     assert_eq!(soon.0, "n3 is down");
     assert!(soon.1.contains('φ') && !soon.1.contains("Cassandra"), "{}", soon.1);
-    assert_eq!(told(&at(5_000_000)).0, "n3 is down, and all know it");
+    assert_eq!(told(&at(5_000_000)).0, "n3 is down, detected by all");
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn the_work_of_a_node_stands_still_and_goes_on() {
     assert_eq!(deed(&model, Command::Operate), Ok(order(false)));
     update(&mut model, of_lab(Regard::Tell(node, Order::Work(false))));
     seek(&mut model, 200_000);
-    assert_eq!(told(&model).0, "n2 does no work");
+    assert_eq!(told(&model).0, "n2's worker is stuck");
     assert_eq!(deed(&model, Command::Operate), Ok(order(true)));
 }
 

@@ -11,301 +11,310 @@ impl Language {
             Bug::WaitsForSecondBeat => [
                 choose!(
                     self,
-                    "Watch for silence only from a node's second heartbeat on",
-                    "Awasi diamnya sebuah node baru sejak heartbeat keduanya",
+                    "Start the timeout only at a node's second heartbeat",
+                    "Tunda timeout sampai heartbeat kedua",
                 ),
                 choose!(
                     self,
-                    "A node that crashes before it never counts as failed.",
-                    "Node yang crash sebelum itu tak pernah dianggap gagal.",
+                    "A node that crashes before then is never declared failed.",
+                    "Node yang crash sebelum itu tidak pernah dinyatakan gagal.",
                 ),
             ],
             Bug::MaxWithoutAccusers => [
                 choose!(
                     self,
-                    "Wait for further accusers even where there are too few nodes",
-                    "Tunggu penuduh lain meskipun node-nya terlalu sedikit",
+                    "Wait for independent suspicions even with too few nodes",
+                    "Tunggu kecurigaan node lain meski node-nya terlalu sedikit",
                 ),
                 choose!(
                     self,
-                    "In Lifeguard, further accusers shorten the wait. Where there can be none, a \
-                     crash is noticed late.",
-                    "Di Lifeguard, penuduh lain mempersingkat penantian. Bila tak mungkin ada, \
-                     crash terlambat diketahui.",
+                    "In Lifeguard, suspicions from other nodes shorten the timeout. If too few \
+                     nodes are left to send them, a crash is detected late.",
+                    "Di Lifeguard, kecurigaan dari node lain memperpendek timeout. Jika node-nya \
+                     tidak cukup, crash terlambat terdeteksi.",
                 ),
             ],
             Bug::DeafToRefutation => [
                 choose!(
                     self,
-                    "Do not believe a suspect that objects",
-                    "Jangan percaya bantahan node yang dicurigai",
+                    "Ignore a suspect's refutation",
+                    "Abaikan bantahan node yang dicurigai",
                 ),
                 choose!(
                     self,
-                    "A node that was only slow to answer then counts as failed, whatever it says.",
-                    "Node yang hanya lambat menjawab lalu dianggap gagal, apa pun bantahannya.",
+                    "A node that was only slow is declared failed, even though it refutes.",
+                    "Node yang hanya lambat dinyatakan gagal, padahal sudah membantah.",
                 ),
             ],
             Bug::SilentToFailed => [
                 choose!(
                     self,
-                    "Do not tell a node that it is suspected or counts as failed",
-                    "Jangan beri tahu node bahwa ia dicurigai atau dianggap gagal",
+                    "Do not tell a node that it is suspected or declared failed",
+                    "Jangan beri tahu node bahwa ia dicurigai atau dinyatakan gagal",
                 ),
                 choose!(
                     self,
-                    "It may be running, and can only object to what it hears.",
-                    "Mungkin ia berjalan, dan hanya bisa membantah tuduhan yang didengarnya.",
+                    "The node may be running, but it cannot refute a suspicion it never hears of.",
+                    "Node itu mungkin masih berjalan, tetapi tidak bisa membantah kecurigaan yang \
+                     tidak diketahuinya.",
                 ),
             ],
             Bug::RaisedByOthers => [
                 choose!(
                     self,
-                    "Accuse a node with a higher incarnation number than its own",
-                    "Tuduh node dengan nomor inkarnasi yang lebih tinggi dari miliknya",
+                    "Raise another node's incarnation number when suspecting it",
+                    "Naikkan nomor inkarnasi node lain saat mencurigainya",
                 ),
                 choose!(
                     self,
-                    "An accuser that has not heard the node's last objection then outweighs it.",
-                    "Penuduh yang belum mendengar bantahan terakhir node itu lalu mengalahkannya.",
+                    "A node that missed the suspect's latest refutation can then override it.",
+                    "Node yang belum mendengar bantahan terakhir jadi bisa mengalahkan bantahan \
+                     itu.",
                 ),
             ],
             Bug::AliveWinsTies => [
                 choose!(
                     self,
-                    "With equal incarnation numbers, believe the better word",
-                    "Bila nomor inkarnasi sama, percayai kabar yang lebih baik",
+                    "Let “alive” win when incarnation numbers are equal",
+                    "Menangkan “hidup” jika nomor inkarnasinya sama",
                 ),
                 choose!(
                     self,
-                    "Old news that a node is alive then clears it, though it has crashed since.",
-                    "Kabar lama bahwa sebuah node hidup lalu menghapus tuduhan, padahal node itu \
-                     sudah crash.",
+                    "A stale “alive” message then revives a node that has since crashed.",
+                    "Pesan “hidup” yang sudah basi membuat node yang sudah crash dianggap hidup \
+                     lagi.",
                 ),
             ],
             Bug::RefutesEqual => [
                 choose!(
                     self,
-                    "Object without raising one's incarnation number",
-                    "Bantah tuduhan tanpa menaikkan nomor inkarnasi sendiri",
+                    "Refute without raising the incarnation number",
+                    "Bantah tanpa menaikkan nomor inkarnasi",
                 ),
                 choose!(
                     self,
-                    "With equal numbers the accusation counts, so nobody believes the objection.",
-                    "Bila nomornya sama, tuduhan yang berlaku, jadi bantahannya tak dipercaya.",
+                    "With equal numbers the suspicion wins, so every node ignores the refutation.",
+                    "Jika nomornya sama, kecurigaan yang menang, jadi semua node mengabaikan \
+                     bantahan itu.",
                 ),
             ],
             Bug::AccuserCountsTwice => [
                 choose!(
                     self,
-                    "Count an accuser again when it repeats itself",
-                    "Hitung lagi penuduh yang mengulang tuduhannya",
+                    "Count repeated suspicions from the same node",
+                    "Hitung lagi kecurigaan dari node yang sama",
                 ),
                 choose!(
                     self,
-                    "One node, which may be the sick one, then shortens the suspect's time to \
-                     object.",
-                    "Satu node, yang mungkin justru bermasalah, lalu memotong waktu untuk \
+                    "A single node, perhaps the faulty one, can then shorten the suspect's time to \
+                     refute.",
+                    "Satu node saja, yang mungkin justru bermasalah, bisa memperpendek waktu untuk \
                      membantah.",
                 ),
             ],
             Bug::HelperKeepsAck => [
                 choose!(
                     self,
-                    "As a helper, do not pass the answer on",
-                    "Sebagai helper, jangan teruskan jawabannya",
+                    "Do not forward the ack of an indirect ping",
+                    "Jangan teruskan ack dari ping tak langsung",
                 ),
                 choose!(
                     self,
-                    "One cut link is then enough for a node that runs to be suspected.",
-                    "Satu tautan yang putus lalu cukup untuk membuat node yang berjalan \
-                     dicurigai.",
+                    "One cut link is then enough to make a healthy node a suspect.",
+                    "Satu jalur putus saja sudah membuat node sehat dicurigai.",
                 ),
             ],
             Bug::PauseLearned => [
                 choose!(
                     self,
-                    "Learn the silence too in which a node counted as failed",
-                    "Pelajari juga diam yang membuat node dianggap gagal",
+                    "Learn from the silence that caused a false positive",
+                    "Pelajari juga jeda yang memicu alarm palsu",
                 ),
                 choose!(
                     self,
-                    "Akka's φ then takes long silences for usual, and notices the next crash \
-                     late.",
-                    "φ Akka lalu menganggap diam yang lama itu biasa, dan terlambat mengetahui \
+                    "Akka's φ then treats long silences as normal and detects the next crash late.",
+                    "φ Akka jadi menganggap diam yang lama itu normal, dan terlambat mendeteksi \
                      crash berikutnya.",
                 ),
             ],
             Bug::WallClock => [
                 choose!(
                     self,
-                    "Measure intervals with the clock that may jump",
-                    "Ukur interval dengan jam yang bisa melompat",
+                    "Measure intervals with the wall clock",
+                    "Ukur interval dengan jam sistem",
                 ),
                 choose!(
                     self,
-                    "After a jump, an interval comes out far too long or too short, and φ learns \
-                     it.",
-                    "Setelah jam melompat, hasil ukurnya terlalu panjang atau terlalu pendek, dan \
-                     φ mempelajarinya.",
+                    "When the clock jumps, φ learns an interval that is far too long or too short.",
+                    "Saat jam melompat, φ mempelajari interval yang jauh terlalu panjang atau \
+                     terlalu pendek.",
                 ),
             ],
             Bug::BlamesOthers => [
                 choose!(
                     self,
-                    "After a pause of one's own, judge others before reading what they have sent",
-                    "Setelah sendiri membeku, nilai node lain sebelum membaca kirimannya",
+                    "After a pause, check timeouts before reading waiting messages",
+                    "Setelah dijeda, periksa timeout sebelum membaca pesan yang menunggu",
                 ),
                 choose!(
                     self,
-                    "Their heartbeats have come, and only wait to be read.",
-                    "Heartbeat mereka sudah datang, dan hanya menunggu dibaca.",
+                    "Healthy peers are declared failed while their heartbeats wait to be read.",
+                    "Node sehat dinyatakan gagal, padahal heartbeat-nya tinggal dibaca.",
                 ),
             ],
             Bug::LateBeatRevives => [
                 choose!(
                     self,
-                    "Take a heartbeat that was overtaken for a new one",
-                    "Anggap baru heartbeat yang sudah disalip",
+                    "Treat a reordered heartbeat as new",
+                    "Anggap heartbeat lama sebagai yang baru",
                 ),
                 choose!(
                     self,
-                    "It was sent before the last one: its sender may have crashed since.",
-                    "Heartbeat itu dikirim sebelum yang terakhir: pengirimnya mungkin sudah \
-                     crash.",
+                    "It is older than the last one received, and its sender may have crashed \
+                     since.",
+                    "Heartbeat itu lebih tua daripada yang terakhir diterima, dan pengirimnya \
+                     mungkin sudah crash.",
                 ),
             ],
             Bug::HearsayRevives => [
                 choose!(
                     self,
-                    "Take a forgotten node back on the word of others",
-                    "Terima kembali node yang dilupakan atas kata node lain",
+                    "Let gossip bring back a forgotten node",
+                    "Terima lagi node yang dilupakan hanya karena gossip",
                 ),
                 choose!(
                     self,
-                    "They may not have heard yet that it failed: then a dead node comes back.",
-                    "Mungkin mereka belum mendengar bahwa node itu gagal: lalu node mati muncul \
+                    "The sender may not know about the failure yet, so a dead node reappears.",
+                    "Pengirimnya mungkin belum tahu node itu gagal, sehingga node mati muncul \
                      lagi.",
                 ),
             ],
             Bug::RestartUnheard => [
                 choose!(
                     self,
-                    "Do not tell a restarted node which incarnation number it had",
-                    "Jangan beri tahu node yang restart berapa nomor inkarnasinya dulu",
+                    "Do not tell a restarted node its old incarnation number",
+                    "Jangan beri tahu node yang hidup lagi nomor inkarnasi lamanya",
                 ),
                 choose!(
                     self,
-                    "It begins at 0 again, and old news of it counts for more than what it says.",
-                    "Ia mulai lagi dari 0, dan kabar lama tentangnya mengalahkan kabarnya \
+                    "The node starts at 0 again, so stale updates about it override its own.",
+                    "Node itu mulai lagi dari 0, jadi kabar lama tentangnya mengalahkan kabarnya \
                      sendiri.",
                 ),
             ],
             Bug::RandomTarget => [
                 choose!(
                     self,
-                    "Draw anew each time which node to ping",
-                    "Undi setiap kali node mana yang di-ping",
+                    "Pick every probe target at random",
+                    "Pilih setiap target probe secara acak",
                 ),
                 choose!(
                     self,
-                    "Chance may pass a node over for long, and its crash is noticed late.",
-                    "Sebuah node bisa lama tak terpilih, dan crash-nya terlambat diketahui.",
+                    "A node may go unprobed for a long time, so its crash is detected late.",
+                    "Sebuah node bisa lama tidak di-probe, sehingga crash-nya terlambat \
+                     terdeteksi.",
                 ),
             ],
             Bug::FloorIgnored => [
                 choose!(
                     self,
-                    "Go by the measured deviation, however small",
-                    "Pakai simpangan terukur, sekecil apa pun",
+                    "Ignore the minimum standard deviation",
+                    "Abaikan simpangan baku minimum",
                 ),
                 choose!(
                     self,
-                    "After regular heartbeats, one that is a little late counts as a crash.",
-                    "Setelah heartbeat yang teratur, satu yang sedikit terlambat dianggap crash.",
+                    "After very regular heartbeats, a slightly late one looks like a crash.",
+                    "Setelah heartbeat yang sangat teratur, sedikit terlambat saja sudah dikira \
+                     crash.",
                 ),
             ],
             Bug::LatestDeadline => [
                 choose!(
                     self,
-                    "Wait for the most patient detector",
-                    "Tunggu detektor yang paling sabar",
+                    "Wait for the slowest detector",
+                    "Tunggu detektor yang paling lambat",
                 ),
                 choose!(
                     self,
-                    "A timeout of half a second finds the crash after two.",
-                    "Timeout setengah detik baru menemukan crash setelah dua detik.",
+                    "A 0.5 s timeout then takes 2 s to detect a crash.",
+                    "Timeout 0,5 detik jadi butuh 2 detik untuk mendeteksi crash.",
                 ),
             ],
             Bug::BeatsWhileStuck => [
                 choose!(
                     self,
-                    "Send heartbeats though the worker is stuck",
-                    "Kirim heartbeat meski pekerjanya macet",
+                    "Send heartbeats while the worker is stuck",
+                    "Kirim heartbeat meski worker macet",
                 ),
                 choose!(
                     self,
-                    "Heartbeats of the worker are to show that work gets done. These show \
+                    "A worker's heartbeats should prove that it is making progress. These prove \
                      nothing.",
-                    "Heartbeat dari pekerja mestinya menunjukkan bahwa kerja berjalan. Yang ini \
-                     tidak.",
+                    "Heartbeat dari worker mestinya membuktikan bahwa pekerjaan berjalan. \
+                     Heartbeat ini tidak membuktikan apa pun.",
                 ),
             ],
             Bug::SuspicionRunsOn => [
                 choose!(
                     self,
-                    "Let a suspicion run on after the objection",
-                    "Biarkan kecurigaan berjalan terus setelah dibantah",
+                    "Keep the suspicion timer running after a refutation",
+                    "Biarkan timer kecurigaan berjalan setelah dibantah",
                 ),
                 choose!(
                     self,
-                    "A healthy node whom nobody accuses any more is declared failed.",
-                    "Node sehat yang tak lagi dituduh siapa pun dinyatakan gagal.",
+                    "A healthy node is declared failed although it is no longer a suspect.",
+                    "Node sehat dinyatakan gagal, padahal sudah tidak dicurigai.",
                 ),
             ],
             Bug::NackIsAck => [
                 choose!(
                     self,
-                    "Take the nack of a helper for an answer",
-                    "Anggap nack dari helper sebagai jawaban",
+                    "Treat a helper's nack as an ack",
+                    "Anggap nack dari helper sebagai ack",
                 ),
                 choose!(
                     self,
-                    "It shows only that the helper lives: a dead node passes every probe.",
-                    "Itu hanya menunjukkan helpernya hidup: node yang mati lolos dari setiap \
+                    "A nack shows only that the helper is alive, so a dead node passes every \
                      probe.",
+                    "Nack hanya menunjukkan bahwa helper hidup, jadi node yang mati lolos dari \
+                     setiap probe.",
                 ),
             ],
             Bug::DoubtStays => [
-                choose!(self, "Never trust oneself again", "Jangan pernah percaya diri lagi"),
                 choose!(
                     self,
-                    "Long after its trouble the node still probes slowly, and finds crashes late.",
-                    "Lama setelah gangguannya, node itu masih lambat mem-probe, dan terlambat \
-                     menemukan crash.",
+                    "Never lower the local health penalty",
+                    "Jangan turunkan penalti local health"
+                ),
+                choose!(
+                    self,
+                    "Long after the fault is over, the node still probes slowly and detects \
+                     crashes late.",
+                    "Lama setelah gangguan berakhir, probe node itu masih lambat, dan crash \
+                     terlambat terdeteksi.",
                 ),
             ],
             Bug::GoodNewsKept => [
-                choose!(self, "Pass on only bad news", "Teruskan hanya kabar buruk"),
+                choose!(self, "Gossip only bad news", "Teruskan hanya kabar buruk"),
                 choose!(
                     self,
-                    "Who cannot hear the suspect itself never learns of its objection.",
-                    "Yang tak bisa mendengar tersangka secara langsung tak pernah tahu \
-                     bantahannya.",
+                    "A node with no direct link to the suspect never learns of its refutation.",
+                    "Node yang tidak terhubung langsung dengan node yang dicurigai tidak pernah \
+                     menerima bantahannya.",
                 ),
             ],
             Bug::NumberKeptOnce => [
                 choose!(
                     self,
-                    "Keep only the first incarnation on disk",
-                    "Simpan di disk hanya inkarnasi pertama",
+                    "Write only the first incarnation to disk",
+                    "Tulis hanya inkarnasi pertama ke disk",
                 ),
                 choose!(
                     self,
-                    "After a restart the node uses a number again, and old words about it still \
-                     count.",
-                    "Setelah restart node itu memakai nomor yang sama lagi, dan kabar lama \
-                     tentangnya masih berlaku.",
+                    "After a restart the node reuses a number, so old suspicions still apply to \
+                     it.",
+                    "Setelah hidup lagi, node memakai ulang nomor lama, jadi kecurigaan lama masih \
+                     berlaku.",
                 ),
             ],
             Bug::NumberSentFirst => [
@@ -316,7 +325,7 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "A node that crashes before the write is done uses the same number again.",
+                    "A node that crashes before the write completes reuses the same number.",
                     "Node yang crash sebelum penulisan selesai memakai nomor yang sama lagi.",
                 ),
             ],
@@ -327,8 +336,8 @@ impl Language {
     pub(in crate::labs::detectors) const fn detector_areas(self) -> [&'static str; 3] {
         [
             choose!(self, "Heartbeats", "Heartbeat"),
-            choose!(self, "Accusing and objecting", "Menuduh dan membantah"),
-            choose!(self, "Coming back", "Kembali"),
+            choose!(self, "Suspecting and refuting", "Mencurigai dan membantah"),
+            choose!(self, "Rejoining", "Bergabung lagi"),
         ]
     }
 }

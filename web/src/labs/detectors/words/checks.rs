@@ -12,119 +12,114 @@ impl Language {
     ) -> [&'static str; 2] {
         match check {
             DetectorCheck::DownFound => [
-                choose!(self, "Crashes are noticed", "Crash diketahui"),
+                choose!(self, "Crashes are detected", "Crash terdeteksi"),
                 choose!(
                     self,
-                    "In a fault-free period, when for long enough nothing was cut, lost or paused, \
-                     every detector says of a node that is down that it has failed. φ may wait for \
-                     as long as it has learned to.",
-                    "Dalam periode tanpa gangguan, yaitu bila cukup lama tak ada yang putus, \
-                     hilang atau beku, setiap detektor menyatakan node yang mati sebagai gagal. φ \
-                     boleh menunggu selama yang telah dipelajarinya.",
+                    "In a fault-free period (no cuts, losses or pauses for long enough), every \
+                     detector declares a crashed node failed. φ may take as long as the intervals \
+                     it has learned allow.",
+                    "Dalam periode tanpa gangguan (cukup lama tanpa jalur putus, pesan hilang, \
+                     atau jeda), setiap detektor menyatakan node yang mati sebagai gagal. φ boleh \
+                     menunggu sesuai interval yang dipelajarinya.",
                 ),
             ],
             DetectorCheck::LivingTrusted => [
-                choose!(self, "The living are trusted", "Yang hidup dipercaya"),
+                choose!(self, "Live nodes are trusted", "Node hidup dipercaya"),
                 choose!(
                     self,
-                    "In a fault-free period, neither the fixed timeout nor SWIM nor Lifeguard \
-                     suspects a node that runs, or gives it up. It rests on at least three \
-                     heartbeats in a timeout, and on full syncs. φ does not promise it.",
-                    "Dalam periode tanpa gangguan, timeout tetap, SWIM dan Lifeguard tak \
-                     mencurigai node yang berjalan, dan tak menganggapnya gagal. Ini bertumpu pada \
-                     setidaknya tiga heartbeat dalam satu timeout, dan pada sinkronisasi penuh. φ \
-                     tak menjanjikannya.",
+                    "In a fault-free period, the fixed timeout, SWIM and Lifeguard never suspect a \
+                     running node or declare it failed. This needs full syncs and at least three \
+                     heartbeats per timeout. φ gives no such guarantee.",
+                    "Dalam periode tanpa gangguan, timeout tetap, SWIM, dan Lifeguard tidak \
+                     mencurigai node yang berjalan atau menyatakannya gagal. Syaratnya: \
+                     sinkronisasi penuh dan minimal tiga heartbeat per timeout. φ tidak menjamin \
+                     hal ini.",
                 ),
             ],
             DetectorCheck::OneView => [
-                choose!(self, "One view", "Satu pandangan"),
+                choose!(self, "Views agree", "Pandangan sama"),
                 choose!(
                     self,
-                    "In a fault-free period, the nodes that run know each other's current \
-                     incarnation numbers, in SWIM and in Lifeguard. It rests on full syncs.",
-                    "Dalam periode tanpa gangguan, node yang berjalan saling mengetahui nomor \
-                     inkarnasi yang berlaku, di SWIM dan di Lifeguard. Ini bertumpu pada \
-                     sinkronisasi penuh.",
+                    "In a fault-free period, all running nodes in SWIM and Lifeguard know each \
+                     other's current incarnation numbers. This needs full syncs.",
+                    "Dalam periode tanpa gangguan, semua node yang berjalan di SWIM dan Lifeguard \
+                     saling mengetahui nomor inkarnasi terbarunya. Syaratnya: sinkronisasi penuh.",
                 ),
             ],
             DetectorCheck::OwnNumber => [
+                choose!(self, "No invented incarnations", "Tak ada inkarnasi karangan",),
                 choose!(
                     self,
-                    "Only a node raises its number",
-                    "Hanya node sendiri menaikkan nomornya",
-                ),
-                choose!(
-                    self,
-                    "Nobody knows a node by an incarnation number that the node itself has never \
-                     used.",
-                    "Tak ada yang mengenal sebuah node dengan nomor inkarnasi yang tak pernah \
-                     dipakai node itu sendiri.",
+                    "Only a node itself may raise its incarnation number. No other node records a \
+                     number that it has never used.",
+                    "Nomor inkarnasi hanya boleh dinaikkan oleh pemiliknya. Node lain tidak \
+                     mencatat nomor yang belum pernah dipakai pemiliknya.",
                 ),
             ],
             DetectorCheck::GreatestCounts => [
-                choose!(self, "The highest number counts", "Nomor tertinggi berlaku"),
+                choose!(self, "Highest incarnation wins", "Inkarnasi tertinggi menang"),
                 choose!(
                     self,
-                    "Of all that a node has heard of another one, it believes the word with the \
-                     highest incarnation number, and with equal numbers the worst word. This is \
-                     memberlist's rule; in SWIM's paper a confirmed failure overrides any number.",
-                    "Dari semua kabar tentang node lain, sebuah node mempercayai yang nomor \
-                     inkarnasinya tertinggi, dan bila nomornya sama, yang terburuk. Ini aturan \
-                     memberlist; di makalah SWIM, kegagalan yang dipastikan mengalahkan nomor apa \
-                     pun.",
+                    "Of all updates about a node, the one with the highest incarnation number \
+                     wins. In a tie, failed beats suspect and suspect beats alive. This is \
+                     memberlist's rule; in the SWIM paper, a confirmed failure overrides any \
+                     number.",
+                    "Dari semua kabar tentang sebuah node, yang nomor inkarnasinya tertinggi \
+                     menang. Jika sama, gagal mengalahkan dicurigai, dan dicurigai mengalahkan \
+                     hidup. Ini aturan memberlist; di makalah SWIM, kegagalan yang sudah \
+                     dipastikan mengalahkan nomor apa pun.",
                 ),
             ],
             DetectorCheck::AccusedObject => [
-                choose!(self, "Whoever is accused objects", "Yang dituduh membantah"),
+                choose!(self, "Suspects refute at once", "Kecurigaan segera dibantah"),
                 choose!(
                     self,
-                    "A node that hears that it is suspected, or counts as failed, objects in the \
-                     same step with a higher incarnation number than the accusation has.",
-                    "Node yang mendengar bahwa ia dicurigai, atau dianggap gagal, membantah dalam \
-                     langkah yang sama dengan nomor inkarnasi yang lebih tinggi dari nomor \
-                     tuduhannya.",
+                    "A node that learns it is suspected or declared failed refutes this in the \
+                     same step, with a higher incarnation number.",
+                    "Node yang tahu dirinya dicurigai atau dinyatakan gagal membantah pada langkah \
+                     yang sama, dengan nomor inkarnasi yang lebih tinggi.",
                 ),
             ],
             DetectorCheck::TimeToObject => [
-                choose!(self, "Suspects have their time", "Yang dicurigai diberi waktu"),
+                choose!(self, "Suspects get time to refute", "Ada waktu untuk membantah"),
                 choose!(
                     self,
-                    "A suspect has at least as long to object as the rule says for the number of \
-                     nodes that accuse it.",
-                    "Node yang dicurigai boleh membantah setidaknya selama yang ditetapkan aturan \
-                     untuk sebanyak itu penuduhnya.",
+                    "A suspect gets the full suspicion timeout to refute. In Lifeguard, that \
+                     timeout depends on how many nodes suspect it.",
+                    "Node yang dicurigai mendapat seluruh timeout kecurigaan untuk membantah. Di \
+                     Lifeguard, lamanya bergantung pada jumlah node yang mencurigainya.",
                 ),
             ],
             DetectorCheck::DetourFound => [
-                choose!(self, "A detour is enough", "Jalan memutar sudah cukup"),
+                choose!(self, "Indirect pings work", "Ping tak langsung berhasil"),
                 choose!(
                     self,
-                    "Nobody accuses a node that runs and can be reached through a helper. It is \
-                     judged while there are helpers and time for the detour, and nothing is wrong \
-                     but cut links, at most one at each node.",
-                    "Tak ada yang menuduh node yang berjalan dan bisa dijangkau lewat helper. \
-                     Dinilai selama ada helper, waktunya cukup untuk jalan memutar, dan \
-                     gangguannya hanya tautan yang putus, paling banyak satu di tiap node.",
+                    "A running node that a helper can reach is never suspected. This applies while \
+                     there are helpers and time for an indirect ping, and the only faults are cut \
+                     links, at most one per node.",
+                    "Node yang berjalan dan terjangkau lewat helper tidak dicurigai. Ini berlaku \
+                     selama ada helper dan waktu untuk ping tak langsung, dan gangguannya hanya \
+                     jalur putus, paling banyak satu per node.",
                 ),
             ],
             DetectorCheck::WindowRight => [
                 choose!(self, "φ learns the right intervals", "φ mempelajari interval yang benar"),
                 choose!(
                     self,
-                    "φ learns exactly those intervals between heartbeats that its rule says, each \
-                     as long as it was.",
-                    "φ mempelajari tepat interval antar-heartbeat yang ditetapkan aturannya, \
-                     masing-masing sepanjang yang sebenarnya.",
+                    "φ's window holds exactly the heartbeat intervals that its rule selects, each \
+                     with its true length.",
+                    "Jendela φ hanya berisi interval heartbeat yang dipilih aturannya, lengkap dan \
+                     sesuai panjang sebenarnya.",
                 ),
             ],
             DetectorCheck::ReadBeforeBlamed => [
                 choose!(self, "Read first, then judge", "Baca dulu, baru menilai"),
                 choose!(
                     self,
-                    "No node gives another one up for its silence while a message from it waits \
-                     to be read.",
-                    "Tak ada node yang menganggap node lain gagal karena diam selagi pesan \
-                     darinya menunggu dibaca.",
+                    "A node never declares a peer failed for its silence while a message from that \
+                     peer is waiting to be read.",
+                    "Node tidak menyatakan node lain gagal karena diam selama masih ada pesan \
+                     darinya yang belum dibaca.",
                 ),
             ],
             DetectorCheck::NewerRevives => [
@@ -135,109 +130,110 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "A heartbeat counts as a new sign of life if it was sent after all those that \
-                     have come already, and only then.",
-                    "Heartbeat dianggap tanda hidup baru jika dikirim setelah semua heartbeat \
-                     yang sudah datang, dan hanya jika begitu.",
+                    "A heartbeat counts as a new sign of life if, and only if, it was sent after \
+                     every heartbeat received so far.",
+                    "Heartbeat dihitung sebagai tanda hidup baru jika dan hanya jika dikirim \
+                     setelah semua heartbeat yang sudah diterima.",
                 ),
             ],
             DetectorCheck::StaysForgotten => [
-                choose!(self, "The forgotten stay forgotten", "Yang dilupakan tetap dilupakan"),
+                choose!(self, "Forgotten nodes stay forgotten", "Yang dilupakan tetap dilupakan"),
                 choose!(
                     self,
-                    "A failed node is forgotten when its time is over. It comes back only by its \
-                     own word, not by what others say of it.",
-                    "Node yang gagal dilupakan setelah waktunya habis. Ia kembali hanya atas \
-                     kabarnya sendiri, bukan atas kata node lain.",
+                    "A failed node is forgotten after the set time. Only its own message can bring \
+                     it back, not gossip from other nodes.",
+                    "Node yang gagal dilupakan setelah waktu yang ditetapkan. Ia hanya bisa \
+                     kembali lewat pesannya sendiri, bukan lewat gossip node lain.",
                 ),
             ],
             DetectorCheck::AllProbed => [
-                choose!(self, "Everybody has a turn", "Semua mendapat giliran"),
+                choose!(self, "Every node is probed", "Semua node di-probe"),
                 choose!(
                     self,
-                    "In SWIM and in Lifeguard, a node pings each of the others again within two \
-                     rounds, unless it counts as failed.",
-                    "Di SWIM dan di Lifeguard, sebuah node mem-ping setiap node lain lagi dalam \
-                     dua putaran, kecuali yang dianggap gagal.",
+                    "In SWIM and Lifeguard, a node probes each peer again within two rounds, \
+                     unless it has declared that peer failed.",
+                    "Di SWIM dan Lifeguard, tiap node mem-probe ulang setiap node lain dalam dua \
+                     putaran, kecuali yang sudah dinyatakan gagal.",
                 ),
             ],
             DetectorCheck::SilenceReal => [
-                choose!(self, "Nobody is given up early", "Tak ada yang divonis terlalu dini"),
+                choose!(self, "No early failure verdicts", "Tak ada yang divonis terlalu dini"),
                 choose!(
                     self,
-                    "Nobody is given up before they were silent for as long as the rule allows, \
-                     nor stays so after a sign of life.",
-                    "Tak ada yang dianggap gagal sebelum diam selama yang diizinkan aturan, atau \
-                     tetap begitu setelah ada tanda hidup.",
+                    "A node is declared failed only after the full allowed silence, and is trusted \
+                     again at its next sign of life.",
+                    "Node baru dinyatakan gagal setelah diam selama batas yang diizinkan, dan \
+                     dipercaya lagi begitu ada tanda hidup.",
                 ),
             ],
             DetectorCheck::SilenceNoticed => [
-                choose!(self, "Silence is noticed in time", "Diam diketahui tepat waktu"),
+                choose!(self, "Silence is detected on time", "Diam terdeteksi tepat waktu"),
                 choose!(
                     self,
-                    "Whoever is silent for longer than the rule allows is given up at that \
-                     moment.",
-                    "Yang diam lebih lama daripada yang diizinkan aturan dianggap gagal saat itu \
-                     juga.",
+                    "A node is declared failed as soon as its silence exceeds the detector's \
+                     limit.",
+                    "Node dinyatakan gagal begitu diamnya melewati batas detektor.",
                 ),
             ],
             DetectorCheck::BeatsRegular => [
                 choose!(self, "Heartbeats are regular", "Heartbeat teratur"),
                 choose!(
                     self,
-                    "A node sends a heartbeat in every interval. If the worker sends them, there \
-                     are none while its work stands still.",
-                    "Node mengirim heartbeat di setiap interval. Bila pekerja yang mengirimnya, \
-                     tak ada heartbeat selama kerjanya macet.",
+                    "A node sends one heartbeat per interval. If the worker sends the heartbeats, \
+                     they stop while it is stuck.",
+                    "Node mengirim satu heartbeat per interval. Jika pengirimnya worker, heartbeat \
+                     berhenti selama worker macet.",
                 ),
             ],
             DetectorCheck::AccusedForCause => [
-                choose!(self, "Accusations have a cause", "Tuduhan beralasan"),
+                choose!(self, "Suspicions have a cause", "Kecurigaan beralasan"),
                 choose!(
                     self,
-                    "A node accuses another only after a probe of a whole period to which no \
-                     answer has come.",
-                    "Node menuduh yang lain hanya setelah probe satu periode penuh yang tak \
-                     terjawab.",
+                    "A node raises a suspicion only after its probe has gone unanswered for a \
+                     whole protocol period.",
+                    "Node baru memulai kecurigaan setelah probe-nya tidak dijawab selama satu \
+                     periode protokol penuh.",
                 ),
             ],
             DetectorCheck::ProbeCounts => [
                 choose!(self, "Each probe counts", "Setiap probe dihitung"),
                 choose!(
                     self,
-                    "A probe is over after its period, and whoever has not answered by then is \
-                     accused.",
-                    "Probe berakhir setelah periodenya, dan yang belum menjawab saat itu dituduh.",
+                    "A probe ends with its protocol period. If no ack has arrived by then, the \
+                     target becomes a suspect.",
+                    "Probe berakhir bersama periode protokolnya. Jika belum ada ack, targetnya \
+                     dicurigai.",
                 ),
             ],
             DetectorCheck::DoubtFollows => [
-                choose!(self, "Doubt comes and goes", "Keraguan naik dan turun"),
+                choose!(self, "Local health adapts", "Local health menyesuaikan"),
                 choose!(
                     self,
-                    "In Lifeguard a node doubts itself more when it is accused or hears nothing, \
-                     and less with each answer.",
-                    "Di Lifeguard node makin meragukan dirinya bila dituduh atau tak mendengar \
-                     apa pun, dan makin yakin dengan setiap jawaban.",
+                    "In Lifeguard, a node's local health penalty rises when it is suspected or \
+                     gets no replies, and falls with each ack. A higher penalty slows its probes.",
+                    "Di Lifeguard, penalti local health sebuah node naik saat ia dicurigai atau \
+                     tidak mendapat balasan, dan turun dengan setiap ack. Makin tinggi penaltinya, \
+                     makin lambat probe-nya.",
                 ),
             ],
             DetectorCheck::NewsSpread => [
-                choose!(self, "News is passed on", "Kabar diteruskan"),
+                choose!(self, "Updates are gossiped", "Kabar diteruskan"),
                 choose!(
                     self,
-                    "What a node has newly come to believe of another, it passes on with its next \
+                    "When a node changes its view of a peer, it piggybacks the update on its next \
                      message.",
-                    "Yang baru dipercayai sebuah node tentang node lain diteruskannya bersama \
+                    "Saat pandangannya tentang node lain berubah, node menitipkan kabar itu pada \
                      pesan berikutnya.",
                 ),
             ],
             DetectorCheck::NumberKept => [
-                choose!(self, "The number is kept", "Nomor tersimpan"),
+                choose!(self, "Incarnations persist", "Inkarnasi tersimpan"),
                 choose!(
                     self,
-                    "Where the incarnation number is kept on disk, a node comes back with a \
-                     higher one than it had.",
-                    "Bila nomor inkarnasi disimpan di disk, node kembali dengan nomor yang lebih \
-                     tinggi daripada sebelumnya.",
+                    "If the incarnation number is stored on disk, a node restarts with a higher \
+                     number than it had before.",
+                    "Jika nomor inkarnasi disimpan di disk, node hidup lagi dengan nomor yang \
+                     lebih tinggi daripada sebelumnya.",
                 ),
             ],
         }

@@ -96,51 +96,53 @@ impl Language {
         match word {
             DetectorWord::Now => choose!(self, "now", "kini"),
             DetectorWord::Opinions => choose!(self, "Opinions", "Pendapat"),
-            DetectorWord::Promises => choose!(self, "Terms", "Janji"),
+            DetectorWord::Promises => choose!(self, "Terms", "Istilah"),
             DetectorWord::Figures => choose!(self, "Figures", "Angka"),
             DetectorWord::All => choose!(self, "all", "semua"),
             DetectorWord::LookedAt => choose!(self, "Detector", "Detektor"),
             DetectorWord::Who => choose!(self, "thinks of", "menilai"),
             DetectorWord::Trusted => choose!(self, "alive", "hidup"),
-            DetectorWord::Doubted => choose!(self, "detectors disagree, or suspect", "diragukan"),
+            DetectorWord::Doubted => choose!(self, "suspect, or detectors disagree", "diragukan"),
             DetectorWord::GivenUp => choose!(self, "failed", "gagal"),
             DetectorWord::HowMany => choose!(
                 self,
-                "A fraction says how many of the detectors that run do not trust the node.",
-                "Pecahan: berapa dari detektor yang berjalan yang tidak percaya node itu.",
+                "A fraction shows how many of the active detectors distrust the node.",
+                "Pecahan menunjukkan berapa detektor aktif yang tidak memercayai node itu.",
             ),
-            DetectorWord::Work => choose!(self, "work", "kerja"),
-            DetectorWord::GoesOn => choose!(self, "goes on", "berjalan"),
-            DetectorWord::StandsStill => choose!(self, "work stands still", "kerja macet"),
+            DetectorWord::Work => choose!(self, "worker", "worker"),
+            DetectorWord::GoesOn => choose!(self, "running", "berjalan"),
+            DetectorWord::StandsStill => choose!(self, "worker stuck", "worker macet"),
             DetectorWord::JobsDone => choose!(self, "jobs done", "tugas selesai"),
             DetectorWord::JobsWaiting => choose!(self, "jobs waiting", "tugas menunggu"),
-            DetectorWord::Score => choose!(self, "doubts itself (0–7)", "ragu pada diri (0–7)"),
+            DetectorWord::Score => {
+                choose!(self, "health penalty (0–7)", "penalti health (0–7)")
+            }
             DetectorWord::Incarnation => choose!(self, "incarnation", "inkarnasi"),
-            DetectorWord::Stop => choose!(self, "Stop its work", "Hentikan kerjanya"),
-            DetectorWord::GoOn => choose!(self, "Let it work", "Biarkan bekerja"),
-            DetectorWord::Suspicion => choose!(self, "How silent is…", "Seberapa diam…"),
-            DetectorWord::Threshold => choose!(self, "failed from here on", "gagal mulai di sini"),
+            DetectorWord::Stop => choose!(self, "Stall worker", "Hentikan worker"),
+            DetectorWord::GoOn => choose!(self, "Resume worker", "Lanjutkan worker"),
+            DetectorWord::Suspicion => choose!(self, "Suspicion level", "Tingkat kecurigaan"),
+            DetectorWord::Threshold => choose!(self, "failure threshold", "ambang gagal"),
             DetectorWord::Beats => choose!(
                 self,
-                "Ticks below are heartbeats that came, in the last 30 times that one was due.",
-                "Garis di bawah adalah heartbeat yang tiba, dalam 30 waktu heartbeat terakhir.",
+                "The ticks mark heartbeats received in the last 30 heartbeat intervals.",
+                "Garis kecil menandai heartbeat yang diterima dalam 30 interval terakhir.",
             ),
             DetectorWord::Detector => choose!(self, "Detector", "Detektor"),
-            DetectorWord::Mistakes => choose!(self, "false alarms", "alarm palsu"),
-            DetectorWord::FoundIn => choose!(self, "found in, median", "ketahuan, median"),
+            DetectorWord::Mistakes => choose!(self, "false positives", "alarm palsu"),
+            DetectorWord::FoundIn => choose!(self, "median detection", "median deteksi"),
             DetectorWord::Slowest => choose!(self, "slowest", "terlama"),
             DetectorWord::Settings => choose!(self, "Nodes and detectors", "Node dan detektor"),
             DetectorWord::TradeOff => {
-                choose!(self, "What would another setting cost?", "Berapa harga pengaturan lain?",)
+                choose!(self, "How do other settings compare?", "Bagaimana jika diatur lain?",)
             }
             DetectorWord::TradeOffAbout => choose!(
                 self,
-                "Each dot is one setting, tried on this network, where what has befallen the nodes \
-                 so far comes again and again: how soon it finds a crash, and how often it is \
-                 wrong.",
-                "Tiap titik satu pengaturan, dicoba di jaringan ini, dengan gangguan yang sudah \
-                 menimpa node-node ini terjadi lagi dan lagi: seberapa cepat ia tahu ada yang \
-                 mati, dan seberapa sering ia salah.",
+                "Each dot is one setting, tested on this network with this run's faults repeated \
+                 many times. It shows how fast the setting detects a crash and how many false \
+                 positives it produces.",
+                "Tiap titik adalah satu pengaturan, diuji di jaringan ini dengan gangguan simulasi \
+                 ini yang diulang berkali-kali. Letaknya menunjukkan seberapa cepat crash \
+                 terdeteksi dan berapa banyak alarm palsunya.",
             ),
             DetectorWord::TryAll => choose!(self, "Try them", "Coba semua"),
             DetectorWord::StopTrying => choose!(self, "Stop", "Hentikan"),
@@ -148,39 +150,40 @@ impl Language {
                 choose!(self, "That did not work. Try again.", "Tidak berhasil. Coba lagi.",)
             }
             DetectorWord::HoursMistakes => {
-                choose!(self, "false alarms an hour", "alarm palsu per jam")
+                choose!(self, "false positives per hour", "alarm palsu per jam")
             }
             DetectorWord::UntilFound => {
-                choose!(self, "until a crash is found", "sampai ketahuan mati")
+                choose!(self, "time to detect a crash", "waktu deteksi crash")
             }
             DetectorWord::Nodes => choose!(self, "nodes", "node"),
             DetectorWord::NodesEffect => choose!(
                 self,
-                "Each watches all others.",
-                "Masing-masing mengawasi semua yang lain.",
+                "Each node monitors all the others.",
+                "Setiap node memantau semua node lain.",
             ),
             DetectorWord::DelayEffect => choose!(
                 self,
-                "And the slowest. Who waits for less long than that takes the living for dead.",
-                "Dan yang paling lambat. Yang menunggu lebih singkat mengira yang hidup sudah \
-                 mati.",
+                "The longest message delay. A detector that waits less than this mistakes live \
+                 nodes for dead ones.",
+                "Waktu tempuh pesan paling lama. Detektor yang menunggu lebih singkat akan mengira \
+                 node hidup sudah mati.",
             ),
             DetectorWord::Bugs => {
-                choose!(self, "Broken rules of the detectors", "Aturan detektor yang dilanggar")
+                choose!(self, "Planted detector bugs", "Bug yang ditanam di detektor")
             }
             DetectorWord::Hint => choose!(
                 self,
-                "Select a node and crash it, pause it, or cut it off: to the others all three look \
-                 alike.",
-                "Pilih node, lalu matikan, bekukan, atau putuskan: bagi yang lain ketiganya tampak \
-                 sama.",
+                "Select a node and crash it, pause it or cut it off. To the other nodes, all three \
+                 look the same.",
+                "Pilih node, lalu matikan, jeda, atau putuskan jalurnya. Bagi node lain, ketiganya \
+                 tampak sama.",
             ),
             DetectorWord::Quiz => choose!(
                 self,
-                "One rule of the detectors is broken in every node here. Crash, pause and cut off \
-                 nodes until a check fails; then say which rule is missing.",
-                "Satu aturan detektor dilanggar di semua node ini. Matikan, bekukan, dan putuskan \
-                 node sampai ada uji yang dilanggar; lalu sebutkan aturan yang hilang.",
+                "Every node here has the same planted bug in its detectors. Crash, pause and cut \
+                 off nodes until a check fails, then name the bug.",
+                "Bug yang sama ditanam di detektor semua node. Matikan, jeda, dan putuskan node \
+                 sampai ada uji yang dilanggar, lalu tebak bug-nya.",
             ),
         }
     }

@@ -22,20 +22,20 @@ impl Language {
         match *note {
             Note::Failed(.., Evidence::Connection) => say!(
                 self,
-                "{node} gives {about} up: the connection with it is broken.",
+                "{node} declares {about} failed: the connection is broken.",
                 "{node} menganggap {about} gagal: sambungannya putus.",
             ),
             Note::Failed(.., evidence) => {
                 let why = why(evidence);
                 say!(
                     self,
-                    "{node} gives {about} up: {why} ({by}).",
+                    "{node} declares {about} failed: {why} ({by}).",
                     "{node} menganggap {about} gagal: {why} ({by}).",
                 )
             }
             Note::Recovered(.., Evidence::Connection) => say!(
                 self,
-                "{node} trusts {about} again: the connection with it is back.",
+                "{node} trusts {about} again: the connection is restored.",
                 "{node} kembali menganggap {about} hidup: sambungannya pulih.",
             ),
             Note::Recovered(.., evidence) => {
@@ -58,19 +58,20 @@ impl Language {
                 let why = why(evidence);
                 say!(
                     self,
-                    "{node} suspects {about} no more: {why} ({by}).",
+                    "{node} no longer suspects {about}: {why} ({by}).",
                     "{node} tak lagi mencurigai {about}: {why} ({by}).",
                 )
             }
             Note::Forgotten(..) => say!(
                 self,
-                "{node} takes {about} off its list: it failed long enough ago ({by}).",
-                "{node} menghapus {about} dari daftarnya: sudah cukup lama gagal ({by}).",
+                "{node} removes {about} from its member list: it failed long enough ago ({by}).",
+                "{node} menghapus {about} dari daftar anggota: sudah cukup lama gagal ({by}).",
             ),
             Note::HelpersAsked(..) => say!(
                 self,
-                "{node} has no answer from {about}, and asks helpers to ping it ({by}).",
-                "{node} tak mendapat jawaban dari {about}, dan meminta helper mem-ping-nya ({by}).",
+                "{node} gets no ack from {about} and asks helpers for an indirect ping ({by}).",
+                "{node} tidak mendapat ack dari {about} dan meminta ping tak langsung lewat helper \
+                 ({by}).",
             ),
             _ => self.detector_own_note(node, by, note),
         }
@@ -81,28 +82,30 @@ impl Language {
         match *note {
             Note::Objected(_, incarnation) => say!(
                 self,
-                "{node} is accused, and objects with incarnation {incarnation} ({by}).",
-                "{node} dituduh, dan membantah dengan inkarnasi {incarnation} ({by}).",
+                "{node} refutes a suspicion with incarnation {incarnation} ({by}).",
+                "{node} membantah kecurigaan dengan inkarnasi {incarnation} ({by}).",
             ),
             Note::ScoreChanged(0) => say!(
                 self,
-                "{node} does not doubt itself any more: its periods last as long as is set ({by}).",
-                "{node} tak lagi meragukan dirinya: periodenya kembali sesuai pengaturan ({by}).",
+                "{node}'s local health penalty is back to 0: it probes at the normal rate ({by}).",
+                "Penalti local health {node} kembali 0: periode probe-nya normal lagi ({by}).",
             ),
             Note::ScoreChanged(score) => {
                 let times = score + 1;
                 say!(
                     self,
-                    "{node} doubts itself, {score} of {MAX_SCORE}: its periods last {times} times \
-                     as long ({by}).",
-                    "{node} meragukan dirinya, {score} dari {MAX_SCORE}: periodenya {times} kali \
-                     sepanjang biasanya ({by}).",
+                    "{node}'s local health penalty is {score} of {MAX_SCORE}: its probe period is \
+                     {times} times as long ({by}).",
+                    "Penalti local health {node} menjadi {score} dari {MAX_SCORE}: periode \
+                     probe-nya {times} kali lipat ({by}).",
                 )
             }
             Note::WorkStopped => {
-                say!(self, "{node}'s work stands still.", "Pekerjaan {node} macet.")
+                say!(self, "{node}'s worker is stuck.", "Worker {node} macet.")
             }
-            Note::WorkResumed => say!(self, "{node} works again.", "{node} bekerja lagi."),
+            Note::WorkResumed => {
+                say!(self, "{node}'s worker resumes.", "Worker {node} berjalan lagi.")
+            }
             _ => String::new(),
         }
     }
@@ -114,42 +117,42 @@ impl Language {
                 let (silent, allowed) = (self.duration(silent_us), self.duration(allowed_us));
                 say!(
                     self,
-                    "no heartbeat for {silent}, and {allowed} were allowed",
-                    "tak ada heartbeat selama {silent}, dan yang diizinkan {allowed}",
+                    "no heartbeat for {silent}, and the limit is {allowed}",
+                    "tidak ada heartbeat selama {silent}, sedangkan batasnya {allowed}",
                 )
             }
             Evidence::Heartbeat { number, silent_us } => {
                 let silent = self.duration(silent_us);
                 say!(
                     self,
-                    "heartbeat {number} has come, after {silent} of silence",
-                    "heartbeat {number} datang, setelah diam {silent}",
+                    "heartbeat {number} arrived after {silent} of silence",
+                    "heartbeat {number} tiba setelah diam {silent}",
                 )
             }
             Evidence::Traffic(silent_us) => {
                 let silent = self.duration(silent_us);
                 say!(
                     self,
-                    "a message has come, after {silent} of silence",
-                    "ada pesan datang, setelah diam {silent}",
+                    "a message arrived after {silent} of silence",
+                    "ada pesan tiba setelah diam {silent}",
                 )
             }
             Evidence::NoObjection(waited_us) => {
                 let waited = self.duration(waited_us);
-                say!(self, "it has not objected for {waited}", "tak membantah selama {waited}")
+                say!(self, "no refutation within {waited}", "tidak ada bantahan selama {waited}")
             }
             // Nobody else told it: it goes by its own ping.
             Evidence::Told(teller) if names.name(teller) == node => {
-                say!(self, "no answer to a ping", "tak ada jawaban atas ping")
+                say!(self, "its probe got no ack", "probe-nya tidak mendapat ack")
             }
             Evidence::Told(teller) => {
                 let teller = names.name(teller);
-                say!(self, "{teller} told it so", "begitu kata {teller}")
+                say!(self, "reported by {teller}", "menurut laporan {teller}")
             }
             Evidence::OwnWord(incarnation) => say!(
                 self,
-                "it says itself that it is alive, with incarnation {incarnation}",
-                "ia sendiri menyatakan hidup, dengan inkarnasi {incarnation}",
+                "it reports itself alive with incarnation {incarnation}",
+                "ia menyatakan dirinya hidup dengan inkarnasi {incarnation}",
             ),
             // What is said of connections needs no further reason.
             Evidence::Connection => String::new(),
@@ -192,14 +195,14 @@ impl Language {
                 say!(self, "{node} is told to stop working.", "{node} disuruh berhenti bekerja.")
             }
             Order::Work(true) => {
-                say!(self, "{node} is told to work again.", "{node} disuruh bekerja lagi.")
+                say!(self, "{node} is told to resume work.", "{node} disuruh bekerja lagi.")
             }
             Order::Ask(other) => {
                 let other = NodeName::Server(other.0 + 1);
                 say!(
                     self,
-                    "{node} is told to give {other} a job.",
-                    "{node} disuruh memberi {other} pekerjaan.",
+                    "{node} is told to send {other} a job.",
+                    "{node} disuruh mengirim tugas ke {other}.",
                 )
             }
         }

@@ -10,95 +10,98 @@ impl Language {
                 choose!(self, "Failed", "Gagal"),
                 choose!(
                     self,
-                    "No sign of life came for as long as the rule allows, or the connection broke.",
-                    "Tak ada tanda hidup selama yang diizinkan aturannya, atau sambungannya putus.",
+                    "The node was silent for longer than the detector allows, or its connection \
+                     broke.",
+                    "Node diam melewati batas detektor, atau sambungannya putus.",
                 ),
                 choose!(
                     self,
-                    "Not that the node has crashed: no detector can tell a crash, a cut and a \
-                     pause apart, and other nodes may see it otherwise.",
-                    "Bukan berarti node itu crash: tak ada detektor yang bisa membedakan crash, \
-                     putus dan beku, dan node lain bisa berpendapat lain.",
+                    "The node may still be running. No detector can tell a crash from a cut link \
+                     or a pause, and other nodes may disagree.",
+                    "Node itu belum tentu crash. Detektor tidak bisa membedakan crash dari jalur \
+                     putus atau jeda, dan node lain bisa menilai lain.",
                 ),
             ],
             [
                 "φ = 8",
                 choose!(
                     self,
-                    "One mistake in 10⁸ heartbeats, but only if their intervals are independent \
-                     and normally distributed.",
-                    "Satu kesalahan dalam 10⁸ heartbeat, tetapi hanya jika intervalnya saling \
+                    "One false positive in 10⁸ heartbeats, but only if the intervals are \
+                     independent and normally distributed.",
+                    "Satu alarm palsu per 10⁸ heartbeat, tetapi hanya jika intervalnya saling \
                      bebas dan berdistribusi normal.",
                 ),
                 choose!(
                     self,
-                    "Nothing where they are not. And Cassandra's φ is something else: the silence \
-                     in units of 2.3 mean intervals.",
-                    "Tak ada janji jika tidak begitu. Dan φ Cassandra berbeda: lamanya diam dalam \
-                     satuan 2,3 interval rata-rata.",
+                    "Otherwise there is no guarantee. Cassandra's φ is a different measure: the \
+                     silence divided by 2.3 times the mean interval.",
+                    "Di luar itu tidak ada jaminan. φ Cassandra adalah ukuran lain: lama diam \
+                     dibagi 2,3 kali interval rata-rata.",
                 ),
             ],
             [
                 choose!(self, "Suspect", "Dicurigai"),
                 choose!(
                     self,
-                    "Somebody had no answer to a ping, not even through helpers. The suspect can \
-                     still object.",
-                    "Ada yang tak mendapat jawaban atas ping, juga tidak lewat helper. Yang \
-                     dicurigai masih bisa membantah.",
+                    "A probe got no ack, either directly or through indirect pings. The suspect \
+                     can still refute the suspicion.",
+                    "Sebuah probe tidak mendapat ack, baik langsung maupun lewat ping tak \
+                     langsung. Node yang dicurigai masih bisa membantah.",
                 ),
                 choose!(
                     self,
-                    "Not that the suspect is the sick one: it may be the node that accuses it.",
-                    "Bukan berarti ia yang bermasalah: bisa jadi justru node yang menuduhnya.",
+                    "The suspect may be healthy: the fault may lie with the node that probed it.",
+                    "Node itu bisa saja sehat: mungkin yang bermasalah justru node yang \
+                     mem-probe-nya.",
                 ),
             ],
             [
                 "Heartbeat",
                 choose!(
                     self,
-                    "The timer that sends heartbeats was running when this one left.",
-                    "Timer yang mengirim heartbeat masih berjalan saat yang ini berangkat.",
+                    "The sender's heartbeat timer was running when this heartbeat was sent.",
+                    "Timer heartbeat pengirimnya masih berjalan saat heartbeat ini dikirim.",
                 ),
                 choose!(
                     self,
-                    "Not that the node does any work: that can stand still while heartbeats go on.",
-                    "Bukan berarti node itu bekerja: pekerjaannya bisa macet sementara heartbeat \
-                     jalan terus.",
+                    "The node may not be doing any work: its worker can be stuck while heartbeats \
+                     continue.",
+                    "Node itu belum tentu bekerja: worker-nya bisa macet sementara heartbeat jalan \
+                     terus.",
                 ),
             ],
             [
                 choose!(self, "Connected", "Terhubung"),
                 choose!(
                     self,
-                    "Nobody has reported that the connection is broken. When only a process dies, \
-                     its system does so at once.",
-                    "Tak ada laporan bahwa sambungannya putus. Bila hanya prosesnya yang mati, \
+                    "The connection has not been reported broken. If only the process dies, its \
+                     operating system reports that at once.",
+                    "Belum ada laporan bahwa sambungannya putus. Jika hanya prosesnya yang mati, \
                      sistem operasinya langsung melapor.",
                 ),
                 choose!(
                     self,
-                    "After a power failure or a cut nobody reports anything: Linux gives a silent \
-                     connection up after 15 minutes at the least, and an idle one never, without \
-                     keepalive.",
-                    "Setelah listrik padam atau tautan putus, tak ada yang melapor: Linux baru \
-                     menyerah paling cepat setelah 15 menit, dan tanpa keepalive tak pernah bila \
-                     sambungannya menganggur.",
+                    "A power failure or a cut link is not reported. Linux takes at least 15 \
+                     minutes to drop an unresponsive connection, and without keepalive it never \
+                     drops an idle one.",
+                    "Listrik padam atau jalur putus tidak dilaporkan. Linux butuh minimal 15 menit \
+                     untuk menutup sambungan yang tidak merespons, dan tanpa keepalive tidak \
+                     pernah menutup sambungan yang menganggur.",
                 ),
             ],
             [
                 choose!(self, "Alive", "Hidup"),
                 choose!(
                     self,
-                    "Nothing speaks against it so far: no silence was too long, and no accusation \
-                     stands.",
-                    "Sejauh ini tak ada bukti sebaliknya: tak ada diam yang terlalu lama, dan tak \
-                     ada tuduhan yang berlaku.",
+                    "There is no sign of failure so far: the node has not been silent for too long \
+                     and is not a suspect.",
+                    "Sejauh ini tidak ada tanda kegagalan: node tidak diam terlalu lama dan tidak \
+                     sedang dicurigai.",
                 ),
                 choose!(
                     self,
-                    "The node may have crashed a moment ago: a detector only finds out later.",
-                    "Node itu mungkin baru saja crash: detektor baru mengetahuinya kemudian.",
+                    "The node may have crashed a moment ago: detection always takes time.",
+                    "Node itu mungkin baru saja crash: deteksi selalu butuh waktu.",
                 ),
             ],
         ]

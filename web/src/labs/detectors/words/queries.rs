@@ -16,12 +16,12 @@ impl Asked<'_> {
                 [
                     say!(
                         language,
-                        "What is {other} to {of}, by {by}?",
-                        "Menurut {of}, bagaimana {other} ({by})?",
+                        "What does {of} think of {other} ({by})?",
+                        "Apa status {other} menurut {of} ({by})?",
                     ),
                     say!(
                         language,
-                        "to {of}, {other} is {answer} by {by}",
+                        "{of} considers {other} {answer} ({by})",
                         "menurut {of}, {other} {answer} ({by})",
                     ),
                 ]
@@ -29,25 +29,25 @@ impl Asked<'_> {
             "silence" => [
                 say!(
                     language,
-                    "For how long has {of} heard nothing from {other}?",
-                    "Berapa lama {of} tidak mendengar {other}?",
+                    "How long has {of} heard nothing from {other}?",
+                    "Sudah berapa lama {of} tidak mendengar kabar dari {other}?",
                 ),
                 say!(
                     language,
                     "{of} has heard nothing from {other} for {answer}",
-                    "{of} tidak mendengar {other} selama {answer}",
+                    "{of} tidak mendengar kabar dari {other} selama {answer}",
                 ),
             ],
             "score" => [
                 say!(
                     language,
-                    "How much does {of} doubt itself (0–7)?",
-                    "Seberapa ragu {of} pada dirinya (0–7)?",
+                    "What is {of}'s local health penalty (0–7)?",
+                    "Berapa penalti local health {of} (0–7)?",
                 ),
                 say!(
                     language,
-                    "{of} doubts itself: {answer} of 7",
-                    "{of} ragu pada dirinya: {answer} dari 7",
+                    "{of}'s local health penalty is {answer} of 7",
+                    "penalti local health {of} adalah {answer} dari 7",
                 ),
             ],
             "done" => [
@@ -74,40 +74,44 @@ impl Asked<'_> {
             "trusted" => [
                 say!(
                     language,
-                    "Does everybody trust {of}, by {by}?",
-                    "Apakah semua percaya {of} ({by})?",
+                    "Do all nodes trust {of} ({by})?",
+                    "Apakah semua node memercayai {of} ({by})?",
                 ),
                 language.either(
                     answer,
-                    say!(language, "everybody trusts {of} by {by}", "semua percaya {of} ({by})"),
                     say!(
                         language,
-                        "not everybody trusts {of} by {by}",
-                        "tidak semua percaya {of} ({by})",
+                        "all nodes trust {of} ({by})",
+                        "semua node memercayai {of} ({by})"
+                    ),
+                    say!(
+                        language,
+                        "not all nodes trust {of} ({by})",
+                        "tidak semua node memercayai {of} ({by})",
                     ),
                 ),
             ],
             "accusers" => [
                 say!(
                     language,
-                    "Who distrusts {of}, by {by}?",
-                    "Siapa yang tidak percaya {of} ({by})?",
+                    "Which nodes distrust {of} ({by})?",
+                    "Node mana yang tidak memercayai {of} ({by})?",
                 ),
                 {
-                    let who = self.who(["distrusts", "distrust", "tidak percaya"]);
-                    say!(language, "{who} {of} by {by}", "{who} {of} ({by})")
+                    let who = self.who(["distrusts", "distrust", "tidak memercayai"]);
+                    say!(language, "{who} {of} ({by})", "{who} {of} ({by})")
                 },
             ],
             _ => [
                 say!(
                     language,
-                    "Which incarnation is {of} in, by {by}?",
-                    "Di inkarnasi berapa {of} ({by})?",
+                    "What is {of}'s incarnation number ({by})?",
+                    "Berapa nomor inkarnasi {of} ({by})?",
                 ),
                 say!(
                     language,
-                    "{of} is in incarnation {answer} by {by}",
-                    "{of} di inkarnasi {answer} ({by})",
+                    "{of}'s incarnation number is {answer} ({by})",
+                    "nomor inkarnasi {of} adalah {answer} ({by})",
                 ),
             ],
         }
@@ -118,24 +122,24 @@ impl Asked<'_> {
         let by = self.detector(self.about[0]);
         let language = self.language;
         if self.word == "mistakes" {
-            let alarms = self.how_many(["false alarm", "false alarms", "alarm palsu"]);
+            let alarms = self.how_many(["false positive", "false positives", "alarm palsu"]);
             return [
                 say!(
                     language,
-                    "How many false alarms has {by} raised?",
+                    "How many false positives has {by} produced?",
                     "Berapa alarm palsu dari {by}?",
                 ),
-                say!(language, "{by} has raised {alarms}", "{alarms} dari {by}"),
+                say!(language, "{by} has produced {alarms}", "{alarms} dari {by}"),
             ];
         }
         let crashes = self.how_many(["crash", "crashes", "node mati"]);
         [
             say!(
                 language,
-                "How many crashes has {by} found?",
-                "Berapa node mati yang ditemukan {by}?",
+                "How many crashes has {by} detected?",
+                "Berapa node mati yang dideteksi {by}?",
             ),
-            say!(language, "{by} has found {crashes}", "{by} menemukan {crashes}"),
+            say!(language, "{by} has detected {crashes}", "{by} mendeteksi {crashes}"),
         ]
     }
 

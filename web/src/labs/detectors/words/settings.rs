@@ -15,69 +15,70 @@ impl Language {
                 choose!(self, "Heartbeats", "Heartbeat"),
                 choose!(
                     self,
-                    "Each node regularly tells every other one that it is there; the timeout and φ \
-                     go by that. No node depends on the word of others, but messages grow with the \
-                     square of the number of nodes.",
-                    "Setiap node secara teratur memberi tahu semua node lain bahwa ia ada; timeout \
-                     dan φ bertumpu padanya. Tak ada node yang bergantung pada kata node lain, \
-                     tetapi jumlah pesan bertambah menurut kuadrat jumlah node.",
+                    "Each node sends regular heartbeats to every other node; the timeout and φ \
+                     detectors rely on them. No node depends on gossip, but traffic grows with the \
+                     square of the cluster size.",
+                    "Setiap node rutin mengirim heartbeat ke semua node lain; detektor timeout dan \
+                     φ bergantung padanya. Tidak perlu gossip, tetapi jumlah pesan tumbuh secara \
+                     kuadratik terhadap jumlah node.",
                 ),
             ],
             Setting::Swim => [
                 "SWIM",
                 choose!(
                     self,
-                    "Each period a node pings one other, and passes news on with it. So a node \
-                     sends hardly more in a large cluster than in a small one, but news takes \
-                     longer to get round.",
-                    "Setiap periode sebuah node mem-ping satu node lain, sambil meneruskan kabar. \
-                     Jadi di klaster besar sebuah node hampir tak mengirim lebih banyak, tetapi \
-                     kabar lebih lama menyebar.",
+                    "In each period, a node probes one peer and piggybacks membership updates on \
+                     the ping. The load per node hardly grows with the cluster, but updates take \
+                     longer to spread.",
+                    "Setiap periode, node mem-probe satu node lain dan menitipkan kabar \
+                     keanggotaan pada ping itu. Beban per node hampir tidak bertambah di klaster \
+                     besar, tetapi kabar lebih lama menyebar.",
                 ),
             ],
             Setting::Lifeguard => [
                 "Lifeguard",
                 choose!(
                     self,
-                    "SWIM in which a node that hears little from others doubts itself first. So a \
-                     sick node accuses fewer healthy ones, but some crashes are noticed later.",
-                    "SWIM yang node-nya lebih dulu meragukan diri sendiri bila jarang mendengar \
-                     dari yang lain. Jadi node yang bermasalah lebih jarang menuduh node sehat, \
-                     tetapi sebagian crash lebih lambat diketahui.",
+                    "SWIM with local health awareness: a node that gets few replies assumes that \
+                     it may be the slow one. It suspects fewer healthy nodes, but detects some \
+                     crashes later.",
+                    "SWIM dengan local health: node yang jarang mendapat balasan menduga \
+                     dirinyalah yang lambat. Ia lebih jarang mencurigai node sehat, tetapi \
+                     sebagian crash lebih lambat terdeteksi.",
                 ),
             ],
             Setting::OwnConnection => [
-                choose!(self, "Own connection for heartbeats", "Sambungan sendiri untuk heartbeat"),
+                choose!(self, "Separate heartbeat connection", "Sambungan khusus heartbeat"),
                 choose!(
                     self,
-                    "On streams, heartbeats then do not wait behind other messages. But they say \
-                     nothing of the connection on which the work travels.",
-                    "Pada stream, heartbeat lalu tak menunggu di belakang pesan lain. Tetapi \
-                     heartbeat tak memberi tahu apa pun tentang sambungan yang dilalui pekerjaan.",
+                    "On streams, heartbeats no longer queue behind other messages. But they reveal \
+                     nothing about the connection that carries the work.",
+                    "Pada stream, heartbeat tidak lagi antre di belakang pesan lain. Namun \
+                     heartbeat tidak menunjukkan kondisi sambungan yang membawa pekerjaan.",
                 ),
             ],
             Setting::SentBy => [
-                choose!(self, "Sender of heartbeats", "Pengirim heartbeat"),
+                choose!(self, "Heartbeat sender", "Pengirim heartbeat"),
                 choose!(
                     self,
-                    "With a timer of their own, heartbeats go on even when the work stands still. \
-                     If the worker sends them, as in Kafka before KIP-62, one notices that it is \
-                     stuck, but long work looks like a crash.",
-                    "Dengan timer sendiri, heartbeat jalan terus walau pekerjaan macet. Bila \
-                     worker yang mengirim, seperti di Kafka sebelum KIP-62, macetnya ketahuan, \
-                     tetapi pekerjaan yang lama tampak seperti crash.",
+                    "A separate timer keeps sending heartbeats even when the worker is stuck. If \
+                     the worker sends them, as in Kafka before KIP-62, a stall is detected, but a \
+                     long job looks like a crash.",
+                    "Timer terpisah tetap mengirim heartbeat walau worker macet. Jika worker yang \
+                     mengirim, seperti di Kafka sebelum KIP-62, kemacetan terdeteksi, tetapi tugas \
+                     yang lama tampak seperti crash.",
                 ),
             ],
             Setting::AnyTraffic => [
                 choose!(self, "Any message counts", "Semua pesan dihitung"),
                 choose!(
                     self,
-                    "Any message is a sign of life, as with RabbitMQ, so a lost heartbeat matters \
-                     less while others come. But silence then begins with the last message, and a \
-                     crash is noticed a little later.",
-                    "Setiap pesan adalah tanda hidup, seperti di RabbitMQ, jadi heartbeat yang \
-                     hilang tak terlalu berpengaruh selama ada pesan lain. Tetapi diam lalu \
-                     dihitung dari pesan terakhir, dan crash sedikit lebih lambat diketahui.",
+                    "Every message counts as a sign of life, as in RabbitMQ, so a lost heartbeat \
+                     matters less on a busy link. But silence is measured from the last message, \
+                     so a crash is detected slightly later.",
+                    "Setiap pesan dihitung sebagai tanda hidup, seperti di RabbitMQ, jadi \
+                     heartbeat yang hilang kurang berpengaruh di jalur yang ramai. Namun diam \
+                     dihitung dari pesan terakhir, jadi crash sedikit lebih lambat terdeteksi.",
                 ),
             ],
             _ => self.detector_silence_setting(setting),
@@ -91,67 +92,68 @@ impl Language {
                 choose!(self, "Heartbeat interval", "Interval heartbeat"),
                 choose!(
                     self,
-                    "So often a node sends a heartbeat. Shorter notices a crash sooner, and costs \
-                     more messages. Akka and Cassandra: 1 s.",
-                    "Sesering ini sebuah node mengirim heartbeat. Makin pendek makin cepat crash \
-                     diketahui, tetapi makin banyak pesan. Akka dan Cassandra: 1 detik.",
+                    "The time between heartbeats. A shorter interval detects crashes sooner but \
+                     costs more messages. Akka and Cassandra: 1 s.",
+                    "Selang waktu antar-heartbeat. Makin pendek, makin cepat crash terdeteksi, \
+                     tetapi makin banyak pesan. Akka dan Cassandra: 1 detik.",
                 ),
             ],
             Setting::Timeout => [
                 "Timeout",
                 choose!(
                     self,
-                    "After so long without a heartbeat a node counts as failed. Shorter notices a \
-                     crash sooner, and gives up more nodes that are only slow. RabbitMQ: 60 s.",
-                    "Setelah selama ini tanpa heartbeat, sebuah node dianggap gagal. Makin pendek \
-                     makin cepat crash diketahui, tetapi makin banyak node yang hanya lambat \
-                     dianggap gagal. RabbitMQ: 60 detik.",
+                    "A node is declared failed after this long without a heartbeat. A shorter \
+                     timeout detects crashes sooner but causes more false positives for slow \
+                     nodes. RabbitMQ: 60 s.",
+                    "Batas waktu tanpa heartbeat sebelum node dinyatakan gagal. Makin pendek, \
+                     makin cepat crash terdeteksi, tetapi makin sering node yang lambat dikira \
+                     gagal. RabbitMQ: 60 detik.",
                 ),
             ],
             Setting::Threshold => [
                 choose!(self, "φ threshold", "Ambang φ"),
                 choose!(
                     self,
-                    "From this φ on a node counts as failed. Higher makes fewer mistakes, and \
-                     notices a crash later. Akka and Cassandra: 8, but each computes φ in its own \
-                     way.",
-                    "Mulai φ ini sebuah node dianggap gagal. Makin tinggi makin jarang salah, \
-                     tetapi makin lambat crash diketahui. Akka dan Cassandra: 8, tetapi \
-                     masing-masing menghitung φ dengan caranya sendiri.",
+                    "A node is declared failed when φ reaches this value. A higher threshold \
+                     causes fewer false positives but detects crashes later. Akka and Cassandra \
+                     both use 8, but compute φ differently.",
+                    "Node dinyatakan gagal saat φ mencapai nilai ini. Makin tinggi, makin sedikit \
+                     alarm palsu, tetapi makin lambat crash terdeteksi. Akka dan Cassandra \
+                     sama-sama memakai 8, tetapi cara menghitung φ-nya berbeda.",
                 ),
             ],
             Setting::Window => [
                 choose!(self, "φ window", "Jendela φ"),
                 choose!(
                     self,
-                    "φ goes by so many of the last intervals. More make it steadier, but it takes \
-                     longer to follow when the network changes. Akka and Cassandra: 1000.",
-                    "φ bertumpu pada sebanyak ini interval terakhir. Makin banyak makin stabil, \
-                     tetapi makin lama menyesuaikan diri saat jaringan berubah. Akka dan \
+                    "The number of recent heartbeat intervals that φ learns from. A larger window \
+                     is steadier but adapts more slowly when the network changes. Akka and \
+                     Cassandra: 1000.",
+                    "Jumlah interval heartbeat terakhir yang dipelajari φ. Makin besar, makin \
+                     stabil, tetapi makin lambat menyesuaikan diri saat jaringan berubah. Akka dan \
                      Cassandra: 1000.",
                 ),
             ],
             Setting::Floor => [
-                choose!(self, "Least deviation", "Simpangan baku terkecil"),
+                choose!(self, "Minimum deviation", "Simpangan baku minimum"),
                 choose!(
                     self,
-                    "Akka's φ never takes the standard deviation of intervals for less than this. \
-                     More forgives a late heartbeat after very regular ones, and notices a crash \
+                    "The smallest standard deviation that Akka's φ assumes for intervals. A higher \
+                     value tolerates a late heartbeat after very regular ones but detects crashes \
                      later. Akka: 100 ms.",
-                    "φ Akka tak pernah menganggap simpangan baku interval lebih kecil dari ini. \
-                     Makin besar makin memaafkan heartbeat yang terlambat setelah yang sangat \
-                     teratur, tetapi makin lambat crash diketahui. Akka: 100 ms.",
+                    "Batas bawah simpangan baku interval untuk φ Akka. Makin besar, makin toleran \
+                     terhadap heartbeat yang terlambat setelah deretan yang sangat teratur, tetapi \
+                     makin lambat crash terdeteksi. Akka: 100 ms.",
                 ),
             ],
             Setting::Pause => [
                 choose!(self, "Allowed pause", "Jeda yang diizinkan"),
                 choose!(
                     self,
-                    "Akka's φ lets a sender pause for so long, for example to collect garbage. \
-                     Every crash is noticed that much later. Akka: 3 s.",
-                    "φ Akka membiarkan pengirim berhenti selama ini, misalnya untuk garbage \
-                     collection. Setiap crash lebih lambat diketahui selama itu juga. Akka: 3 \
-                     detik.",
+                    "Akka's φ tolerates a sender pausing this long, for example for garbage \
+                     collection. Every crash is detected that much later. Akka: 3 s.",
+                    "Lama jeda pengirim yang ditoleransi φ Akka, misalnya karena garbage \
+                     collection. Deteksi setiap crash ikut mundur selama itu. Akka: 3 detik.",
                 ),
             ],
             _ => self.detector_group_setting(setting),
@@ -162,89 +164,89 @@ impl Language {
     const fn detector_group_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Period => [
-                choose!(self, "Period", "Periode"),
+                choose!(self, "Probe period", "Periode probe"),
                 choose!(
                     self,
-                    "So often a node pings another one. Shorter notices a crash sooner, but costs \
-                     more messages and leaves suspects less time. memberlist: 1 s.",
-                    "Sesering ini sebuah node mem-ping node lain. Makin pendek makin cepat crash \
-                     diketahui, tetapi makin banyak pesan dan makin sedikit waktu untuk membantah. \
-                     memberlist: 1 detik.",
+                    "The time between a node's probes (SWIM's protocol period). A shorter period \
+                     detects crashes sooner, but costs more messages and gives suspects less time \
+                     to refute. memberlist: 1 s.",
+                    "Selang waktu antar-probe (periode protokol SWIM). Makin pendek, makin cepat \
+                     crash terdeteksi, tetapi makin banyak pesan dan makin sedikit waktu untuk \
+                     membantah. memberlist: 1 detik.",
                 ),
             ],
             Setting::PingTimeout => [
                 choose!(self, "Ping timeout", "Timeout ping"),
                 choose!(
                     self,
-                    "After so long without an answer, helpers are asked. Shorter leaves them more \
-                     time in the period, but asks them in vain when an answer is only slow. \
-                     memberlist: 500 ms.",
-                    "Setelah selama ini tanpa jawaban, helper diminta bantuan. Makin pendek makin \
-                     banyak sisa waktu mereka dalam periode itu, tetapi sia-sia bila jawabannya \
-                     hanya lambat. memberlist: 500 ms.",
+                    "How long a node waits for an ack before it asks helpers for indirect pings. A \
+                     shorter timeout leaves them more of the period, but wastes messages when the \
+                     ack is only late. memberlist: 500 ms.",
+                    "Lama node menunggu ack sebelum meminta ping tak langsung lewat helper. Makin \
+                     pendek, makin banyak sisa waktu helper, tetapi pesan terbuang jika ack hanya \
+                     terlambat. memberlist: 500 ms.",
                 ),
             ],
             Setting::Helpers => [
                 choose!(self, "Helpers", "Helper"),
                 choose!(
                     self,
-                    "So many others are asked to ping a node that does not answer, so one cut link \
-                     does not look like a crash. Each helper costs up to four messages. \
-                     memberlist: 3.",
-                    "Sebanyak ini node lain diminta mem-ping node yang tak menjawab, jadi satu \
-                     tautan yang putus tak tampak seperti crash. Setiap helper menambah sampai \
-                     empat pesan. memberlist: 3.",
+                    "The number of nodes asked to send an indirect ping when a direct ping gets no \
+                     ack. This keeps one cut link from looking like a crash. Each helper costs up \
+                     to four messages. memberlist: 3.",
+                    "Jumlah node yang diminta mengirim ping tak langsung saat ping langsung tidak \
+                     mendapat ack. Dengan begitu, satu jalur putus tidak dikira crash. Setiap \
+                     helper menambah hingga empat pesan. memberlist: 3.",
                 ),
             ],
             Setting::Suspicion => [
-                choose!(self, "Time to object", "Waktu untuk membantah"),
+                choose!(self, "Suspicion timeout", "Timeout kecurigaan"),
                 choose!(
                     self,
-                    "A suspect may object for so many periods, and for longer among more than ten \
-                     nodes. More saves nodes that are only slow, and notices a crash later. 0: not \
-                     at all. memberlist: 4.",
-                    "Node yang dicurigai boleh membantah selama sebanyak ini periode, dan lebih \
-                     lama bila node-nya lebih dari sepuluh. Makin lama makin melindungi node yang \
-                     hanya lambat, tetapi makin lambat crash diketahui. 0: tidak sama sekali. \
-                     memberlist: 4.",
+                    "The number of periods a suspect has to refute, scaled up above ten nodes. A \
+                     longer timeout protects slow nodes but detects crashes later. 0: no time to \
+                     refute. memberlist: 4.",
+                    "Jumlah periode bagi node yang dicurigai untuk membantah; diperpanjang jika \
+                     ada lebih dari sepuluh node. Makin lama, makin aman node yang lambat, tetapi \
+                     makin lambat crash terdeteksi. 0: tanpa waktu membantah. memberlist: 4.",
                 ),
             ],
             Setting::FullSync => [
                 choose!(self, "Full sync", "Sinkronisasi penuh"),
                 choose!(
                     self,
-                    "So often a node exchanges all that it knows with another one. That is how \
-                     latecomers, and the two sides of a cut that has healed, learn what they \
-                     missed; it costs long messages. 0: never. memberlist: 30 s.",
-                    "Sesering ini sebuah node bertukar semua yang diketahuinya dengan node lain. \
-                     Begitulah yang datang terlambat, dan kedua sisi partisi yang sudah pulih, \
-                     mengetahui yang terlewat; biayanya pesan yang panjang. 0: tak pernah. \
-                     memberlist: 30 detik.",
+                    "How often a node exchanges its whole member list with a peer. This lets \
+                     latecomers and both sides of a healed partition catch up, at the cost of \
+                     large messages. 0: never. memberlist: 30 s.",
+                    "Seberapa sering node bertukar seluruh daftar anggotanya dengan node lain. \
+                     Dengan ini, node yang baru bergabung dan kedua sisi partisi yang sudah pulih \
+                     bisa menyusul; ongkosnya pesan yang besar. 0: tidak pernah. memberlist: 30 \
+                     detik.",
                 ),
             ],
             Setting::Forget => [
                 choose!(self, "Forget after", "Lupakan setelah"),
                 choose!(
                     self,
-                    "After so long a failed node is taken off the list, and may come back with any \
-                     incarnation number. If that is too soon, a late message of a dead node brings \
-                     it back. 0: never. memberlist: 30 s.",
-                    "Setelah selama ini node yang gagal dihapus dari daftar, dan boleh kembali \
-                     dengan nomor inkarnasi apa pun. Bila terlalu cepat, pesan yang terlambat dari \
-                     node mati membuatnya muncul lagi. 0: tak pernah. memberlist: 30 detik.",
+                    "How long a failed node stays on the member list. After that it may rejoin \
+                     with any incarnation number. If this is too short, a late message from a dead \
+                     node brings it back. 0: never forget. memberlist: 30 s.",
+                    "Lama node yang gagal tetap ada di daftar anggota. Setelah itu ia boleh \
+                     bergabung dengan nomor inkarnasi apa pun. Jika terlalu singkat, pesan \
+                     terlambat dari node mati membuatnya muncul lagi. 0: tidak pernah dilupakan. \
+                     memberlist: 30 detik.",
                 ),
             ],
             _ => [
                 choose!(self, "Incarnation number on disk", "Nomor inkarnasi di disk"),
                 choose!(
                     self,
-                    "After a restart, a node that has ever objected goes on with a higher number, \
-                     and is believed at once; otherwise others must first tell it the old one. \
-                     That costs a write each time the number changes.",
-                    "Setelah restart, node yang pernah membantah lanjut dengan nomor yang lebih \
-                     tinggi, dan langsung dipercaya; jika tidak, node lain harus lebih dulu \
-                     memberitahukan nomor lamanya. Biayanya satu tulisan ke disk setiap kali \
-                     nomornya berubah.",
+                    "A node that has ever refuted a suspicion restarts with a higher number and is \
+                     trusted at once. Without this, its peers must first tell it the old number. \
+                     Each new number costs a disk write.",
+                    "Node yang pernah membantah akan hidup lagi dengan nomor lebih tinggi dan \
+                     langsung dipercaya. Tanpa ini, node lain harus memberitahukan nomor lamanya \
+                     dulu. Setiap nomor baru butuh satu penulisan ke disk.",
                 ),
             ],
         }
@@ -253,7 +255,7 @@ impl Language {
     /// Who sends a node's heartbeats.
     pub(in crate::labs::detectors) const fn detector_sender(self, sender: Sender) -> &'static str {
         match sender {
-            Sender::Timer => choose!(self, "a timer of their own", "timer sendiri"),
+            Sender::Timer => choose!(self, "a separate timer", "timer terpisah"),
             Sender::Worker => choose!(self, "the worker", "worker"),
         }
     }

@@ -19,48 +19,48 @@ impl Language {
                 (
                     say!(
                         self,
-                        "{node} is alive, but not to {by}",
-                        "{node} hidup, tetapi tidak menurut {by}",
+                        "{node} is up, but distrusted by {by}",
+                        "{node} hidup, tetapi diragukan {by}",
                     ),
                     say!(self, "According to {detectors}", "Menurut {detectors}"),
                 )
             }
             DetectorSituation::Unnoticed { node, detectors } => {
                 let remark = if detectors.is_empty() {
-                    plain(choose!(self, "Nobody knows yet", "Belum ada yang tahu"))
+                    plain(choose!(self, "Not detected yet", "Belum terdeteksi"))
                 } else {
                     let detectors = self.detector_names(detectors);
-                    say!(self, "Noticed by: {detectors}", "Diketahui oleh: {detectors}")
+                    say!(self, "Detected by: {detectors}", "Terdeteksi oleh: {detectors}")
                 };
                 (say!(self, "{node} is down", "{node} mati"), remark)
             }
             DetectorSituation::Frozen { node } => (
-                say!(self, "{node} is frozen", "{node} beku"),
+                say!(self, "{node} is paused", "{node} dijeda"),
                 plain(choose!(
                     self,
-                    "To the others that looks as if it were down",
-                    "Bagi yang lain, ia tampak mati",
+                    "To the other nodes it looks like a crash",
+                    "Bagi node lain, ini tampak seperti crash",
                 )),
             ),
             DetectorSituation::Stuck { node } => (
-                say!(self, "{node} does no work", "{node} tidak bekerja"),
+                say!(self, "{node}'s worker is stuck", "Worker {node} macet"),
                 plain(choose!(
                     self,
-                    "It is there, and answers pings: no detector notices",
-                    "Ia ada dan menjawab ping: tak ada detektor yang tahu",
+                    "It still answers pings, so no detector notices",
+                    "Ia tetap menjawab ping, jadi tidak terdeteksi",
                 )),
             ),
             DetectorSituation::Found { node } => (
-                say!(self, "{node} is down, and all know it", "{node} mati, dan semua tahu"),
+                say!(self, "{node} is down, detected by all", "{node} mati, dan semua tahu"),
                 plain(choose!(
                     self,
-                    "By every detector that runs",
-                    "Menurut semua detektor yang berjalan",
+                    "All active detectors agree",
+                    "Semua detektor yang aktif sepakat",
                 )),
             ),
             DetectorSituation::Quiet => (
-                plain(choose!(self, "Everybody is alive", "Semua hidup")),
-                plain(choose!(self, "And trusted by all others", "Dan dipercaya semua yang lain")),
+                plain(choose!(self, "All nodes are alive", "Semua node hidup")),
+                plain(choose!(self, "No node is suspected", "Tidak ada yang dicurigai")),
             ),
         }
     }
@@ -74,7 +74,7 @@ impl Language {
     /// A group of messages between nodes.
     pub(in crate::labs::detectors) const fn detector_group(self, group: Group) -> &'static str {
         match group {
-            Group::Votes => choose!(self, "asking helpers", "minta bantuan"),
+            Group::Votes => choose!(self, "indirect pings", "ping tak langsung"),
             Group::Entries => choose!(self, "full syncs", "sinkronisasi penuh"),
             Group::Clients => choose!(self, "work", "kerja"),
             Group::Acks | Group::Beats => choose!(self, "heartbeats, pings", "heartbeat, ping"),

@@ -10,19 +10,19 @@ impl Language {
     /// After a node's name, above what it thinks: by one detector, or by several.
     pub(in crate::labs::detectors) fn thinks(self, by: Option<Detector>) -> String {
         match by.map(|by| self.detector_name(by)) {
-            Some(by) => say!(self, "thinks, by {by}:", "menilai ({by}):"),
+            Some(by) => say!(self, "thinks ({by}):", "menilai ({by}):"),
             None => say!(self, "thinks:", "menilai:"),
         }
     }
 
     /// After a node's name, while Lifeguard has made it slower to accuse others.
     pub(in crate::labs::detectors) fn doubts(self, score: u8) -> String {
-        say!(self, "doubts itself: {score} of {MAX_SCORE}", "ragu diri: {score} dari {MAX_SCORE}")
+        say!(self, "health penalty: {score} of {MAX_SCORE}", "penalti: {score} dari {MAX_SCORE}")
     }
 
     /// How many detectors think so.
     pub(in crate::labs::detectors) fn some_of(self, some: usize, all: usize) -> String {
-        say!(self, "{some} of {all} rules", "{some} dari {all} aturan")
+        say!(self, "{some} of {all} detectors", "{some} dari {all} detektor")
     }
 
     /// On a message that says something bad of some nodes.
@@ -49,7 +49,7 @@ impl Language {
             (None, Some(time)) => say!(self, "failed: silent for {time} s", "gagal: diam {time} s"),
             (phi, None) => {
                 let phi = phi.unwrap_or_default();
-                say!(self, "failed from φ = {phi}", "gagal mulai φ = {phi}")
+                say!(self, "failed at φ = {phi}", "gagal pada φ = {phi}")
             }
         }
     }
@@ -69,6 +69,6 @@ impl Language {
     /// How often a detector has taken a living node for failed.
     pub(in crate::labs::detectors) fn false_alarms(self, count: u64) -> String {
         let plural = if count == 1 { "" } else { "s" };
-        say!(self, "{count} false alarm{plural}", "{count} alarm palsu")
+        say!(self, "{count} false positive{plural}", "{count} alarm palsu")
     }
 }

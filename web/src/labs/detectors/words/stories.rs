@@ -39,43 +39,43 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Compare the three branches between 1 s and 2 s: n2 sees the same in each. \
-                     In a new run of this lab nodes have connections: there a broken one tells \
-                     of the crash at once, and still nothing of a pause or a cut.",
-                    "Bandingkan ketiga cabang antara detik ke-1 dan ke-2: n2 melihat hal yang \
-                     sama. Di simulasi baru lab ini node punya sambungan: yang putus langsung \
-                     memberi tahu adanya crash, tetapi tetap tidak saat node membeku atau \
-                     terputus.",
+                    "Compare the three branches between 1 s and 2 s: n2 sees the same silence in \
+                     each. In a new run of this lab, nodes use connections. A broken connection \
+                     reveals a crash at once, but a pause or a cut link still looks like silence.",
+                    "Bandingkan ketiga cabang antara detik ke-1 dan ke-2: bagi n2, ketiganya sama \
+                     saja. Di simulasi baru lab ini, node memakai sambungan. Sambungan yang putus \
+                     langsung menandakan crash, tetapi jeda atau jalur putus tetap hanya tampak \
+                     sebagai diam.",
                 ),
             ],
             DetectorStory::ThreeEights => [
-                choose!(self, "Three eights", "Tiga angka delapan"),
+                choose!(self, "Three meanings of φ = 8", "Tiga arti φ = 8"),
                 choose!(
                     self,
-                    "Does φ = 8 mean the same to every detector?",
-                    "Apakah φ = 8 berarti sama bagi setiap detektor?",
+                    "Does φ = 8 mean the same in every detector?",
+                    "Apakah arti φ = 8 sama di setiap detektor?",
                 ),
                 choose!(
                     self,
-                    "Look at the three curves of φ after the crash. Then begin a new run in which \
-                     Akka's φ allows for no pause: it is as quick as that of the paper.",
-                    "Lihat ketiga kurva φ setelah crash. Lalu mulai simulasi baru yang φ Akka-nya \
-                     tak memberi kelonggaran untuk node yang membeku: ia secepat φ dari makalah.",
+                    "Watch the three φ curves after the crash. Then start a new run with an \
+                     allowed pause of 0: Akka's φ is now as fast as the paper's.",
+                    "Amati ketiga kurva φ setelah crash. Lalu mulai simulasi baru dengan jeda yang \
+                     diizinkan 0: φ Akka menjadi secepat φ versi makalah.",
                 ),
             ],
             _ => [
-                choose!(self, "The worse link is trusted more", "Link buruk lebih dipercaya"),
+                choose!(self, "A link gets worse", "Jalur yang memburuk"),
                 choose!(
                     self,
-                    "Why are there fewer false alarms on the worse link?",
-                    "Mengapa alarm palsu lebih sedikit di link yang lebih buruk?",
+                    "Does a worse link mean more false positives?",
+                    "Apakah jalur yang lebih buruk berarti lebih banyak alarm palsu?",
                 ),
                 choose!(
                     self,
-                    "Compare how long n1 may be silent before and after the link gets worse. Then \
-                     begin a new run with a threshold of 12: there are fewer false alarms from the \
-                     beginning.",
-                    "Bandingkan berapa lama n1 boleh diam sebelum dan sesudah link memburuk. Lalu \
+                    "Compare how long n1 may stay silent before and after the link gets worse. \
+                     Then start a new run with a threshold of 12: there are fewer false positives \
+                     from the start.",
+                    "Bandingkan berapa lama n1 boleh diam sebelum dan sesudah jalur memburuk. Lalu \
                      mulai simulasi baru dengan ambang 12: alarm palsu lebih sedikit sejak awal.",
                 ),
             ],
@@ -86,48 +86,48 @@ impl Language {
     const fn detector_hearsay_story(self, story: DetectorStory) -> [&'static str; 3] {
         match story {
             DetectorStory::SickAccuser => [
-                choose!(self, "The accuser is the sick one", "Yang sakit justru penuduhnya"),
+                choose!(self, "The accuser is the slow one", "Yang lambat justru penuduhnya"),
                 choose!(
                     self,
-                    "Who is believed when a sick node accuses healthy ones?",
-                    "Siapa yang dipercaya bila node yang sakit menuduh node sehat?",
+                    "What if a slow node suspects healthy ones?",
+                    "Bagaimana jika node yang lambat mencurigai node sehat?",
                 ),
                 choose!(
                     self,
-                    "Look at what SWIM and Lifeguard on n4 think of the others. Then crash n1 at \
-                     the end: Lifeguard finds out as well, only a little later.",
-                    "Lihat pendapat SWIM dan Lifeguard di n4 tentang node lain. Lalu matikan n1 di \
-                     akhir: Lifeguard pun mengetahuinya, hanya sedikit lebih lambat.",
+                    "Compare what SWIM and Lifeguard on n4 think of the other nodes. Then crash n1 \
+                     at the end: Lifeguard detects that too, just a little later.",
+                    "Bandingkan penilaian SWIM dan Lifeguard di n4 tentang node lain. Lalu matikan \
+                     n1 di akhir: Lifeguard juga mendeteksinya, hanya sedikit lebih lambat.",
                 ),
             ],
             DetectorStory::Ghost => [
                 choose!(self, "Gone for good", "Pergi selamanya"),
                 choose!(
                     self,
-                    "Can a node come back that is gone for good?",
-                    "Bisakah node yang sudah tiada muncul lagi?",
+                    "Can a dead node reappear in the member list?",
+                    "Bisakah node mati muncul lagi di daftar anggota?",
                 ),
                 choose!(
                     self,
-                    "Compare what n1 thinks of n3 in the two branches after n4 has restarted. Then \
-                     restart n3 in branch Own word: soon everybody knows it again.",
-                    "Bandingkan pendapat n1 tentang n3 di kedua cabang setelah n4 restart. Lalu \
-                     nyalakan n3 di cabang Kata sendiri: sebentar kemudian semua mengenalnya lagi.",
+                    "Compare what n1 thinks of n3 in the two branches after n4 restarts. Then \
+                     restart n3 in branch “Own word”: soon every node lists it again.",
+                    "Bandingkan status n3 menurut n1 di kedua cabang setelah n4 hidup lagi. Lalu \
+                     hidupkan n3 di cabang “Kata sendiri”: semua node segera mengenalnya lagi.",
                 ),
             ],
             _ => [
                 choose!(self, "One way only", "Hanya satu arah"),
                 choose!(
                     self,
-                    "Who is accused when a link fails one way only?",
-                    "Siapa yang dituduh bila link putus satu arah saja?",
+                    "Which node is suspected when a link fails in one direction?",
+                    "Node mana yang dicurigai jika jalur putus satu arah?",
                 ),
                 choose!(
                     self,
-                    "Compare the two branches. Then crash n3 in branch Helpers: nobody is left to \
-                     help, and n1 and n2 give each other up.",
-                    "Bandingkan kedua cabang. Lalu matikan n3 di cabang Dengan helper: tak ada \
-                     lagi yang membantu, dan n1 dan n2 saling menganggap gagal.",
+                    "Compare the two branches. Then crash n3 in branch “Helpers”: with no node \
+                     left for indirect pings, n1 and n2 declare each other failed.",
+                    "Bandingkan kedua cabang. Lalu matikan n3 di cabang “Dengan helper”: tanpa \
+                     perantara untuk ping tak langsung, n1 dan n2 saling menyatakan gagal.",
                 ),
             ],
         }
@@ -140,14 +140,14 @@ impl Language {
                 choose!(self, "One late message", "Satu pesan terlambat"),
                 choose!(
                     self,
-                    "What if one message is stuck on its way?",
-                    "Bagaimana jika satu pesan tertahan di jalan?",
+                    "Can one delayed message look like a crash?",
+                    "Bisakah satu pesan yang tertunda dikira crash?",
                 ),
                 choose!(
                     self,
-                    "Look at what waits on the way to n1. Then go to branch Two connections, and \
-                     delay a message there: heartbeats overtake it.",
-                    "Lihat apa yang menunggu di jalan menuju n1. Lalu buka cabang Dua sambungan, \
+                    "Watch the messages queue up on the link to n1. Then switch to branch “Two \
+                     connections” and delay a message there: the heartbeats overtake it.",
+                    "Amati pesan yang mengantre di jalur ke n1. Lalu buka cabang “Dua sambungan” \
                      dan tunda sebuah pesan di sana: heartbeat menyalipnya.",
                 ),
             ],
@@ -155,17 +155,17 @@ impl Language {
                 choose!(self, "Heartbeats and work", "Heartbeat dan pekerjaan"),
                 choose!(
                     self,
-                    "What does a heartbeat say of the work?",
-                    "Apa kata heartbeat tentang pekerjaan?",
+                    "Does a heartbeat prove that a node is working?",
+                    "Apakah heartbeat membuktikan bahwa node bekerja?",
                 ),
                 choose!(
                     self,
-                    "Compare what n1 thinks of n2 in the two branches. Then let n2 work again in \
-                     branch Worker after 0.3 s: the timeout has noticed nothing, but φ, as in the \
-                     paper, has.",
-                    "Bandingkan pendapat n1 tentang n2 di kedua cabang. Lalu biarkan n2 bekerja \
-                     lagi di cabang Worker setelah 0,3 detik: timeout tak mengetahui apa-apa, \
-                     tetapi φ dari makalah tahu.",
+                    "Compare what n1 thinks of n2 in the two branches. Then, in branch “Worker”, \
+                     resume n2's work after 0.3 s: the timeout misses the stall, but the paper's φ \
+                     detects it.",
+                    "Bandingkan status n2 menurut n1 di kedua cabang. Lalu, di cabang “Worker”, \
+                     lanjutkan kerja n2 setelah 0,3 detik: timeout tidak mendeteksi kemacetan itu, \
+                     tetapi φ versi makalah mendeteksinya.",
                 ),
             ],
         }
@@ -177,15 +177,15 @@ impl Language {
             choose!(self, "Unlucky heartbeats", "Heartbeat yang sial"),
             choose!(
                 self,
-                "Which lost heartbeat set off the false alarm?",
+                "Which lost heartbeat caused the false positive?",
                 "Heartbeat hilang mana yang memicu alarm palsu?",
             ),
             choose!(
                 self,
-                "Follow the heartbeats from n3 to n1 after 1 s, and compare the detectors: φ as \
-                 in the paper gives n3 up first, then Akka's φ, then the fixed timeout.",
-                "Ikuti heartbeat dari n3 ke n1 setelah detik ke-1, dan bandingkan detektornya: φ \
-                 dari makalah paling dulu menganggap n3 gagal, lalu φ Akka, lalu timeout tetap.",
+                "Follow the heartbeats from n3 to n1 after 1 s and compare the detectors: the \
+                 paper's φ declares n3 failed first, then Akka's φ, then the fixed timeout.",
+                "Ikuti heartbeat dari n3 ke n1 setelah detik ke-1 dan bandingkan detektornya: φ \
+                 versi makalah paling dulu menyatakan n3 gagal, lalu φ Akka, lalu timeout tetap.",
             ),
         ]
     }
