@@ -115,7 +115,7 @@ impl Language {
             }
             QueueWord::Messages => choose!(self, "List", "Daftar"),
             QueueWord::Promises => choose!(self, "Terms", "Istilah"),
-            QueueWord::Figures => choose!(self, "Totals", "Angka"),
+            QueueWord::Figures => choose!(self, "Figures", "Angka"),
             QueueWord::Waits => choose!(self, "waiting here", "menunggu di sini"),
             QueueWord::IsOut => choose!(self, "with a consumer", "di consumer"),
             QueueWord::Copy => choose!(self, "copy", "salinan"),

@@ -31,7 +31,7 @@ impl Language {
     const fn queue_timeout_story(self, story: BrokerStory) -> [&'static str; 3] {
         match story {
             BrokerStory::FiftyRuns => [
-                choose!(self, "Ten messages, fifty runs", "Sepuluh pesan, diproses 50 kali"),
+                choose!(self, "10 messages, processed 50 times", "10 pesan, diproses 50 kali"),
                 choose!(
                     self,
                     "Why were 10 messages processed 50 times?",
@@ -110,9 +110,9 @@ impl Language {
                 choose!(
                     self,
                     "Only messages in the same group wait. Then start a new run with no delivery \
-                     limit: p1-2 never gets its turn.",
+                     limit: message 2 never gets its turn.",
                     "Hanya pesan dari grup yang sama yang menunggu. Lalu mulai simulasi baru tanpa \
-                     batas pengiriman: p1-2 tak pernah mendapat giliran.",
+                     batas pengiriman: pesan 2 tak pernah mendapat giliran.",
                 ),
             ],
             _ => [
@@ -148,9 +148,9 @@ impl Language {
                 choose!(
                     self,
                     "Look at what is on disk when the power fails. Then crash only one of the two \
-                     brokers: the other still has p1-2 in memory, and nothing is lost.",
+                     brokers: the other still has message 2 in memory, and nothing is lost.",
                     "Lihat apa yang ada di disk saat listrik padam. Lalu matikan hanya satu dari \
-                     dua broker: yang lain masih punya p1-2 di memori, dan tak ada yang hilang.",
+                     dua broker: yang lain masih punya pesan 2 di memori, dan tak ada yang hilang.",
                 ),
             ],
             BrokerStory::OwnerDown => [
@@ -162,10 +162,10 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "Compare how long p1-1 waits in the two branches. Then destroy n1's disk: with \
-                     one copy p1-1 is lost, with two it is not.",
-                    "Bandingkan berapa lama p1-1 menunggu di kedua cabang. Lalu hancurkan disk n1: \
-                     dengan satu salinan p1-1 hilang, dengan dua salinan tidak.",
+                    "Compare how long message 1 waits in the two branches. Then destroy n1's disk: \
+                     with one copy the message is lost, and with two it survives.",
+                    "Bandingkan berapa lama pesan 1 menunggu di kedua cabang. Lalu hancurkan disk \
+                     n1: dengan satu salinan pesan itu hilang, dengan dua salinan selamat.",
                 ),
             ],
             _ => [
