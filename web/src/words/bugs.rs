@@ -12,7 +12,7 @@ impl Language {
         match area {
             Area::Elections => choose!(self, "Elections", "Pemilihan"),
             Area::Replication => choose!(self, "The log", "Log"),
-            Area::Commitment => choose!(self, "What is committed", "Yang ter-commit"),
+            Area::Commitment => choose!(self, "Commits", "Commit"),
             Area::Reads => choose!(self, "Reads", "Pembacaan"),
             Area::Membership => choose!(self, "Membership", "Keanggotaan"),
             Area::Snapshots => choose!(self, "Snapshots", "Snapshot"),
@@ -25,13 +25,13 @@ impl Language {
         match bug {
             Bug::VoteTwice => choose!(
                 self,
-                "Vote for everybody who asks, in one term (§5.2)",
-                "Beri suara kepada semua yang meminta, dalam satu term (§5.2)",
+                "Vote more than once in a term (§5.2)",
+                "Beri suara lebih dari sekali dalam satu term (§5.2)",
             ),
             Bug::VoteNotPersisted => choose!(
                 self,
-                "Vote before the vote is on disk (§5.2)",
-                "Beri suara sebelum tersimpan di disk (§5.2)",
+                "Send a vote without saving it (§5.2)",
+                "Kirim suara tanpa menyimpannya (§5.2)",
             ),
             Bug::VoteForStaleLog => choose!(
                 self,
@@ -40,37 +40,37 @@ impl Language {
             ),
             Bug::LeaderDropsEntries => choose!(
                 self,
-                "A leader drops entries of its own log (§5.3)",
-                "Leader membuang entri log-nya sendiri (§5.3)",
+                "A leader deletes its own log entries (§5.3)",
+                "Leader menghapus entri log-nya sendiri (§5.3)",
             ),
             Bug::NoConsistencyCheck => choose!(
                 self,
-                "Store entries without comparing what comes before (§5.3)",
-                "Simpan entri tanpa mencocokkan yang sebelumnya (§5.3)",
+                "Append without checking the previous entry (§5.3)",
+                "Simpan entri tanpa memeriksa entri sebelumnya (§5.3)",
             ),
             Bug::CommitUnmatched => choose!(
                 self,
-                "A follower takes all of its log for committed (figure 2)",
-                "Follower menganggap seluruh log-nya ter-commit (gambar 2)",
+                "A follower commits unmatched entries (figure 2)",
+                "Follower meng-commit entri yang belum dicocokkan (gambar 2)",
             ),
             Bug::CommitOldTerm => choose!(
                 self,
-                "Count copies of an old term's entry (§5.4.2)",
+                "Commit old-term entries by count (§5.4.2)",
                 "Hitung salinan entri term lama (§5.4.2)",
             ),
             Bug::AnswerBeforeSync => choose!(
                 self,
-                "Answer before entries are on disk (figure 2)",
-                "Jawab sebelum entri tersimpan di disk (gambar 2)",
+                "Reply before writing to disk (figure 2)",
+                "Jawab sebelum menulis ke disk (gambar 2)",
             ),
             Bug::NoStepDown => choose!(
                 self,
-                "Go on leading in a higher term (§5.1)",
+                "Stay leader in a higher term (§5.1)",
                 "Tetap menjadi leader di term yang lebih tinggi (§5.1)",
             ),
             Bug::TruncateAlways => choose!(
                 self,
-                "Cut the log after every AppendEntries (figure 2)",
+                "Truncate on every AppendEntries (figure 2)",
                 "Potong log pada setiap AppendEntries (gambar 2)",
             ),
             Bug::ReadWithoutQuorum => choose!(
@@ -80,33 +80,33 @@ impl Language {
             ),
             Bug::ReadBeforeCommit => choose!(
                 self,
-                "Read before a commit in the own term (diss. §6.4)",
-                "Baca sebelum ada commit di term sendiri (dis. §6.4)",
+                "Read before the term's first commit (diss. §6.4)",
+                "Baca sebelum commit pertama di term ini (dis. §6.4)",
             ),
             Bug::LeaseAfterTransfer => choose!(
                 self,
                 "Trust a lease after a transfer (diss. §6.4.1)",
-                "Percaya lease setelah alih peran leader (dis. §6.4.1)",
+                "Percayai lease setelah alih leader (dis. §6.4.1)",
             ),
             Bug::VoteDespiteLeader => choose!(
                 self,
-                "Vote though a leader is heard (diss. §4.2.3)",
-                "Beri suara meski leader terdengar (dis. §4.2.3)",
+                "Vote despite a live leader (diss. §4.2.3)",
+                "Beri suara meski leader masih aktif (dis. §4.2.3)",
             ),
             Bug::ChangeBeforeCommit => choose!(
                 self,
-                "Change members before a commit in the term (2015)",
-                "Ubah anggota sebelum ada commit di term itu (2015)",
+                "Change members before the term's first commit (2015)",
+                "Ubah anggota sebelum commit pertama di term ini (2015)",
             ),
             Bug::TwoChangesAtOnce => choose!(
                 self,
-                "Two changes of members at once (diss. §4.1)",
+                "Two membership changes at once (diss. §4.1)",
                 "Dua perubahan anggota sekaligus (dis. §4.1)",
             ),
             Bug::CountNewMajorityOnly => choose!(
                 self,
-                "While joint, ask the new majority only (diss. §4.3)",
-                "Selama joint, cukup mayoritas baru (dis. §4.3)",
+                "Joint consensus ignores old members (diss. §4.3)",
+                "Joint consensus abaikan anggota lama (dis. §4.3)",
             ),
             Bug::CountLearners => choose!(
                 self,
@@ -120,7 +120,7 @@ impl Language {
             ),
             Bug::SnapshotForgetsMembers => choose!(
                 self,
-                "A snapshot without the members (diss. §5.1)",
+                "A snapshot without the member list (diss. §5.1)",
                 "Snapshot tanpa daftar anggota (dis. §5.1)",
             ),
             Bug::SnapshotDropsLog => choose!(
@@ -130,23 +130,23 @@ impl Language {
             ),
             Bug::CommitGoesBack => choose!(
                 self,
-                "Let the commit index go back (figure 2)",
+                "Let the commit index decrease (figure 2)",
                 "Biarkan commit index mundur (gambar 2)",
             ),
             Bug::SilentToOldLeader => choose!(
                 self,
-                "Do not answer the leader of an old term (figure 2)",
+                "Never reply to a stale leader (figure 2)",
                 "Tidak menjawab leader term lama (gambar 2)",
             ),
             Bug::CountWhenSent => choose!(
                 self,
-                "Count a copy once it is sent, not once it is stored (§5.3)",
+                "Count a copy when sent, not when stored (§5.3)",
                 "Hitung salinan saat dikirim, bukan saat tersimpan (§5.3)",
             ),
             Bug::HeartbeatsIgnored => choose!(
                 self,
-                "Heartbeats do not keep a follower from campaigning (§5.2)",
-                "Heartbeat tidak mencegah follower berkampanye (§5.2)",
+                "Heartbeats don't reset the election timer (§5.2)",
+                "Heartbeat tidak mereset timer pemilihan (§5.2)",
             ),
             Bug::JointNotLeft => choose!(
                 self,
@@ -155,33 +155,33 @@ impl Language {
             ),
             Bug::CommitNeedsEntries => choose!(
                 self,
-                "Heartbeats do not tell what is committed (figure 2)",
-                "Heartbeat tidak memberi tahu yang ter-commit (gambar 2)",
+                "Heartbeats omit the commit index (figure 2)",
+                "Heartbeat tidak membawa commit index (gambar 2)",
             ),
             Bug::OneReadWaits => choose!(
                 self,
-                "Remember only the last read that waits (diss. §6.4)",
-                "Hanya ingat bacaan terakhir yang menunggu (dis. §6.4)",
+                "Keep only the latest pending read (diss. §6.4)",
+                "Hanya ingat pembacaan tertunda terakhir (dis. §6.4)",
             ),
             Bug::PreVoteRaisesTerm => choose!(
                 self,
-                "Take over the term of a pre-vote (diss. §9.6)",
-                "Ambil alih term dari sebuah pre-vote (dis. §9.6)",
+                "Adopt the term of a pre-vote (diss. §9.6)",
+                "Pakai term dari pre-vote (dis. §9.6)",
             ),
             Bug::OneFollowerEnough => choose!(
                 self,
-                "Go on leading while one follower answers (diss. §6.2)",
+                "Stay leader while any follower replies (diss. §6.2)",
                 "Tetap menjadi leader selama satu follower menjawab (dis. §6.2)",
             ),
             Bug::TransferNeverEnds => choose!(
                 self,
-                "Never give up handing over (diss. §3.10)",
-                "Jangan pernah batalkan alih peran (dis. §3.10)",
+                "Never abort a leader transfer (diss. §3.10)",
+                "Tak pernah batalkan alih leader (dis. §3.10)",
             ),
             Bug::NewcomerVotesAtOnce => choose!(
                 self,
-                "Let a newcomer vote before it has the log (diss. §4.2.1)",
-                "Beri pendatang hak suara sebelum ia punya log (dis. §4.2.1)",
+                "Let a new server vote before catching up (diss. §4.2.1)",
+                "Server baru ikut memilih sebelum punya log (dis. §4.2.1)",
             ),
             Bug::WaitsForAll => choose!(
                 self,

@@ -34,23 +34,19 @@ impl Language {
     pub(crate) const fn incident(self, incident: Incident) -> [&'static str; 3] {
         let [headline, question] = match incident {
             Incident::Nats2025 => [
+                choose!(self, "NATS: a power failure test", "NATS: uji listrik padam",),
                 choose!(
                     self,
-                    "NATS, tested with a power failure",
-                    "NATS, diuji dengan listrik padam",
-                ),
-                choose!(
-                    self,
-                    "Is a message safe once a queue has said that it is stored?",
-                    "Amankah sebuah pesan setelah antrean mengatakan tersimpan?",
+                    "Is a message safe once the queue has acknowledged it?",
+                    "Amankah pesan yang sudah dikonfirmasi oleh antrean?",
                 ),
             ],
             Incident::Aws2025 => [
                 choose!(self, "AWS: DynamoDB without an address", "AWS: DynamoDB tanpa alamat"),
                 choose!(
                     self,
-                    "What if somebody is held up between looking and writing?",
-                    "Bagaimana jika seseorang tertahan antara memeriksa dan menulis?",
+                    "What if a process stalls between checking and writing?",
+                    "Bagaimana jika proses tertahan antara memeriksa dan menulis?",
                 ),
             ],
             Incident::IncidentIo2022 => [
@@ -68,21 +64,21 @@ impl Language {
             Incident::Cloudflare2020 => [
                 choose!(
                     self,
-                    "Cloudflare: a switch that half failed",
-                    "Cloudflare: switch yang rusak separuh",
+                    "Cloudflare: a partly failed switch",
+                    "Cloudflare: switch rusak sebagian",
                 ),
                 choose!(
                     self,
                     "What can one broken link do to three servers?",
-                    "Apa akibat satu link yang rusak bagi tiga server?",
+                    "Apa akibat satu jalur yang putus bagi tiga server?",
                 ),
             ],
             Incident::GitHub2018 => [
                 choose!(self, "GitHub: cut off for 43 seconds", "GitHub: terputus 43 detik"),
                 choose!(
                     self,
-                    "Why did 43 seconds take a day to repair?",
-                    "Mengapa 43 detik perlu sehari untuk diperbaiki?",
+                    "Why did a 43-second partition take a day to repair?",
+                    "Mengapa partisi 43 detik butuh sehari untuk dipulihkan?",
                 ),
             ],
             Incident::GitHub2012 => [
@@ -93,17 +89,17 @@ impl Language {
                 ),
                 choose!(
                     self,
-                    "What do two healthy servers do that do not hear each other?",
-                    "Apa yang dilakukan dua server sehat yang tak saling mendengar?",
+                    "What if two healthy servers can't reach each other?",
+                    "Bagaimana jika dua server sehat tidak bisa saling menghubungi?",
                 ),
             ],
         };
         let guide = choose!(
             self,
-            "This is a model of what the report tells, and not of the company's system. Then look \
-             at the other branch: something is set there that would have helped.",
-            "Ini model dari isi laporannya, bukan dari sistem perusahaan itu. Lalu lihat cabang \
-             yang lain: di sana ada setelan yang bisa menolong.",
+            "This models the published report, not the company's actual system. The other branch \
+             shows a setting that would have helped.",
+            "Ini model berdasarkan laporan yang diterbitkan, bukan sistem asli perusahaan itu. \
+             Cabang lainnya menunjukkan setelan yang bisa membantu.",
         );
         [headline, question, guide]
     }

@@ -24,57 +24,59 @@ impl Language {
         match bug {
             Bug::VoteTwice => choose!(
                 self,
-                "One vote a term: two majorities share a server, so two leaders of one term would \
-                 need a vote twice.",
-                "Satu suara per term: dua mayoritas pasti berbagi server, jadi dua leader satu \
-                 term butuh satu suara dua kali.",
+                "Each server votes once per term. Any two majorities overlap, so a term can have \
+                 two leaders only if a server votes twice.",
+                "Tiap server memilih sekali per term. Dua mayoritas pasti beririsan, jadi satu \
+                 term hanya bisa punya dua leader jika ada server yang memilih dua kali.",
             ),
             Bug::VoteNotPersisted => choose!(
                 self,
-                "A vote must be on disk before it is given, or a server that restarts votes again \
-                 in the same term.",
-                "Suara harus di disk sebelum diberikan; kalau tidak, server yang hidup lagi \
-                 memilih ulang di term yang sama.",
+                "A vote must be on disk before it is sent. Otherwise a server can restart and vote \
+                 again in the same term.",
+                "Suara harus tersimpan di disk sebelum dikirim. Jika tidak, server yang hidup lagi \
+                 bisa memilih ulang di term yang sama.",
             ),
             Bug::VoteForStaleLog => choose!(
                 self,
-                "Voters refuse a candidate whose log is behind theirs: so whoever wins has every \
+                "Voters reject a candidate whose log is behind theirs, so the winner has every \
                  committed entry.",
-                "Pemilih menolak candidate yang log-nya tertinggal: maka pemenang memiliki semua \
-                 entri ter-commit.",
+                "Pemilih menolak candidate yang log-nya tertinggal, sehingga pemenang pasti punya \
+                 semua entri yang sudah di-commit.",
             ),
             Bug::LeaderDropsEntries => choose!(
                 self,
-                "A leader only appends. Where a follower's log conflicts, the follower gives way.",
-                "Leader hanya menambah. Bila log follower bertentangan, follower yang mengalah.",
+                "A leader only appends to its log. If a follower's log conflicts, the follower's \
+                 entries are replaced.",
+                "Leader hanya menambah entri ke log-nya. Jika log follower bertentangan, entri \
+                 follower yang diganti.",
             ),
             Bug::NoConsistencyCheck => choose!(
                 self,
-                "Entries are taken only where what comes before agrees: so equal entries have \
-                 equal histories.",
-                "Entri diterima hanya bila yang mendahuluinya cocok: maka entri yang sama punya \
-                 riwayat yang sama.",
+                "A follower accepts entries only if the previous entry matches. So two logs that \
+                 share an entry are identical up to it.",
+                "Follower menerima entri hanya jika entri sebelumnya cocok. Jadi dua log yang \
+                 punya entri sama pasti identik sampai entri itu.",
             ),
             Bug::CommitUnmatched => choose!(
                 self,
-                "A follower knows as committed only what was compared with the leader's log; the \
-                 rest of its own may yet be removed.",
-                "Follower hanya menganggap ter-commit yang sudah dicocokkan dengan log leader; \
-                 sisanya masih bisa dihapus.",
+                "A follower commits only entries it has matched against the leader's log. The rest \
+                 may still be removed.",
+                "Follower hanya meng-commit entri yang sudah dicocokkan dengan log leader. Sisanya \
+                 masih bisa dihapus.",
             ),
             Bug::CommitOldTerm => choose!(
                 self,
-                "Copies of an old term's entry prove nothing: a later leader may overwrite it. \
-                 Only an entry of its own term commits what is before.",
-                "Salinan entri term lama bukan bukti: leader berikutnya bisa menimpanya. Hanya \
-                 entri dari term sendiri yang meng-commit semua sebelumnya.",
+                "An entry from an earlier term can be overwritten even if a majority stores it. It \
+                 is safe only once the leader commits an entry from its own term.",
+                "Entri term lama masih bisa ditimpa walau mayoritas menyimpannya. Entri itu baru \
+                 aman setelah leader meng-commit entri dari term-nya sendiri.",
             ),
             Bug::AnswerBeforeSync => choose!(
                 self,
-                "A follower answers once entries are on disk. Else a crash takes copies that the \
-                 leader has counted.",
-                "Follower menjawab setelah entri di disk. Kalau tidak, crash menghapus salinan \
-                 yang sudah dihitung leader.",
+                "A follower acknowledges entries only once they are on disk. Otherwise a crash can \
+                 erase copies that the leader has counted.",
+                "Follower baru mengonfirmasi entri setelah tersimpan di disk. Jika tidak, crash \
+                 bisa menghapus salinan yang sudah dihitung leader.",
             ),
             _ => self.further_lesson(bug),
         }
@@ -84,31 +86,31 @@ impl Language {
         match bug {
             Bug::NoStepDown => choose!(
                 self,
-                "Who sees a higher term follows: it was elected in a term that has passed, and \
-                 nobody elected it in this one.",
-                "Yang melihat term lebih tinggi menjadi follower: ia dipilih di term yang sudah \
-                 lewat, bukan di term ini.",
+                "A leader that sees a higher term must step down: it was elected for an earlier \
+                 term, not for this one.",
+                "Leader yang melihat term lebih tinggi harus mundur: ia dipilih untuk term lama, \
+                 bukan untuk term ini.",
             ),
             Bug::TruncateAlways => choose!(
                 self,
-                "Only an entry that conflicts is removed. A message that comes late says nothing \
-                 about what was stored after it was sent.",
-                "Hanya entri yang bertentangan dihapus. Pesan yang terlambat tak berkata apa pun \
-                 tentang yang disimpan sesudah ia dikirim.",
+                "A follower truncates its log only at a conflict. A delayed message says nothing \
+                 about entries stored after it was sent.",
+                "Follower memotong log hanya jika ada entri yang bertentangan. Pesan yang \
+                 terlambat tidak tahu apa-apa tentang entri yang lebih baru.",
             ),
             Bug::TwoChangesAtOnce => choose!(
                 self,
-                "One change of members at a time: majorities of two that are not committed need \
-                 not share a server.",
-                "Satu perubahan anggota per kali: mayoritas dari dua perubahan yang belum \
-                 ter-commit belum tentu berbagi server.",
+                "Change membership one step at a time. With two uncommitted changes, the old and \
+                 new majorities may not overlap.",
+                "Ubah keanggotaan satu per satu. Jika dua perubahan belum di-commit, mayoritas \
+                 lama dan baru belum tentu beririsan.",
             ),
             Bug::CountNewMajorityOnly => choose!(
                 self,
-                "While joint, old and new members must each give a majority: else both could \
-                 decide alone.",
-                "Selama joint, anggota lama dan baru harus sama-sama memberi mayoritas: kalau \
-                 tidak, keduanya bisa memutuskan sendiri.",
+                "Joint consensus needs a majority of both the old and the new members. Otherwise \
+                 each group could decide alone.",
+                "Joint consensus butuh mayoritas anggota lama dan mayoritas anggota baru. Jika \
+                 tidak, tiap kelompok bisa memutuskan sendiri.",
             ),
             _ => "",
         }

@@ -71,7 +71,7 @@ impl Language {
                 let why = self.vote_refusal(names, reason);
                 say!(
                     self,
-                    "{node} refuses {candidate} its vote: {why}.",
+                    "{node} refuses to vote for {candidate}: {why}.",
                     "{node} menolak memberi suara kepada {candidate}: {why}.",
                 )
             }
@@ -84,7 +84,7 @@ impl Language {
         match *note {
             Note::Proposed { index } => say!(
                 self,
-                "{node} takes a command into its log as entry {index}.",
+                "{node} appends a command to its log as entry {index}.",
                 "{node} mencatat perintah di log-nya sebagai entri {index}.",
             ),
             Note::Stored { index } => say!(
@@ -94,25 +94,25 @@ impl Language {
             ),
             Note::Truncated { from, .. } => say!(
                 self,
-                "{node} removes its entries from {from} on: they conflict with the leader's.",
+                "{node} removes its entries from {from} on: they conflict with the leader's log.",
                 "{node} menghapus entrinya mulai {from}: bertentangan dengan log leader.",
             ),
             Note::RefusedEntries { previous_index } => say!(
                 self,
-                "{node} refuses entries: its log does not match at {previous_index}.",
-                "{node} menolak entri: log-nya tidak cocok di {previous_index}.",
+                "{node} rejects entries: its log does not match at index {previous_index}.",
+                "{node} menolak entri: log-nya tidak cocok di indeks {previous_index}.",
             ),
             Note::Committed { index, .. } => say!(
                 self,
-                "{node} commits up to entry {index}: it counts a majority of copies.",
-                "{node} meng-commit sampai entri {index}: salinannya terhitung mayoritas.",
+                "{node} commits up to entry {index}: a majority stores it.",
+                "{node} meng-commit sampai entri {index}: mayoritas sudah menyimpannya.",
             ),
             Note::DidNotCount { index, term } => say!(
                 self,
-                "{node} does not count entry {index}: a majority stores it, but it is of old term \
-                 {term}.",
-                "{node} tidak menghitung entri {index}: mayoritas menyimpannya, tetapi dari term \
-                 lama {term}.",
+                "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
+                 earlier term ({term}).",
+                "{node} belum meng-commit entri {index}: mayoritas menyimpannya, tetapi entri itu \
+                 dari term lama ({term}).",
             ),
             Note::Applied { index } => say!(
                 self,
@@ -129,21 +129,21 @@ impl Language {
             Note::Invoked { request } => {
                 say!(
                     self,
-                    "{node} begins operation {request}.",
+                    "{node} starts operation {request}.",
                     "{node} memulai operasi {request}."
                 )
             }
             Note::Completed { request } => say!(
                 self,
-                "{node} has its answer to operation {request}.",
+                "{node} gets the answer to operation {request}.",
                 "{node} mendapat jawaban operasi {request}.",
             ),
             Note::Redirected { request, to } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{node} is refused operation {request} and will ask {to}.",
-                    "{node} ditolak untuk operasi {request} dan akan bertanya ke {to}.",
+                    "{node} is turned away and will send operation {request} to {to}.",
+                    "{node} ditolak dan akan mengirim operasi {request} ke {to}.",
                 )
             }
             Note::GaveUp { request } => say!(
@@ -183,34 +183,38 @@ impl Language {
             Note::LostTouch => say!(
                 self,
                 "{node} has not heard from a majority and steps down.",
-                "{node} tak mendengar mayoritas dan mundur.",
+                "{node} tidak mendapat kabar dari mayoritas, lalu mundur.",
             ),
             Note::TransferBegan { to } => {
                 let to = names.name(to);
-                say!(self, "{node} hands over to {to}.", "{node} mengalihkan jabatan kepada {to}.")
+                say!(
+                    self,
+                    "{node} starts transferring leadership to {to}.",
+                    "{node} mulai mengalihkan peran leader ke {to}."
+                )
             }
             Note::TransferSent { to } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{to} has all entries: {node} tells it to campaign at once.",
-                    "{to} punya semua entri: {node} memintanya segera berkampanye.",
+                    "{to} is up to date: {node} tells it to start an election now.",
+                    "Log {to} sudah lengkap: {node} memintanya segera memulai pemilihan.",
                 )
             }
             Note::TransferGivenUp { to } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{node} leads on: it did not hear in time that {to} was elected.",
-                    "{node} tetap menjadi leader: kabar terpilihnya {to} tak datang tepat waktu.",
+                    "{node} stays leader: the transfer to {to} timed out.",
+                    "{node} tetap menjadi leader: pengalihan ke {to} timeout.",
                 )
             }
             Note::TransferDropped { to } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{node} leads no more, and does not hand over to {to}.",
-                    "{node} bukan leader lagi, dan tak jadi mengalihkan jabatan kepada {to}.",
+                    "{node} is no longer leader and cancels the transfer to {to}.",
+                    "{node} bukan leader lagi dan membatalkan pengalihan ke {to}.",
                 )
             }
             _ => String::new(),
@@ -223,36 +227,36 @@ impl Language {
         match *note {
             Note::LeftCluster => say!(
                 self,
-                "{node} is no member any more and steps down.",
+                "{node} is no longer a member and steps down.",
                 "{node} bukan anggota lagi dan mundur.",
             ),
             Note::Unwilling { reason } => {
                 let why = self.unwillingness(reason);
-                say!(self, "{node} does not: {why}.", "{node} menolak: {why}.")
+                say!(self, "{node} refuses: {why}.", "{node} menolak: {why}.")
             }
             Note::ChangeBegan { index } => say!(
                 self,
-                "{node} changes the members, by entry {index}.",
-                "{node} mengubah anggota, lewat entri {index}.",
+                "{node} starts a membership change with entry {index}.",
+                "{node} memulai perubahan anggota dengan entri {index}.",
             ),
             Note::ChangeCommitted { index } => say!(
                 self,
-                "{node}: the members of entry {index} are committed.",
-                "{node}: anggota dalam entri {index} ter-commit.",
+                "{node}: the membership change in entry {index} is committed.",
+                "{node}: perubahan anggota di entri {index} sudah di-commit.",
             ),
             Note::CaughtUp { server } => {
                 let server = names.name(server);
                 say!(
                     self,
                     "{node}: {server} has caught up and may vote.",
-                    "{node}: {server} sudah menyusul dan boleh bersuara.",
+                    "{node}: {server} sudah menyusul dan boleh memilih.",
                 )
             }
             Note::FellBehind { server } => {
                 let server = names.name(server);
                 say!(
                     self,
-                    "{node}: {server} does not catch up, the change is given up.",
+                    "{node}: {server} is not catching up, so the change is cancelled.",
                     "{node}: {server} tak kunjung menyusul, perubahan dibatalkan.",
                 )
             }
@@ -260,8 +264,8 @@ impl Language {
                 let server = names.name(server);
                 say!(
                     self,
-                    "{node} leads no more: the change that was to let {server} vote is dropped.",
-                    "{node} bukan leader lagi: perubahan agar {server} bersuara dibatalkan.",
+                    "{node} is no longer leader: the change to make {server} a voter is cancelled.",
+                    "{node} bukan leader lagi: {server} batal dijadikan pemilih.",
                 )
             }
             _ => String::new(),
@@ -273,38 +277,43 @@ impl Language {
         match *note {
             Note::SnapshotTaken { index } => say!(
                 self,
-                "{node} takes a snapshot and drops its log up to {index}.",
-                "{node} mengambil snapshot dan membuang log sampai {index}.",
+                "{node} takes a snapshot and drops its log up to entry {index}.",
+                "{node} membuat snapshot dan membuang log sampai entri {index}.",
             ),
             Note::SnapshotSent { to, index } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{node} no longer has what {to} lacks: it sends its snapshot of {index}.",
-                    "{node} tak lagi punya yang kurang di {to}: ia mengirim snapshot {index}.",
+                    "{node} has dropped the entries {to} needs, so it sends its snapshot up to \
+                     entry {index}.",
+                    "{node} sudah membuang entri yang dibutuhkan {to}, jadi ia mengirim snapshot \
+                     sampai entri {index}.",
                 )
             }
             Note::SnapshotInstalled { index, kept: true, .. } => say!(
                 self,
-                "{node} takes over the snapshot of {index} and keeps what follows.",
-                "{node} memakai snapshot {index} dan menyimpan sesudahnya.",
+                "{node} installs the snapshot up to entry {index} and keeps later entries.",
+                "{node} memasang snapshot sampai entri {index} dan mempertahankan entri \
+                 sesudahnya.",
             ),
             Note::SnapshotInstalled { index, kept: false, .. } => say!(
                 self,
-                "{node} takes over the snapshot of {index} in place of its log.",
-                "{node} memakai snapshot {index} sebagai ganti log-nya.",
+                "{node} replaces its log with the snapshot up to entry {index}.",
+                "{node} mengganti log-nya dengan snapshot sampai entri {index}.",
             ),
             Note::SnapshotIgnored { index } => say!(
                 self,
-                "{node} knows what the snapshot of {index} says: it comes late.",
-                "{node} sudah tahu isi snapshot {index}: datangnya terlambat.",
+                "{node} ignores the snapshot up to entry {index}: it is stale.",
+                "{node} mengabaikan snapshot sampai entri {index}: sudah usang.",
             ),
             Note::StreamBroken { follower } => {
                 let follower = names.name(follower);
                 say!(
                     self,
-                    "{node}: {follower} missed a batch, so one at a time until they agree.",
-                    "{node}: {follower} kehilangan kiriman, jadi satu per satu sampai cocok.",
+                    "{node}: {follower} missed a batch and gets one at a time until their logs \
+                     match.",
+                    "{node}: {follower} kehilangan satu batch, jadi dikirimi satu per satu sampai \
+                     log cocok.",
                 )
             }
             _ => String::new(),
@@ -318,43 +327,44 @@ impl Language {
                 let client = names.name(client);
                 say!(
                     self,
-                    "{node} holds read {request} of {client} until it knows that it leads; it must \
-                     see entry {index}.",
-                    "{node} menahan baca {request} dari {client} sampai yakin masih leader; harus \
-                     melihat entri {index}.",
+                    "{node} holds {client}'s read {request} until it has confirmed its leadership \
+                     and applied entry {index}.",
+                    "{node} menahan pembacaan {request} dari {client} sampai yakin masih leader \
+                     dan entri {index} diterapkan.",
                 )
             }
             Note::ReadServed { client, request, index, lease: true, .. } => {
                 let client = names.name(client);
                 say!(
                     self,
-                    "{node} answers read {request} of {client} as of entry {index}, on its lease.",
-                    "{node} menjawab baca {request} dari {client} per entri {index}, berbekal \
+                    "{node} answers {client}'s read {request} as of entry {index}, using its \
                      lease.",
+                    "{node} menjawab pembacaan {request} dari {client} sesuai entri {index}, \
+                     dengan lease.",
                 )
             }
             Note::ReadServed { client, request, index, lease: false, .. } => {
                 let client = names.name(client);
                 say!(
                     self,
-                    "{node} answers read {request} of {client} as of entry {index}.",
-                    "{node} menjawab baca {request} dari {client} per entri {index}.",
+                    "{node} answers {client}'s read {request} as of entry {index}.",
+                    "{node} menjawab pembacaan {request} dari {client} sesuai entri {index}.",
                 )
             }
             Note::Skipped { client, request } => {
                 let client = names.name(client);
                 say!(
                     self,
-                    "{node} has carried out {client}'s command {request} already: not again.",
-                    "{node} sudah menjalankan perintah {request} dari {client}: tidak diulang.",
+                    "{node} skips {client}'s command {request}: it is already applied.",
+                    "{node} melewati perintah {request} dari {client}: sudah diterapkan.",
                 )
             }
             Note::Retried { request, to } => {
                 let to = names.name(to);
                 say!(
                     self,
-                    "{node} has no answer to operation {request} and asks {to} again.",
-                    "{node} belum mendapat jawaban operasi {request} dan bertanya lagi ke {to}.",
+                    "{node} has no answer to operation {request} and retries at {to}.",
+                    "{node} belum mendapat jawaban operasi {request} dan mengirim ulang ke {to}.",
                 )
             }
             _ => String::new(),
@@ -364,46 +374,54 @@ impl Language {
     fn vote_refusal(self, names: Names, reason: VoteRefusal) -> String {
         match reason {
             VoteRefusal::OldTerm => {
-                choose!(self, "its term has passed", "term-nya sudah lewat").to_owned()
+                choose!(self, "the candidate's term is stale", "term candidate sudah lewat")
+                    .to_owned()
             }
             VoteRefusal::Voted(other) => {
                 let other = names.name(other);
                 say!(
                     self,
-                    "it has voted for {other} in this term",
+                    "it already voted for {other} in this term",
                     "ia sudah memilih {other} pada term ini",
                 )
             }
             VoteRefusal::StaleLog => {
-                choose!(self, "the candidate's log is not up-to-date", "log candidate tertinggal",)
+                choose!(self, "the candidate's log is behind", "log candidate tertinggal",)
                     .to_owned()
             }
             VoteRefusal::HearsLeader(None) => {
-                choose!(self, "it hears from a leader", "ia masih mendengar leader").to_owned()
+                choose!(self, "it still hears from a leader", "ia masih mendengar leader")
+                    .to_owned()
             }
             VoteRefusal::HearsLeader(Some(leader)) => {
                 let leader = names.name(leader);
-                say!(self, "it hears from {leader}", "ia masih mendengar {leader}")
+                say!(self, "it still hears from {leader}", "ia masih mendengar {leader}")
             }
         }
     }
 
     const fn unwillingness(self, reason: Unwillingness) -> &'static str {
         match reason {
-            Unwillingness::NotLeader => choose!(self, "it does not lead", "ia bukan leader"),
+            Unwillingness::NotLeader => choose!(self, "it is not the leader", "ia bukan leader"),
             Unwillingness::UnderWay => {
-                choose!(self, "one such thing is under way", "hal serupa masih berlangsung")
+                choose!(self, "another change is in progress", "perubahan lain masih berlangsung")
             }
             Unwillingness::NothingCommitted => choose!(
                 self,
                 "it has committed nothing in its term yet",
-                "belum ada yang ter-commit di term-nya",
+                "belum ada yang di-commit di term-nya",
             ),
             Unwillingness::TooMany => {
-                choose!(self, "one server at a time", "satu server per kali")
+                choose!(
+                    self,
+                    "only one server can change at a time",
+                    "server harus diubah satu per satu"
+                )
             }
-            Unwillingness::Impossible => choose!(self, "that cannot be", "itu tidak mungkin"),
-            Unwillingness::NoChange => choose!(self, "it is so already", "memang sudah begitu"),
+            Unwillingness::Impossible => choose!(self, "that is not possible", "itu tidak mungkin"),
+            Unwillingness::NoChange => {
+                choose!(self, "nothing would change", "tidak ada yang berubah")
+            }
         }
     }
 }
@@ -434,7 +452,7 @@ mod tests {
 
     #[test]
     fn a_rule_is_given_as_the_reason_only_where_it_was_one() {
-        let counted = "n1 commits up to entry 1: it counts a majority of copies.";
+        let counted = "n1 commits up to entry 1: a majority stores it.";
         assert_eq!(told(Story::Broken(Bug::CountLearners))[0], counted);
         let has = |bug, sentence: &str| told(Story::Broken(bug)).iter().any(|one| one == sentence);
         assert!(has(Bug::CountLearners, "n1 commits up to entry 3."), "without a majority");

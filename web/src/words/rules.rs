@@ -13,12 +13,12 @@ impl Language {
             Part::AllServers => choose!(self, "Every server", "Setiap server"),
             Part::Candidates => choose!(self, "Followers and candidates", "Follower dan candidate"),
             Part::Leaders => choose!(self, "Leaders", "Leader"),
-            Part::RequestVote => choose!(self, "Asked for a vote", "Saat diminta suara"),
-            Part::AppendEntries => choose!(self, "Sent entries", "Saat dikirimi entri"),
-            Part::Elections => choose!(self, "Beyond: elections", "Lanjutan: pemilihan"),
-            Part::Membership => choose!(self, "Beyond: membership", "Lanjutan: keanggotaan"),
-            Part::Snapshots => choose!(self, "Beyond: the log", "Lanjutan: log"),
-            Part::Clients => choose!(self, "Beyond: clients", "Lanjutan: klien"),
+            Part::RequestVote => choose!(self, "On RequestVote", "Saat RequestVote"),
+            Part::AppendEntries => choose!(self, "On AppendEntries", "Saat AppendEntries"),
+            Part::Elections => choose!(self, "Advanced: elections", "Lanjutan: pemilihan"),
+            Part::Membership => choose!(self, "Advanced: membership", "Lanjutan: keanggotaan"),
+            Part::Snapshots => choose!(self, "Advanced: the log", "Lanjutan: log"),
+            Part::Clients => choose!(self, "Advanced: clients", "Lanjutan: klien"),
         }
     }
 
@@ -28,41 +28,41 @@ impl Language {
         match rule {
             Rule::Apply => choose!(
                 self,
-                "Committed but not applied: apply it, in order.",
-                "Sudah ter-commit, belum diterapkan: terapkan, berurutan.",
+                "Apply committed entries in order.",
+                "Terapkan entri yang sudah di-commit secara berurutan.",
             ),
             Rule::HigherTerm => choose!(
                 self,
-                "A higher term is seen: take it, and follow.",
-                "Ada term lebih tinggi: pakai, dan jadi follower.",
+                "On seeing a higher term: adopt it and become a follower.",
+                "Ada term lebih tinggi: pakai term itu dan jadi follower.",
             ),
             Rule::Persist => choose!(
                 self,
-                "Term, vote and log are on disk before anybody hears of them.",
-                "Term, suara, dan log ada di disk sebelum siapa pun mendengarnya.",
+                "Save term, vote and log to disk before sending messages.",
+                "Simpan term, suara, dan log ke disk sebelum mengirim pesan.",
             ),
             Rule::Redirect => choose!(
                 self,
-                "Not the leader: send the client to who is.",
+                "Not the leader: redirect the client.",
                 "Bukan leader: arahkan klien ke leader.",
             ),
             Rule::StandForElection => choose!(
                 self,
-                "No word from a leader in time: next term, candidate, own vote.",
-                "Tak ada kabar leader: term berikutnya, jadi candidate, pilih diri.",
+                "Election timer expires: start a new term and vote for itself.",
+                "Timer pemilihan habis: mulai term baru dan pilih diri sendiri.",
             ),
             Rule::AskForVotes => choose!(
                 self,
-                "A candidate asks everybody for a vote.",
-                "Candidate meminta suara dari semua.",
+                "A candidate requests votes from all servers.",
+                "Candidate meminta suara ke semua server.",
             ),
             Rule::WinElection => {
-                choose!(self, "Votes from a majority: lead.", "Suara mayoritas: jadi leader.")
+                choose!(self, "Majority of votes: become leader.", "Suara mayoritas: jadi leader.")
             }
             Rule::FollowLeader => choose!(
                 self,
-                "The term's leader speaks up: follow it.",
-                "Leader term ini berkabar: ikuti.",
+                "Message from this term's leader: follow it.",
+                "Ada pesan dari leader term ini: ikuti.",
             ),
             _ => self.log_rule(rule),
         }
@@ -72,33 +72,33 @@ impl Language {
         match rule {
             Rule::Heartbeat => choose!(
                 self,
-                "Send heartbeats, so that nobody else stands.",
-                "Kirim heartbeat agar tak ada candidate baru.",
+                "Send heartbeats to prevent new elections.",
+                "Kirim heartbeat agar tak ada pemilihan baru.",
             ),
             Rule::TakeCommand => choose!(
                 self,
-                "A client's command: put it into the log.",
-                "Perintah klien: tulis ke log.",
+                "Client command: append it to the log.",
+                "Perintah klien: tambahkan ke log.",
             ),
             Rule::SendEntries => choose!(
                 self,
-                "A follower lacks entries: send them.",
+                "A follower is missing entries: send them.",
                 "Follower kekurangan entri: kirim.",
             ),
             Rule::Advance => choose!(
                 self,
-                "A follower agrees: remember how far its log matches.",
-                "Follower setuju: catat sejauh mana log-nya cocok.",
+                "A follower acknowledges: record how far its log matches.",
+                "Follower mengonfirmasi: catat sampai mana log-nya cocok.",
             ),
             Rule::BackUp => choose!(
                 self,
-                "A follower's log differs: go back and try again.",
+                "A follower's log differs: back up and retry.",
                 "Log follower berbeda: mundur dan coba lagi.",
             ),
             Rule::Commit => choose!(
                 self,
-                "A majority stores an entry of this term: it is committed.",
-                "Mayoritas menyimpan entri term ini: ter-commit.",
+                "A majority stores an entry from this term: commit it.",
+                "Mayoritas menyimpan entri term ini: commit.",
             ),
             Rule::DoNotCountOldTerm => choose!(
                 self,
@@ -106,35 +106,35 @@ impl Language {
                 "Salinan entri term lama tidak dihitung.",
             ),
             Rule::RefuseOldCandidate => {
-                choose!(self, "The term has passed: no.", "Term sudah lewat: tolak.")
+                choose!(self, "Stale term: reject.", "Term sudah lewat: tolak.")
             }
             Rule::RefuseSecondVote => choose!(
                 self,
-                "Voted for another in this term: no.",
+                "Already voted for another this term: reject.",
                 "Sudah memilih yang lain di term ini: tolak.",
             ),
             Rule::RefuseStaleLog => choose!(
                 self,
-                "The candidate's log is behind: no.",
+                "The candidate's log is behind: reject.",
                 "Log candidate tertinggal: tolak.",
             ),
-            Rule::Vote => choose!(self, "Otherwise: vote for it.", "Selain itu: beri suara."),
+            Rule::Vote => choose!(self, "Otherwise: grant the vote.", "Selain itu: beri suara."),
             Rule::RefuseOldLeader => choose!(
                 self,
-                "The leader's term has passed: no.",
+                "The leader's term is stale: reject.",
                 "Term leader sudah lewat: tolak.",
             ),
             Rule::RefuseGap => choose!(
                 self,
-                "What comes before does not match the log: no.",
-                "Yang mendahului tidak cocok dengan log: tolak.",
+                "The previous entry does not match: reject.",
+                "Entri sebelumnya tidak cocok: tolak.",
             ),
             Rule::RemoveConflict => choose!(
                 self,
-                "An entry conflicts: remove it and all after it.",
-                "Entri bertentangan: hapus beserta sesudahnya.",
+                "An entry conflicts: remove it and all later ones.",
+                "Entri bertentangan: hapus mulai dari entri itu.",
             ),
-            Rule::Store => choose!(self, "Store what is new.", "Simpan yang baru."),
+            Rule::Store => choose!(self, "Append new entries.", "Tambahkan entri baru."),
             _ => self.further_rule(rule),
         }
     }
@@ -144,63 +144,63 @@ impl Language {
         match rule {
             Rule::AskBeforehand => choose!(
                 self,
-                "No word from a leader: ask first whether it would win.",
-                "Tak ada kabar leader: tanya dulu apakah akan menang.",
+                "Election timer expires: hold a pre-vote first.",
+                "Timer pemilihan habis: adakan pre-vote dulu.",
             ),
             Rule::WouldVote => choose!(
                 self,
-                "Would vote: say so; no term changes.",
-                "Bersedia memilih: katakan; term tidak berubah.",
+                "Would vote: grant the pre-vote, keep the term.",
+                "Bersedia memilih: beri pre-vote, term tetap.",
             ),
             Rule::StickToLeader => choose!(
                 self,
-                "A leader is heard: no vote for anybody else.",
-                "Leader terdengar: jangan memilih yang lain.",
+                "The leader is still active: grant no votes.",
+                "Leader masih aktif: jangan beri suara.",
             ),
             Rule::StepDown => choose!(
                 self,
-                "Out of touch with a majority: step down.",
+                "No contact with a majority: step down.",
                 "Tak terhubung dengan mayoritas: mundur.",
             ),
             Rule::HandOver => choose!(
                 self,
-                "Told to hand over: take no more commands, bring the successor up to date.",
-                "Diminta mengalihkan: tolak perintah baru, lengkapi penerus.",
+                "Leadership transfer: stop taking commands, bring the successor up to date.",
+                "Alih leader: tolak perintah baru, lengkapi log penerus.",
             ),
             Rule::CampaignNow => choose!(
                 self,
-                "The successor has every entry: let it campaign at once.",
-                "Penerus punya semua entri: minta segera berkampanye.",
+                "The successor is up to date: tell it to start an election.",
+                "Log penerus sudah lengkap: minta ia memulai pemilihan.",
             ),
             Rule::LeadOn => choose!(
                 self,
-                "Not elected in time: lead on.",
-                "Tak terpilih tepat waktu: tetap menjadi leader.",
+                "Transfer times out: stay leader.",
+                "Alih leader timeout: tetap menjadi leader.",
             ),
             Rule::ChangeMembers => choose!(
                 self,
-                "New members: an entry that holds as soon as it is stored.",
-                "Anggota baru: entri yang berlaku begitu disimpan.",
+                "A membership entry takes effect once it is stored.",
+                "Entri keanggotaan berlaku begitu disimpan.",
             ),
             Rule::CommitMembers => choose!(
                 self,
-                "The new members are committed: the next change may come.",
-                "Anggota baru ter-commit: perubahan berikutnya boleh.",
+                "Membership change committed: the next one may start.",
+                "Perubahan anggota di-commit: berikutnya boleh dimulai.",
             ),
             Rule::CatchUp => choose!(
                 self,
-                "A newcomer votes once it has caught up; one that never does is left out.",
-                "Pendatang bersuara setelah menyusul; yang tak kunjung menyusul ditinggal.",
+                "A new server votes once it catches up; if it never does, it is left out.",
+                "Server baru ikut memilih setelah menyusul; jika gagal, ia tak diikutkan.",
             ),
             Rule::LeaveCluster => choose!(
                 self,
-                "No member any more, and that is committed: step down.",
-                "Bukan anggota lagi, dan itu ter-commit: mundur.",
+                "Its own removal is committed: step down.",
+                "Pengeluaran dirinya sudah di-commit: mundur.",
             ),
             Rule::RefuseInstruction => choose!(
                 self,
-                "Not the leader, a change under way, nothing committed in the term: refuse.",
-                "Bukan leader, ada perubahan berjalan, belum ada commit di term: tolak.",
+                "Not the leader, a change in progress, or no commit this term: reject.",
+                "Bukan leader, ada perubahan berjalan, atau belum ada commit di term ini: tolak.",
             ),
             _ => self.client_rule(rule),
         }
@@ -210,48 +210,48 @@ impl Language {
         match rule {
             Rule::TakeSnapshot => choose!(
                 self,
-                "Many entries applied: keep their outcome, drop them.",
-                "Banyak entri diterapkan: simpan hasilnya, buang entrinya.",
+                "Enough entries applied: take a snapshot and drop them.",
+                "Cukup banyak entri diterapkan: buat snapshot, buang entrinya.",
             ),
             Rule::SendSnapshot => choose!(
                 self,
-                "A follower lacks what was dropped: send the snapshot.",
-                "Follower kurang yang sudah dibuang: kirim snapshot.",
+                "A follower needs dropped entries: send the snapshot.",
+                "Follower butuh entri yang sudah dibuang: kirim snapshot.",
             ),
             Rule::InstallSnapshot => choose!(
                 self,
-                "A snapshot comes: it replaces the log up to its end, unless it is late.",
-                "Snapshot datang: menggantikan log sampai akhirnya, kecuali terlambat.",
+                "A snapshot arrives: replace the entries it covers, unless it is stale.",
+                "Snapshot tiba: ganti entri yang dicakupnya, kecuali sudah usang.",
             ),
             Rule::StopStreaming => choose!(
                 self,
-                "A batch is missing: one at a time until logs agree.",
-                "Ada kiriman hilang: satu per satu sampai log cocok.",
+                "A batch is lost: send one at a time until logs match.",
+                "Ada batch hilang: kirim satu per satu sampai log cocok.",
             ),
             Rule::HoldRead => choose!(
                 self,
-                "A read: wait until a majority says that it still leads.",
+                "Read: wait for a majority to confirm leadership.",
                 "Baca: tunggu mayoritas memastikan ia masih leader.",
             ),
             Rule::ServeRead => choose!(
                 self,
-                "The majority answered, the state is there: answer.",
-                "Mayoritas menjawab, keadaan sudah ada: jawab.",
+                "Majority confirmed and state up to date: answer.",
+                "Mayoritas mengonfirmasi, data mutakhir: jawab.",
             ),
             Rule::ServeOnLease => choose!(
                 self,
-                "The lease lasts: answer without asking.",
+                "The lease is valid: answer without asking.",
                 "Lease masih berlaku: jawab tanpa bertanya.",
             ),
             Rule::SkipRepeated => choose!(
                 self,
-                "A command comes again: give the old answer.",
-                "Perintah datang lagi: beri jawaban lama.",
+                "Duplicate command: return the saved answer.",
+                "Perintah duplikat: beri jawaban yang tersimpan.",
             ),
             Rule::AskAgain => choose!(
                 self,
-                "A client without an answer asks again.",
-                "Klien tanpa jawaban bertanya lagi.",
+                "A client that gets no answer retries.",
+                "Klien yang tak dijawab mencoba lagi.",
             ),
             _ => "",
         }

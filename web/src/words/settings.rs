@@ -35,14 +35,14 @@ impl Language {
         match setting {
             Setting::PreVote => "PreVote",
             Setting::CheckQuorum => choose!(self, "Check quorum", "Periksa kuorum"),
-            Setting::BlankEntry => choose!(self, "Blank entry", "Entri kosong"),
+            Setting::BlankEntry => choose!(self, "No-op on election", "No-op saat terpilih"),
             Setting::JointConsensus => choose!(self, "Joint consensus", "Konsensus gabungan"),
             Setting::CatchUp => choose!(self, "Catch up first", "Menyusul dulu"),
             Setting::SnapshotEvery => choose!(self, "Snapshot every", "Snapshot tiap"),
-            Setting::Pipeline => choose!(self, "Batches in flight", "Kiriman sekaligus"),
+            Setting::Pipeline => choose!(self, "Batches in flight", "Batch sekaligus"),
             Setting::Reads => choose!(self, "Reads", "Pembacaan"),
             Setting::Sessions => choose!(self, "Client sessions", "Sesi klien"),
-            _ => choose!(self, "Clients ask again", "Klien mengulang"),
+            _ => choose!(self, "Client retries", "Klien mengulang"),
         }
     }
 
@@ -51,29 +51,32 @@ impl Language {
         match setting {
             Setting::PreVote => choose!(
                 self,
-                "Who was cut off disturbs nobody when it returns; an election takes a round more \
-                 (diss. §9.6).",
-                "Yang sempat terputus tak mengganggu saat kembali; pemilihan butuh satu putaran \
-                 lagi (dis. §9.6).",
+                "A server that was cut off does not disrupt the cluster when it rejoins. Elections \
+                 take one more round (diss. §9.6).",
+                "Server yang sempat terputus tidak mengganggu klaster saat kembali. Pemilihan \
+                 butuh satu putaran tambahan (dis. §9.6).",
             ),
             Setting::CheckQuorum => choose!(
                 self,
-                "A leader that is cut off steps down, and nobody votes against one that is heard; \
-                 one that hears its majority too late steps down in vain (diss. §6.2).",
-                "Leader yang terputus mundur, dan tak ada yang memilih lawan leader yang \
-                 terdengar; mayoritas yang lambat menurunkannya sia-sia (dis. §6.2).",
+                "An isolated leader steps down, and servers grant no votes while they hear from a \
+                 leader. Slow replies can make a leader step down needlessly (diss. §6.2).",
+                "Leader yang terputus mundur, dan server tidak memberi suara selama masih \
+                 mendengar leader. Balasan yang lambat bisa membuat leader mundur tanpa perlu \
+                 (dis. §6.2).",
             ),
             Setting::BlankEntry => choose!(
                 self,
-                "What earlier terms left is committed at once; costs an entry a term (§8).",
-                "Sisa term lama langsung ter-commit; biayanya satu entri per term (§8).",
+                "A new leader commits entries from earlier terms right away. Costs one entry per \
+                 term (§8).",
+                "Leader baru langsung meng-commit entri term lama. Biayanya satu entri per term \
+                 (§8).",
             ),
             Setting::JointConsensus => choose!(
                 self,
-                "Any change of members at once, by majorities of old and new; off: one server at \
-                 a time (diss. §4.3, §4.1).",
-                "Perubahan anggota apa pun sekaligus, dengan mayoritas lama dan baru; mati: satu \
-                 server per kali (dis. §4.3, §4.1).",
+                "Changes any number of members at once, using both old and new majorities. Off: \
+                 one server at a time (diss. §4.3, §4.1).",
+                "Mengubah banyak anggota sekaligus, dengan mayoritas lama dan baru. Jika mati: \
+                 server diubah satu per satu (dis. §4.3, §4.1).",
             ),
             _ => self.other_effect(setting),
         }
@@ -83,43 +86,44 @@ impl Language {
         match setting {
             Setting::CatchUp => choose!(
                 self,
-                "A newcomer learns the log before it votes, so nothing waits for it; takes an \
-                 entry more (diss. §4.2.1).",
-                "Pendatang menyalin log sebelum bersuara, jadi tak ada yang menunggunya; perlu \
-                 satu entri lagi (dis. §4.2.1).",
+                "A new server copies the log before it votes, so commits don't wait for it. Costs \
+                 one more entry (diss. §4.2.1).",
+                "Server baru menyalin log sebelum ikut memilih, jadi commit tidak menunggunya. \
+                 Biayanya satu entri tambahan (dis. §4.2.1).",
             ),
             Setting::SnapshotEvery => choose!(
                 self,
-                "So many entries become a snapshot and the log stays short; who lags gets the \
-                 whole state. 0: never (diss. §5.1).",
-                "Sebanyak ini entri menjadi snapshot dan log tetap pendek; yang tertinggal \
-                 dikirimi seluruh keadaan. 0: tidak pernah (dis. §5.1).",
+                "Takes a snapshot after this many entries to keep the log short. A lagging \
+                 follower gets the whole state. 0: never (diss. §5.1).",
+                "Membuat snapshot setiap sekian entri agar log tetap pendek. Follower yang \
+                 tertinggal dikirimi seluruh data. 0: tidak pernah (dis. §5.1).",
             ),
             Setting::Pipeline => choose!(
                 self,
-                "More at once is faster over slow links; when one is lost, more is sent again \
-                 (diss. §10.2.2).",
-                "Makin banyak makin cepat di tautan lambat; bila satu hilang, lebih banyak dikirim \
-                 ulang (dis. §10.2.2).",
+                "More batches in flight are faster over slow links, but more must be resent when \
+                 one is lost (diss. §10.2.2).",
+                "Makin banyak batch, makin cepat di jalur lambat. Jika satu hilang, lebih banyak \
+                 yang dikirim ulang (dis. §10.2.2).",
             ),
             Setting::Reads => choose!(
                 self,
-                "Each way is cheaper than the one before; a lease trusts clocks (diss. §6.4).",
-                "Tiap cara lebih murah dari sebelumnya; lease memercayai jam (dis. §6.4).",
+                "Each option is cheaper than the one before, but a lease relies on clocks (diss. \
+                 §6.4).",
+                "Tiap pilihan lebih murah dari sebelumnya, tetapi lease bergantung pada jam (dis. \
+                 §6.4).",
             ),
             Setting::Sessions => choose!(
                 self,
-                "A command that comes twice is carried out once; a table is replicated for it \
-                 (diss. §6.3).",
-                "Perintah yang datang dua kali dijalankan sekali; ada tabel yang ikut direplikasi \
-                 (dis. §6.3).",
+                "A duplicate command is applied only once. Costs a replicated session table (diss. \
+                 §6.3).",
+                "Perintah duplikat hanya diterapkan sekali. Biayanya tabel sesi yang ikut \
+                 direplikasi (dis. §6.3).",
             ),
             _ => choose!(
                 self,
-                "Fewer outcomes stay unknown; without sessions some commands are carried out \
-                 twice.",
-                "Lebih sedikit hasil yang tak diketahui; tanpa sesi, sebagian perintah dijalankan \
-                 dua kali.",
+                "Fewer outcomes stay unknown, but without sessions a command may be applied twice.",
+                "Lebih sedikit hasil yang tidak diketahui, tetapi tanpa sesi perintah bisa \
+                 diterapkan dua kali.",
             ),
         }
     }
@@ -129,15 +133,15 @@ impl Language {
         match (setting, value) {
             (Setting::Sessions, 0) => choose!(
                 self,
-                " ∅ Off, session exactness has its assumption void.",
-                " ∅ Bila mati, asumsi ketepatan sesi gugur.",
+                " ∅ When off, session exactness is not applicable.",
+                " ∅ Jika mati, uji ketepatan sesi tidak berlaku.",
             ),
             (Setting::CheckQuorum, 0) => choose!(
                 self,
-                " ∅ Off, leader stickiness (and, with a lease, read freshness) has its assumption \
-                 void.",
-                " ∅ Bila mati, asumsi kesetiaan pada leader (dan, dengan lease, kesegaran \
-                 bacaan) gugur.",
+                " ∅ When off, leader stickiness (and, with a lease, read freshness) is not \
+                 applicable.",
+                " ∅ Jika mati, uji kesetiaan pada leader (dan, dengan lease, kesegaran bacaan) \
+                 tidak berlaku.",
             ),
             _ => "",
         }
@@ -162,10 +166,10 @@ impl Language {
     pub const fn settings_intro(self) -> &'static str {
         choose!(
             self,
-            "Compare grows a branch from the beginning in which only this differs, and shows both \
-             side by side. Now changes this run from here on.",
-            "Bandingkan menumbuhkan cabang dari awal yang hanya berbeda dalam hal ini, lalu \
-             menampilkan keduanya. Kini mengubah simulasi ini mulai dari sini.",
+            "“Compare” reruns from the start with only this setting changed and shows both runs \
+             side by side. “Now” changes the current run from this point.",
+            "“Bandingkan” mengulang dari awal dengan hanya setelan ini diubah, lalu menampilkan \
+             keduanya. “Kini” mengubah simulasi ini mulai titik ini.",
         )
     }
 
@@ -182,7 +186,7 @@ impl Language {
     /// The section of the form that is about settings.
     #[must_use]
     pub const fn beyond(self) -> &'static str {
-        choose!(self, "Beyond the basics", "Lanjutan")
+        choose!(self, "Advanced", "Lanjutan")
     }
 
     /// Every setting on, or as the paper's core has it.
@@ -199,11 +203,13 @@ impl Language {
     #[must_use]
     pub const fn voters(self) -> [&'static str; 2] {
         [
-            choose!(self, "members at first", "anggota awal"),
+            choose!(self, "initial members", "anggota awal"),
             choose!(
                 self,
-                "The other servers run and wait to be added; empty: all are members.",
-                "Server lainnya hidup dan menunggu ditambahkan; kosong: semua anggota.",
+                "The other servers run and wait to be added. Leave empty to make all of them \
+                 members.",
+                "Server lain hidup dan menunggu ditambahkan. Kosongkan agar semuanya menjadi \
+                 anggota.",
             ),
         ]
     }

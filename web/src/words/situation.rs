@@ -19,12 +19,12 @@ impl Language {
             Some(leader) => say!(
                 self,
                 "Term {term} · {leader} leads · {entries} committed",
-                "Term {term} · leader {leader} · {entries} ter-commit",
+                "Term {term} · leader {leader} · {entries} di-commit",
             ),
             None => say!(
                 self,
                 "Term {term} has no leader · {entries} committed",
-                "Term {term} tanpa leader · {entries} ter-commit",
+                "Term {term} tanpa leader · {entries} di-commit",
             ),
         }
     }
@@ -53,13 +53,13 @@ impl Language {
             | Remark::Behind { .. } => self.replication(remark),
             Remark::Steady => choose!(
                 self,
-                "Every member that runs has the leader's whole log.",
+                "Every running member has the leader's full log.",
                 "Semua anggota yang hidup memiliki seluruh log leader.",
             )
             .to_owned(),
             Remark::Idle => choose!(
                 self,
-                "Nothing runs that could lead.",
+                "No running server can become leader.",
                 "Tidak ada server hidup yang dapat menjadi leader.",
             )
             .to_owned(),
@@ -70,19 +70,19 @@ impl Language {
         match remark {
             Remark::NoMajority { up, majority } => say!(
                 self,
-                "A majority is {majority} members, with only {up} running: nothing can be \
+                "A majority needs {majority} members, with only {up} running: nothing can be \
                  committed.",
                 "Mayoritas butuh {majority} anggota, hanya {up} yang hidup: tidak ada yang bisa \
                  di-commit.",
             ),
             Remark::SameTerm { one, other, term } => say!(
                 self,
-                "{one} and {other} both lead term {term}, which must never be.",
+                "{one} and {other} both lead term {term}, which must never happen.",
                 "{one} dan {other} sama-sama menjadi leader term {term}; ini tak boleh terjadi.",
             ),
             Remark::TwoLeaders { old, new } => say!(
                 self,
-                "{old} still believes that it leads, but {new} leads a newer term.",
+                "{old} still thinks it is the leader, but {new} leads a newer term.",
                 "{old} masih mengira dirinya leader, padahal {new} menjadi leader term yang lebih \
                  baru.",
             ),
@@ -109,18 +109,18 @@ impl Language {
                 let candidates = self.list(candidates);
                 say!(
                     self,
-                    "{candidates} are candidates of the same term: the vote may be split.",
+                    "{candidates} are candidates in the same term: the vote may split.",
                     "{candidates} menjadi candidate pada term yang sama: suara bisa terpecah.",
                 )
             }
             Remark::Electing { candidate, votes, majority } => say!(
                 self,
-                "{candidate} asks for votes and has {votes} of the {majority} that it needs.",
+                "{candidate} is requesting votes and has {votes} of the {majority} it needs.",
                 "{candidate} meminta suara dan punya {votes} dari {majority} yang diperlukan.",
             ),
             Remark::Waiting { next } => say!(
                 self,
-                "{next}'s election timer runs out first.",
+                "{next}'s election timer will expire first.",
                 "Timer pemilihan {next} akan habis lebih dulu.",
             ),
             _ => String::new(),
@@ -138,27 +138,27 @@ impl Language {
             ),
             Remark::OldTermEntry { index, term } => say!(
                 self,
-                "A majority stores entry {index}, but it is of old term {term}: that alone does \
-                 not commit it.",
-                "Mayoritas menyimpan entri {index}, tetapi dari term lama {term}: itu saja belum \
-                 meng-commit.",
+                "A majority stores entry {index}, but it is from an earlier term ({term}): that \
+                 alone does not commit it.",
+                "Mayoritas menyimpan entri {index}, tetapi dari term lama ({term}): itu belum \
+                 cukup untuk commit.",
             ),
             Remark::Replicating { index, copies, majority } => say!(
                 self,
                 "Entry {index} is not committed yet: the leader knows of {copies} of the \
-                 {majority} copies it takes.",
-                "Entri {index} belum ter-commit: leader baru tahu {copies} dari {majority} \
-                 salinan yang diperlukan.",
+                 {majority} copies it needs.",
+                "Entri {index} belum di-commit: leader baru tahu {copies} dari {majority} salinan \
+                 yang diperlukan.",
             ),
             Remark::Behind { follower, lacks: 1 } => say!(
                 self,
-                "{follower} lacks one committed entry.",
-                "{follower} kekurangan satu entri yang sudah ter-commit.",
+                "{follower} is missing one committed entry.",
+                "{follower} kekurangan satu entri yang sudah di-commit.",
             ),
             Remark::Behind { follower, lacks } => say!(
                 self,
-                "{follower} lacks {lacks} committed entries.",
-                "{follower} kekurangan {lacks} entri yang sudah ter-commit.",
+                "{follower} is missing {lacks} committed entries.",
+                "{follower} kekurangan {lacks} entri yang sudah di-commit.",
             ),
             _ => String::new(),
         }

@@ -11,7 +11,7 @@ const BRANCHES: [(&str, &str); 37] = [
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
     ("3 confirmations", "3 konfirmasi"),
-    ("5 deliveries", "5 pemberian"),
+    ("5 deliveries", "5 pengiriman"),
     ("Accepted", "Diterima"),
     ("Answer at once", "Jawab langsung"),
     ("Answer lost", "Jawaban hilang"),
@@ -30,9 +30,9 @@ const BRANCHES: [(&str, &str); 37] = [
     ("No fencing", "Tanpa fencing"),
     ("No helpers", "Tanpa helper"),
     ("No limit", "Tanpa batas"),
-    ("One connection", "Satu sambungan"),
+    ("One connection", "Satu koneksi"),
     ("Own word", "Kata sendiri"),
-    ("Pause", "Beku"),
+    ("Pause", "Jeda"),
     ("Refused", "Ditolak"),
     ("Request lost", "Permintaan hilang"),
     ("Sessions", "Sesi"),
@@ -41,7 +41,7 @@ const BRANCHES: [(&str, &str); 37] = [
     ("Sync every second", "Sync tiap detik"),
     ("Time-out", "Timeout"),
     ("Timeout 0.5 s", "Timeout 0,5 s"),
-    ("Two connections", "Dua sambungan"),
+    ("Two connections", "Dua koneksi"),
     ("Wait for a copy", "Tunggu salinan"),
     ("Write back within 20 ms", "Write-back dalam 20 ms"),
 ];
@@ -110,14 +110,14 @@ impl Language {
                 choose!(self, "Conflicting log (figure 7)", "Log bertentangan (gambar 7)")
             }
             Story::OldTermEntry => {
-                choose!(self, "Entry of an old term (figure 8)", "Entri term lama (gambar 8)")
+                choose!(self, "Old-term entry (figure 8)", "Entri term lama (gambar 8)")
             }
             Story::OldTermCounted => {
                 choose!(self, "Figure 8 with a bug", "Gambar 8 dengan bug")
             }
             Story::SmallestCluster => choose!(self, "Smallest cluster", "Klaster terkecil"),
             Story::LostWrite => {
-                choose!(self, "A lost write, with a bug", "Tulisan hilang karena bug")
+                choose!(self, "A bug loses a write", "Bug menghilangkan data")
             }
             Story::DisruptiveServer => choose!(self, "A server comes back", "Server yang kembali"),
             Story::RemovedServer => choose!(self, "A removed server", "Server yang dikeluarkan"),
@@ -126,11 +126,11 @@ impl Language {
             }
             Story::JointChange => choose!(self, "Three members at once", "Tiga anggota sekaligus"),
             Story::SnapshotRace => choose!(self, "A late snapshot", "Snapshot yang terlambat"),
-            Story::AppliedTwice => choose!(self, "Done twice", "Dikerjakan dua kali"),
+            Story::AppliedTwice => choose!(self, "Applied twice", "Diterapkan dua kali"),
             Story::StaleLease => {
                 choose!(self, "A lease and fast clocks", "Lease dan jam yang cepat")
             }
-            Story::Maintenance => choose!(self, "Leader under repair", "Leader dalam perbaikan"),
+            Story::Maintenance => choose!(self, "Leader maintenance", "Pemeliharaan leader"),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
             | Story::FatalRestart
@@ -150,38 +150,38 @@ impl Language {
             ),
             Story::SplitVote => choose!(
                 self,
-                "What if two servers campaign at once?",
-                "Bagaimana jika dua server berkampanye bersamaan?",
+                "What if two servers start an election at once?",
+                "Bagaimana jika dua server memulai pemilihan bersamaan?",
             ),
             Story::LeaderCrash => choose!(
                 self,
-                "What becomes of the clients when the leader crashes?",
-                "Apa yang dialami klien ketika leader mati?",
+                "What happens to clients when the leader crashes?",
+                "Apa yang dialami klien saat leader crash?",
             ),
             Story::MinorityLeader => choose!(
                 self,
-                "What becomes of a write when the network splits?",
-                "Apa jadinya data yang ditulis ketika jaringan terbelah?",
+                "What happens to a write during a network partition?",
+                "Apa yang terjadi pada penulisan saat jaringan terpartisi?",
             ),
             Story::ConflictingLog => choose!(
                 self,
-                "How does a follower with a wrong log catch up?",
-                "Bagaimana follower dengan log yang salah mengejar ketertinggalan?",
+                "How is a follower's conflicting log repaired?",
+                "Bagaimana log follower yang bertentangan diperbaiki?",
             ),
             Story::OldTermEntry => choose!(
                 self,
-                "Why may a leader not count copies of an old entry?",
-                "Mengapa leader tidak boleh menghitung salinan entri lama?",
+                "Why isn't a majority enough to commit an old entry?",
+                "Mengapa mayoritas belum cukup untuk meng-commit entri lama?",
             ),
             Story::OldTermCounted => choose!(
                 self,
-                "What if a leader counts them all the same?",
-                "Bagaimana jika leader tetap menghitungnya?",
+                "What if a leader commits an old entry by counting copies?",
+                "Bagaimana jika entri lama di-commit dengan menghitung salinan?",
             ),
             Story::SmallestCluster => choose!(
                 self,
-                "How many servers can three servers lose?",
-                "Berapa server yang boleh hilang dari tiga server?",
+                "How many crashes can a three-server cluster survive?",
+                "Berapa server yang boleh mati dalam klaster tiga server?",
             ),
             Story::LostWrite => choose!(
                 self,
@@ -213,43 +213,43 @@ impl Language {
         match story {
             Story::DisruptiveServer => choose!(
                 self,
-                "What if a server was cut off for a while, with and without PreVote?",
-                "Bagaimana jika sebuah server sempat terputus, dengan dan tanpa PreVote?",
+                "What happens when an isolated server rejoins, with and without PreVote?",
+                "Apa akibatnya jika server yang terputus kembali, dengan dan tanpa PreVote?",
             ),
             Story::RemovedServer => choose!(
                 self,
-                "What does a server do that does not know it was removed?",
-                "Apa yang dilakukan server yang tak tahu bahwa ia dikeluarkan?",
+                "What if a server doesn't know it was removed?",
+                "Bagaimana jika server tidak tahu bahwa ia sudah dikeluarkan?",
             ),
             Story::Membership2015 => choose!(
                 self,
-                "Why must a new leader commit something before it changes members?",
+                "Why must a new leader commit an entry before changing membership?",
                 "Mengapa leader baru harus meng-commit dulu sebelum mengubah anggota?",
             ),
             Story::JointChange => choose!(
                 self,
-                "How are all members replaced while clients go on?",
-                "Bagaimana semua anggota diganti sementara klien tetap jalan?",
+                "How do you replace every server while serving clients?",
+                "Bagaimana mengganti semua server sambil tetap melayani klien?",
             ),
             Story::SnapshotRace => choose!(
                 self,
-                "What if a snapshot comes after the entries that follow it?",
-                "Bagaimana jika snapshot tiba setelah entri sesudahnya?",
+                "What if a snapshot arrives after newer entries?",
+                "Bagaimana jika snapshot tiba setelah entri yang lebih baru?",
             ),
             Story::AppliedTwice => choose!(
                 self,
-                "What becomes of a command that is sent again?",
-                "Apa jadinya perintah yang dikirim ulang?",
+                "What happens when a client retries a command?",
+                "Apa yang terjadi jika klien mengirim ulang perintah?",
             ),
             Story::StaleLease => choose!(
                 self,
-                "What is a lease worth when clocks are wrong?",
-                "Apa arti lease ketika jam salah?",
+                "Is a lease still safe when clocks drift?",
+                "Masih amankah lease jika jam melenceng?",
             ),
             _ => choose!(
                 self,
-                "How is a leader switched off without anybody noticing?",
-                "Bagaimana mematikan leader tanpa terasa?",
+                "How do you shut down a leader without clients noticing?",
+                "Bagaimana mematikan leader tanpa mengganggu klien?",
             ),
         }
     }
@@ -267,12 +267,12 @@ impl Language {
             | Story::LostWrite => self.log_guide(story),
             Story::JointChange => choose!(
                 self,
-                "Open the panel of a server and follow its configuration: old, old with learners, \
-                 joint, new. Cut links meanwhile: while two majorities are needed, either can be \
-                 missing.",
-                "Buka panel sebuah server dan ikuti konfigurasinya: lama, lama dengan learner, \
-                 gabungan, baru. Potong koneksi sementara itu: saat dua mayoritas dibutuhkan, \
-                 salah satunya bisa hilang.",
+                "Inspect a server and watch its configuration change: old, old with learners, \
+                 joint, new. Try cutting links along the way: the joint phase needs two \
+                 majorities, and losing either one stops it.",
+                "Buka panel sebuah server dan amati konfigurasinya: lama, lama dengan learner, \
+                 joint, baru. Coba putus beberapa jalur: tahap joint butuh dua mayoritas, dan \
+                 macet jika salah satunya hilang.",
             ),
             Story::DisruptiveServer
             | Story::RemovedServer
@@ -282,10 +282,10 @@ impl Language {
             | Story::StaleLease
             | Story::Maintenance => choose!(
                 self,
-                "The captions say what happens. Then look at the other branch, and compare the \
-                 two: the first event at which they part is marked.",
-                "Keterangannya menjelaskan yang terjadi. Lalu lihat cabang yang lain, dan \
-                 bandingkan keduanya: peristiwa pertama yang berbeda ditandai.",
+                "Follow the captions, then compare this branch with the other one. The first event \
+                 that differs is marked.",
+                "Ikuti keterangannya, lalu bandingkan cabang ini dengan cabang lainnya. Peristiwa \
+                 pertama yang berbeda diberi tanda.",
             ),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
@@ -293,12 +293,12 @@ impl Language {
             | Story::WhoCanBeElected => self.raft_futures_story(story)[2],
             Story::Broken(_) => choose!(
                 self,
-                "The captions say what happens; Checks says which promise is broken, and when. \
-                 Then begin a new run that keeps these interventions, without the bug: no check \
+                "Follow the captions, and open Checks to see which guarantee is violated and when. \
+                 Then start a new run with the same interventions but without the bug: no check \
                  fails.",
-                "Keterangannya menjelaskan yang terjadi; Uji menunjukkan janji mana yang \
-                 dilanggar, dan kapan. Lalu mulai simulasi baru dengan intervensi ini tanpa \
-                 bug-nya: tak ada uji yang gagal.",
+                "Ikuti keterangannya, dan buka Uji untuk melihat jaminan mana yang dilanggar dan \
+                 kapan. Lalu mulai simulasi baru dengan intervensi yang sama tanpa bug: tidak ada \
+                 uji yang dilanggar.",
             ),
             _ => "",
         }
@@ -308,14 +308,14 @@ impl Language {
     #[must_use]
     pub fn story_section(self, section: Section) -> String {
         let title = match section {
-            Section::Questions => choose!(self, "Questions", "Pertanyaan"),
+            Section::Questions => choose!(self, "Stories", "Cerita"),
             Section::Settings => choose!(self, "What settings are for", "Untuk apa setelan ini"),
-            Section::BrokenRules => choose!(self, "Broken rules", "Aturan yang dilanggar"),
+            Section::BrokenRules => choose!(self, "Planted bugs", "Bug yang ditanam"),
             Section::Of(lab) => self.lab(lab),
-            Section::Happened(_) => choose!(self, "It has happened", "Ini pernah terjadi"),
+            Section::Happened(_) => choose!(self, "Real outages", "Insiden nyata"),
             Section::BrokenOf(lab) => {
                 let lab = self.lab(lab);
-                return say!(self, "{lab}: broken on purpose", "{lab}: sengaja dirusak");
+                return say!(self, "{lab}: planted bugs", "{lab}: bug yang ditanam");
             }
         };
         title.to_owned()
@@ -325,28 +325,30 @@ impl Language {
         match story {
             Story::SplitVote => choose!(
                 self,
-                "Two timers run out so close together that neither candidate gets a majority. \
-                 Nobody wins this term. Watch the rings: the next timeouts are random, so one \
-                 server is soon far enough ahead.",
-                "Dua timer habis hampir bersamaan sehingga tak ada candidate meraih mayoritas. \
-                 Tidak ada pemenang pada term ini. Amati lingkarannya: timeout berikutnya acak, \
-                 jadi sebentar lagi ada server yang cukup jauh mendahului.",
+                "Two election timers expire so close together that neither candidate gets a \
+                 majority, so this term has no leader. Watch the rings: the next timeouts are \
+                 random, so one server soon gets a head start.",
+                "Dua timer pemilihan habis hampir bersamaan, sehingga tidak ada candidate yang \
+                 meraih mayoritas dan term ini tanpa leader. Amati lingkarannya: timeout \
+                 berikutnya acak, jadi satu server akan segera mendahului.",
             ),
             Story::SmallestCluster => choose!(
                 self,
-                "With one server down, two of three still are a majority. Crash another and \
-                 nothing can be committed any more. Restart one: what was durable is still there.",
-                "Dengan satu server mati, dua dari tiga masih mayoritas. Matikan satu lagi dan tak \
-                 ada yang bisa di-commit. Hidupkan satu: yang tahan crash masih ada.",
+                "With one server down, two of three are still a majority. Crash another and \
+                 nothing can be committed. Restart one: everything it saved to disk is still \
+                 there.",
+                "Saat satu server mati, dua dari tiga masih mayoritas. Matikan satu lagi, maka \
+                 tidak ada yang bisa di-commit. Hidupkan salah satunya: semua yang tersimpan di \
+                 disk masih ada.",
             ),
             _ => choose!(
                 self,
-                "All begin as followers. The ring round a server is its election timer: whoever's \
-                 runs out first asks the others for their votes. Then crash the leader (select it \
-                 and press K) and watch the next one take over.",
-                "Semua mulai sebagai follower. Lingkaran di sekeliling server adalah timer \
-                 pemilihannya: yang habis lebih dulu meminta suara. Lalu matikan leader-nya \
-                 (pilih dan tekan K) dan amati penggantinya.",
+                "All servers start as followers. The ring around each is its election timer. The \
+                 server whose timer expires first asks the others for votes. Then crash the leader \
+                 (select it and press K) and watch another take over.",
+                "Semua server mulai sebagai follower. Lingkaran di sekelilingnya adalah timer \
+                 pemilihan. Server yang timernya habis lebih dulu meminta suara. Lalu matikan \
+                 leader (pilih dan tekan K) dan amati penggantinya.",
             ),
         }
     }
@@ -355,22 +357,21 @@ impl Language {
         match story {
             Story::MinorityLeader => choose!(
                 self,
-                "The old leader cannot see that it has been replaced. It takes commands but \
-                 commits none; its log grows with entries that the healed cluster will remove. \
-                 To find that moment, run to the end and look for “removes” on the Events page.",
+                "The old leader doesn't know it has been replaced. It accepts commands but cannot \
+                 commit them, and these entries are removed once the partition heals. To find that \
+                 moment, run to the end and search Events for “removes”.",
                 "Leader lama tidak tahu bahwa ia sudah digantikan. Ia menerima perintah tetapi \
-                 tak meng-commit apa pun; entri di log-nya akan dihapus setelah jaringan pulih. \
-                 Untuk menemukan saat itu, jalankan sampai akhir lalu cari “menghapus” di halaman \
-                 Peristiwa.",
+                 tidak bisa meng-commit, dan entri itu dihapus setelah partisi pulih. Untuk \
+                 menemukan saat itu, jalankan sampai akhir lalu cari “menghapus” di Peristiwa.",
             ),
             _ => choose!(
                 self,
-                "Clients keep asking while the leader dies. Requests that it held get no answer: \
-                 their outcome stays unknown, as the Clients page shows. What was committed \
-                 survives.",
-                "Klien terus meminta saat leader mati. Permintaan yang sedang ditanganinya tak \
-                 terjawab: hasilnya tetap tidak diketahui, lihat halaman Klien. Yang sudah \
-                 ter-commit tetap bertahan.",
+                "The leader crashes while clients are sending requests. Its pending requests are \
+                 never answered, so their outcome is unknown, as the Clients page shows. Committed \
+                 entries survive.",
+                "Leader crash saat klien sedang mengirim permintaan. Permintaan yang tertunda \
+                 tidak pernah dijawab, jadi hasilnya tidak diketahui; lihat halaman Klien. Entri \
+                 yang sudah di-commit tetap ada.",
             ),
         }
     }
@@ -379,10 +380,11 @@ impl Language {
         match story {
             Story::ConflictingLog => choose!(
                 self,
-                "The servers begin with the logs of the paper's figure 7. Open Logs: the leader \
-                 finds where each follower's log agrees, and overwrites what comes after.",
-                "Semua server mulai dengan log dari gambar 7 di makalah. Buka Log: leader \
-                 mencari titik kecocokan log tiap follower, lalu menimpa sisanya.",
+                "The servers start with the logs from figure 7 of the Raft paper. Open Logs: the \
+                 leader finds the last entry where each follower's log matches its own, and \
+                 overwrites the rest.",
+                "Server mulai dengan log dari gambar 7 makalah Raft. Buka Log: leader mencari \
+                 entri terakhir yang cocok di log tiap follower, lalu menimpa sisanya.",
             ),
             Story::LostWrite => choose!(
                 self,
@@ -394,21 +396,21 @@ impl Language {
             ),
             Story::OldTermCounted => choose!(
                 self,
-                "The bug: a leader commits an entry of an old term once a majority stores it. \
-                 Another leader overwrites it. Open Checks to see which promise is broken, and \
-                 when.",
-                "Bug-nya: leader meng-commit entri term lama begitu mayoritas menyimpannya. \
-                 Leader lain lalu menimpanya. Buka Uji untuk melihat janji mana yang dilanggar, \
-                 dan kapan.",
+                "The bug: a leader commits an entry from an earlier term as soon as a majority \
+                 stores it. Another leader then overwrites it. Open Checks to see which guarantee \
+                 is violated and when.",
+                "Bug-nya: leader meng-commit entri term lama begitu mayoritas menyimpannya. Leader \
+                 lain lalu menimpanya. Buka Uji untuk melihat jaminan mana yang dilanggar dan \
+                 kapan.",
             ),
             _ => choose!(
                 self,
-                "A majority stores the entry of an old term, and yet a later leader may overwrite \
-                 it. So it is committed only together with an entry of the leader's own term \
-                 (§5.4.2).",
-                "Mayoritas menyimpan entri term lama, namun leader berikutnya masih bisa \
-                 menimpanya. Karena itu ia baru ter-commit bersama entri dari term leader \
-                 sendiri (§5.4.2).",
+                "Even if a majority stores an entry from an earlier term, a later leader can \
+                 overwrite it. So a leader commits it only together with an entry from its own \
+                 term (§5.4.2).",
+                "Walau mayoritas menyimpan entri term lama, leader berikutnya masih bisa \
+                 menimpanya. Karena itu leader baru meng-commit entri itu bersama entri dari \
+                 term-nya sendiri (§5.4.2).",
             ),
         }
     }
@@ -420,49 +422,47 @@ impl Language {
                 choose!(self, "A write and a crash", "Menulis saat leader mati"),
                 choose!(
                     self,
-                    "From when on was the write lost?",
-                    "Sejak kapan data yang ditulis itu pasti hilang?",
+                    "At what point was the write lost?",
+                    "Sejak kapan data yang ditulis pasti hilang?",
                 ),
                 choose!(
                     self,
-                    "Follow the request of c1 on the timeline. In a future in which it is faster, \
-                     x = 2 is committed together with y = 1, though c1 gets no answer there \
-                     either.",
-                    "Ikuti permintaan c1 di lini masa. Di masa depan yang permintaannya lebih \
-                     cepat, x = 2 ter-commit bersama y = 1, walau di sana pun c1 tidak mendapat \
-                     jawaban.",
+                    "Follow c1's request on the timeline. In a future where it arrives sooner, x = \
+                     2 is committed along with y = 1, although c1 still gets no answer.",
+                    "Ikuti permintaan c1 di lini masa. Di masa depan yang permintaannya tiba lebih \
+                     cepat, x = 2 di-commit bersama y = 1, walau c1 tetap tidak mendapat jawaban.",
                 ),
             ],
             Story::WriteInTheMinority => [
                 choose!(self, "A write in the minority", "Menulis di pihak minoritas"),
                 choose!(
                     self,
-                    "What decides whether a write gets through a split network?",
-                    "Apa yang menentukan nasib data yang ditulis saat jaringan terbelah?",
+                    "What decides whether a write survives a partition?",
+                    "Apa yang menentukan berhasilnya penulisan saat ada partisi?",
                 ),
                 choose!(
                     self,
-                    "The split always cuts off n1 and n2. Go back to the beginning and let n3 \
-                     time out first: then the leader is on the side of the majority.",
-                    "Yang terputus selalu n1 dan n2. Kembalilah ke awal dan buat n3 timeout lebih \
-                     dulu: leader pun berada di pihak mayoritas.",
+                    "The partition always cuts off n1 and n2. Go back to the start and make n3 \
+                     time out first: the leader is then on the majority side.",
+                    "Partisi selalu memutus n1 dan n2. Kembali ke awal dan buat n3 timeout lebih \
+                     dulu: leader akan berada di pihak mayoritas.",
                 ),
             ],
             Story::FatalRestart => [
-                choose!(self, "Two leaders, with a bug", "Dua leader karena bug"),
+                choose!(self, "A bug, two leaders", "Dua leader karena bug"),
                 choose!(
                     self,
-                    "Which of many faults led to two leaders in one term?",
+                    "Which fault led to two leaders in one term?",
                     "Gangguan mana yang membuat satu term punya dua leader?",
                 ),
                 choose!(
                     self,
-                    "The bug: votes are not written to disk. Most crashes and restarts do no \
-                     harm. Follow whom n2 votes for in term 4, and open Checks to see which \
-                     promise is broken.",
-                    "Bug-nya: suara tidak disimpan di disk. Server yang mati lalu hidup lagi \
-                     biasanya tidak berbahaya. Ikuti siapa yang dipilih n2 di term 4, dan buka \
-                     Uji untuk melihat janji mana yang dilanggar.",
+                    "The bug: votes are not written to disk. Most crashes and restarts are \
+                     harmless. Watch how n2 votes in term 4, and open Checks to see which \
+                     guarantee is violated.",
+                    "Bug-nya: suara tidak disimpan ke disk. Biasanya crash dan restart tidak \
+                     berakibat apa-apa. Amati suara n2 di term 4, lalu buka Uji untuk melihat \
+                     jaminan mana yang dilanggar.",
                 ),
             ],
             _ => [
@@ -470,8 +470,8 @@ impl Language {
                 choose!(self, "Who can be elected?", "Siapa saja yang bisa terpilih?",),
                 choose!(
                     self,
-                    "Open Logs and compare the last entries (§5.4.1). Then go back to the \
-                     beginning, let another server time out first, and count its votes.",
+                    "Open Logs and compare the last entries (§5.4.1). Then go back to the start, \
+                     make another server time out first, and count its votes.",
                     "Buka Log dan bandingkan entri terakhirnya (§5.4.1). Lalu kembalilah ke awal, \
                      buat server lain timeout lebih dulu, dan hitung suaranya.",
                 ),

@@ -22,41 +22,41 @@ struct Said {
 const CAPTIONS: [Said; 5] = [
     Said {
         at_us: 100_000,
-        english: "Five servers, and nobody leads. The first whose ring runs out asks the others \
-             for their votes. Who will lead?",
-        indonesian: "Lima server, dan belum ada leader. Server yang lingkarannya habis lebih \
-             dulu meminta suara yang lain. Siapa yang akan memimpin?",
+        english: "Five servers, no leader. Each ring is a timer. The first server to time out asks \
+             for votes. Who will win?",
+        indonesian: "Lima server, belum ada leader. Tiap lingkaran adalah timer. Server yang \
+             pertama kali timeout meminta suara. Siapa yang menang?",
         expect: &[("leader", "nobody")],
     },
     Said {
         at_us: 230_000,
-        english: "n5 was first. Three votes of five, its own among them, made it the leader.",
-        indonesian: "n5 yang pertama. Tiga dari lima suara, termasuk suaranya sendiri, \
-             menjadikannya leader.",
+        english: "n5 timed out first. It won with three of five votes, including its own.",
+        indonesian: "Timer n5 habis lebih dulu. Ia menang dengan tiga dari lima suara, termasuk \
+             suaranya.",
         expect: &[("leader", "n5")],
     },
     Said {
         at_us: 265_000,
-        english: "The leader sends heartbeats, and each of them winds the other rings up again. \
-             What if the leader crashes? Tap n5 and try it, or go on.",
-        indonesian: "Leader mengirim heartbeat, dan setiap heartbeat memutar ulang lingkaran \
-             yang lain. Bagaimana jika leader mati? Ketuk n5 dan coba, atau lanjutkan.",
+        english: "The leader's heartbeats (the dots) keep resetting the other timers. What if the \
+             leader crashes? Tap n5 to try it, or continue.",
+        indonesian: "Heartbeat dari leader (titik-titik kecil) terus mereset timer server lain. \
+             Bagaimana jika leader crash? Ketuk n5 untuk mencoba, atau lanjutkan.",
         expect: &[("leader", "n5")],
     },
     Said {
         at_us: 940_000,
-        english: "Client c1 asks for x = 9. The leader writes it into its log, and sends it to \
-             the others.",
-        indonesian: "Klien c1 meminta x = 9. Leader menulisnya ke log, lalu mengirimkannya ke \
-             yang lain.",
+        english: "Client c1 writes x = 9. The leader adds it to its log and sends it to the \
+             followers.",
+        indonesian: "Klien c1 menulis x = 9. Leader mencatatnya di log, lalu mengirimnya ke \
+             follower.",
         expect: &[("copies c1", "1")],
     },
     Said {
         at_us: 970_000,
-        english: "A majority has stored it: now it is committed, and c1 is told so. Whichever \
-             two servers crash, it stays.",
-        indonesian: "Mayoritas sudah menyimpannya: kini ia ter-commit, dan c1 diberi tahu. Dua \
-             server mana pun yang mati, ia tetap ada.",
+        english: "A majority has stored x = 9, so it is committed and c1 gets an ok. It now \
+             survives any two crashes.",
+        indonesian: "Mayoritas menyimpan x = 9, jadi entri itu di-commit dan c1 mendapat ok. Data \
+             ini aman walau dua server crash.",
         expect: &[("told c1", "ok"), ("value x", "9")],
     },
 ];

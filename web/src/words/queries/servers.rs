@@ -12,14 +12,12 @@ impl Asked<'_> {
         let nothing = answer == NOTHING;
         match word {
             "leader" => [
-                choose!(language, "Who leads?", "Siapa yang memimpin?").to_owned(),
+                choose!(language, "Who is the leader?", "Siapa leader-nya?").to_owned(),
                 self.who(["leads", "lead", "memimpin"]),
             ],
-            "role" => {
-                [say!(language, "Which role does {of} have?", "Apa peran {of}?"), self.role()]
-            }
+            "role" => [say!(language, "What is {of}'s role?", "Apa peran {of}?"), self.role()],
             "voted" => [
-                say!(language, "Whom has {of} voted for?", "Siapa yang dipilih {of}?"),
+                say!(language, "Who did {of} vote for?", "Siapa yang dipilih {of}?"),
                 match language.named(answer) {
                     None => say!(language, "{of} has not voted", "{of} belum memilih"),
                     Some(whom) => {
@@ -28,21 +26,25 @@ impl Asked<'_> {
                 },
             ],
             "leaders" => [
-                choose!(language, "Who believes that it leads?", "Siapa yang merasa memimpin?")
+                choose!(language, "Who claims to be leader?", "Siapa yang mengaku leader?")
                     .to_owned(),
-                self.who(["believes that it leads", "believe that they lead", "merasa memimpin"]),
+                self.who(["claims to be leader", "claim to be leader", "mengaku leader"]),
             ],
             "voters" => [
-                say!(language, "Who may vote, to {of}?", "Menurut {of}, siapa yang boleh memilih?"),
+                say!(
+                    language,
+                    "According to {of}, who may vote?",
+                    "Menurut {of}, siapa yang boleh memilih?"
+                ),
                 {
                     let whom = self.who(["may vote", "may vote", "boleh memilih"]);
-                    say!(language, "to {of}, {whom}", "menurut {of}, {whom}")
+                    say!(language, "according to {of}, {whom}", "menurut {of}, {whom}")
                 },
             ],
             "snapshot" => [
                 say!(
                     language,
-                    "Up to which entry does {of} have a snapshot?",
+                    "Where does {of}'s snapshot end?",
                     "Sampai entri mana snapshot {of}?",
                 ),
                 match nothing {
@@ -58,20 +60,22 @@ impl Asked<'_> {
                 say!(language, "Which term is {of} in?", "Di term berapa {of}?"),
                 say!(language, "{of} is in term {answer}", "{of} di term {answer}"),
             ],
-            "entries" => {
-                [say!(language, "How long is the log of {of}?", "Berapa panjang log {of}?"), {
-                    let entries = self.how_many(["entry", "entries", "entri"]);
-                    say!(language, "the log of {of} has {entries}", "log {of} berisi {entries}")
-                }]
-            }
+            "entries" => [say!(language, "How long is {of}'s log?", "Berapa panjang log {of}?"), {
+                let entries = self.how_many(["entry", "entries", "entri"]);
+                say!(language, "{of}'s log has {entries}", "log {of} berisi {entries}")
+            }],
             "committed" => [
                 choose!(
                     language,
                     "How many entries are committed?",
-                    "Berapa entri yang ter-commit?",
+                    "Berapa entri yang sudah di-commit?",
                 )
                 .to_owned(),
-                self.how_many(["entry is committed", "entries are committed", "entri ter-commit"]),
+                self.how_many([
+                    "entry is committed",
+                    "entries are committed",
+                    "entri sudah di-commit",
+                ]),
             ],
             _ => self.of_store(),
         }
@@ -84,7 +88,7 @@ impl Asked<'_> {
             "leader" => say!(language, "{of} is a leader", "{of} adalah leader"),
             "follower" => say!(language, "{of} is a follower", "{of} adalah follower"),
             "candidate" => say!(language, "{of} is a candidate", "{of} adalah candidate"),
-            "paused" => say!(language, "{of} is paused", "{of} beku"),
+            "paused" => say!(language, "{of} is paused", "{of} dijeda"),
             _ => say!(language, "{of} is down", "{of} mati"),
         }
     }
@@ -96,58 +100,54 @@ impl Asked<'_> {
                 say!(
                     language,
                     "Is {of}'s last request committed?",
-                    "Apakah permintaan terakhir {of} ter-commit?",
+                    "Apakah permintaan terakhir {of} di-commit?",
                 ),
                 language.either(
                     answer,
+                    say!(language, "{of}'s request is committed", "permintaan {of} di-commit"),
                     say!(
                         language,
-                        "what {of} asked for is committed",
-                        "permintaan {of} ter-commit"
-                    ),
-                    say!(
-                        language,
-                        "what {of} asked for is not committed",
-                        "permintaan {of} tidak ter-commit",
+                        "{of}'s request is not committed",
+                        "permintaan {of} tidak di-commit",
                     ),
                 ),
             ],
             "copies" => [
                 say!(
                     language,
-                    "How many servers store what {of} asked for?",
+                    "How many servers store {of}'s request?",
                     "Berapa server yang menyimpan permintaan {of}?",
                 ),
                 {
                     let stored = self.how_many(["server stores", "servers store", "server"]);
-                    say!(
-                        language,
-                        "{stored} what {of} asked for",
-                        "{stored} menyimpan permintaan {of}",
-                    )
+                    say!(language, "{stored} {of}'s request", "{stored} menyimpan permintaan {of}",)
                 },
             ],
             "told" => [
-                say!(language, "What has {of} been told?", "Apa jawaban untuk {of}?"),
+                say!(language, "What answer did {of} get?", "Apa jawaban untuk {of}?"),
                 match answer {
                     NOTHING | "nothing yet" => {
-                        say!(language, "{of} waits for its answer", "{of} menunggu jawaban")
+                        say!(language, "{of} is waiting for an answer", "{of} menunggu jawaban")
                     }
                     "unknown" => say!(
                         language,
-                        "{of} does not know what became of its request",
-                        "{of} tidak tahu nasib permintaannya",
+                        "{of} does not know its request's outcome",
+                        "{of} tidak tahu hasil permintaannya",
                     ),
                     _ => {
-                        say!(language, "{of} has been told: {answer}", "{of} diberi tahu: {answer}")
+                        say!(
+                            language,
+                            "{of} got the answer: {answer}",
+                            "{of} mendapat jawaban: {answer}"
+                        )
                     }
                 },
             ],
             "answered" => [
-                say!(language, "Has {of} got an answer?", "Apakah {of} mendapat jawaban?"),
+                say!(language, "Did {of} get an answer?", "Apakah {of} mendapat jawaban?"),
                 language.either(
                     answer,
-                    say!(language, "{of} has its answer", "{of} mendapat jawaban"),
+                    say!(language, "{of} has an answer", "{of} mendapat jawaban"),
                     say!(language, "{of} has no answer", "{of} tidak mendapat jawaban"),
                 ),
             ],
@@ -159,18 +159,18 @@ impl Asked<'_> {
     /// What became of one request.
     fn outcome(&self) -> [String; 2] {
         let Self { language, about: [of, number, _], answer, .. } = *self;
-        let request = say!(language, "request {number} of {of}", "permintaan ke-{number} {of}");
+        let request = say!(language, "{of}'s request {number}", "permintaan ke-{number} {of}");
         let ending = match answer {
-            NOTHING => say!(language, "is not made", "tidak diajukan"),
+            NOTHING => say!(language, "is never sent", "tidak dikirim"),
             "committed" => {
-                say!(language, "is committed, but not answered", "ter-commit, tetapi tak dijawab")
+                say!(language, "is committed, but not answered", "di-commit, tetapi tak dijawab")
             }
-            "uncommitted" => say!(language, "is not committed", "tidak ter-commit"),
+            "uncommitted" => say!(language, "is not committed", "tidak di-commit"),
             "unanswered" => say!(language, "is not answered", "tidak dijawab"),
             _ => say!(language, "is answered: {answer}", "dijawab: {answer}"),
         };
         [
-            say!(language, "What became of {request}?", "Bagaimana nasib {request}?"),
+            say!(language, "What happened to {request}?", "Apa hasil {request}?"),
             format!("{request} {ending}"),
         ]
     }
