@@ -78,12 +78,12 @@ INFO  jepsen.util - 2\t:ok\t:read\tnil
     let (printed, code) = check("register", "jepsen", &path, &[]);
     let expected = "\
 not linearizable
-lines 1 to 9; those with * cannot be ordered
+lines 1 to 9; operations marked * cannot be ordered
 * 1–4  0  write 1 → ok
   2–5  1  read → nil
   6–…  2  cas 5 6 → unknown
 * 8–9  2  read → nil
-the register was taken to hold nil at first (--initial)
+assuming the register starts as nil (--initial)
 ";
     assert_eq!((printed.as_str(), code), (expected, Some(1)));
 }
@@ -107,7 +107,7 @@ fn a_store_is_judged_by_key() {
     let (printed, code) = check("kv", "porcupine-kv", &path, &[]);
     assert_eq!(code, Some(1));
     assert!(printed.starts_with("not linearizable\nkey \"y\", lines 11 to 12; "), "{printed}");
-    let end = "\n* 11–12  0  get y → aa\neach key was taken to hold nothing at first (--initial)\n";
+    let end = "\n* 11–12  0  get y → aa\nassuming each key starts with nothing (--initial)\n";
     assert!(printed.ends_with(end), "{printed}");
 }
 
@@ -229,7 +229,7 @@ fn coherence_is_judged_by_address_and_shows_the_contradiction() {
     let (printed, code) = check("coherence", "json", &path, &[]);
     let expected = "\
 not coherent
-address \"x\", CoRR; each with * comes before the next, and the last before the first
+address \"x\", CoRR; operations marked * form a cycle: each must precede the next
 * 20–25  n2  read x → 1  (program order)
 * 40–45  n2  read x → 0  (initial value)
   0–5  n1  write x 1 → ok
@@ -243,14 +243,14 @@ address \"x\", CoRR; each with * comes before the next, and the last before the 
     assert_eq!(code, Some(1));
     let operations = [write("n1", 1), write("n2", 1), read("n3", 1), write("n1", 2)];
     let path = file("budget.json", &memory(&operations));
-    let expected = "undecided\na budget of 1 steps was spent (--budget)\n".to_owned();
+    let expected = "undecided\nthe budget of 1 steps ran out (--budget)\n".to_owned();
     assert_eq!(check("coherence", "json", &path, &["--budget", "1"]), (expected, Some(3)));
 }
 
 #[test]
 fn a_spent_budget_is_said() {
     let path = file("budget.log", WRITTEN_AND_READ);
-    let expected = "undecided\na budget of 2 steps was spent (--budget)\n".to_owned();
+    let expected = "undecided\nthe budget of 2 steps ran out (--budget)\n".to_owned();
     assert_eq!(check("register", "jepsen", &path, &["--budget", "2"]), (expected, Some(3)));
 }
 
@@ -285,33 +285,34 @@ fn a_run_says_what_its_clients_saw() {
 #[test]
 fn bad_arguments_are_one_clear_line_and_exit_code_2() {
     let path = file("any.log", WRITTEN_AND_READ);
-    let help = "`lockstep help` says what there is";
+    let help = "see `lockstep help`";
     for (arguments, expected) in [
         (vec![], format!("--model is missing; {help}")),
         (vec!["--model", "kv", &path], format!("--format is missing; {help}")),
-        (vec!["--model", "kv", "--format", "json"], format!("check what?; {help}")),
+        (vec!["--model", "kv", "--format", "json"], format!("check: missing FILE; {help}")),
         (
             vec!["--model", "stack"],
-            "--model: no \"stack\" here: there are register, kv, mutex, queue, bag, total-queue, \
-             coherence"
+            "--model: unknown value \"stack\"; possible: register, kv, mutex, queue, bag, \
+             total-queue, coherence"
                 .to_owned(),
         ),
         (
             vec!["--format", "edn"],
-            "--format: no \"edn\" here: there are jepsen, porcupine-kv, json".to_owned(),
+            "--format: unknown value \"edn\"; possible: jepsen, porcupine-kv, json".to_owned(),
         ),
         (
             vec!["--model", "kv", "--format", "jepsen", &path],
-            "--format: jepsen has all models but kv and coherence; a register may have keys"
+            "--format: jepsen does not support kv or coherence; for independent keys, use \
+             --model register"
                 .to_owned(),
         ),
         (
             vec!["--model", "queue", "--format", "porcupine-kv", &path],
-            "--format: porcupine-kv has kv only".to_owned(),
+            "--format: porcupine-kv supports only --model kv".to_owned(),
         ),
         (
             vec!["--model", "mutex", "--initial", "1", "--format", "json", &path],
-            "--initial: only a register and the keys of kv hold something at first".to_owned(),
+            "--initial: only the register and kv models have an initial value".to_owned(),
         ),
         (vec!["--quickly"], "invalid option '--quickly'".to_owned()),
     ] {
@@ -331,29 +332,34 @@ fn a_bad_history_is_one_line_that_says_where_and_why() {
             "register",
             "jepsen",
             "something else\n".to_owned(),
-            "no event stands in it: expected `PROCESS :invoke :FUNCTION VALUE`, as it stands in a \
-             log, or `{:process 0, :type :invoke, :f :read, :value nil}`",
+            "no events found: expected `PROCESS :invoke :FUNCTION VALUE`, as in a log, or \
+             `{:process 0, :type :invoke, :f :read, :value nil}`",
         ),
-        ("kv", "porcupine-kv", String::new(), "no operation stands in it"),
+        ("kv", "porcupine-kv", String::new(), "no operations found"),
         ("register", "jepsen", line("1 :invoke :write"), "line 2: the event has no value"),
-        ("register", "jepsen", line("0 :ok :read 1"), "line 2: the call was of another function"),
+        (
+            "register",
+            "jepsen",
+            line("0 :ok :read 1"),
+            "line 2: the function differs from that of the call",
+        ),
         (
             "register",
             "jepsen",
             line("1 :invoke :read [\"k\" nil]"),
-            "line 2: this call has a key, and others have none",
+            "line 2: this call has a key, but others do not",
         ),
         (
             "register",
             "jepsen",
             "{:process 0, :type :invoke,\n :f :read}\n{:process 0, :f".to_owned(),
-            "line 3: a bracket or a text has no end",
+            "line 3: unclosed bracket or string",
         ),
         (
             "register",
             "jepsen",
             "[{:process 0, :type :invoke, :f :read}\n 7]".to_owned(),
-            "line 2: no event: expected a map, `{:process 0, :type …}`",
+            "line 2: not an event: expected a map, `{:process 0, :type …}`",
         ),
         (
             "register",
@@ -365,16 +371,16 @@ fn a_bad_history_is_one_line_that_says_where_and_why() {
             "register",
             "jepsen",
             line("1 :ok :read 1"),
-            "line 2: process 1 has called nothing that could end",
+            "line 2: process 1 has a completion without an invocation",
         ),
         (
             "mutex",
             "jepsen",
             invoke.to_owned(),
-            "line 1: no write like this here: there are `:acquire nil` and `:release nil`",
+            "line 1: unsupported write operation; possible: `:acquire nil` and `:release nil`",
         ),
-        ("register", "jepsen", line("1 :invoke :cas [1"), "line 2: a bracket or a text has no end"),
-        ("register", "jepsen", line("1 :wait :read nil"), "line 2: no event is called :wait"),
+        ("register", "jepsen", line("1 :invoke :cas [1"), "line 2: unclosed bracket or string"),
+        ("register", "jepsen", line("1 :wait :read nil"), "line 2: unknown event type :wait"),
         (
             "kv",
             "porcupine-kv",
@@ -385,7 +391,7 @@ fn a_bad_history_is_one_line_that_says_where_and_why() {
             "kv",
             "porcupine-kv",
             format!("{get}{{:process 0, :type :ok, :f :get, :key \"7\", :value 1}}"),
-            "line 2: :value must be a text",
+            "line 2: :value must be a string",
         ),
         ("kv", "json", "[\n{]".to_owned(), "line 2: column 2: key must be a string"),
         (
@@ -395,7 +401,12 @@ fn a_bad_history_is_one_line_that_says_where_and_why() {
             "line 2: column 19: unknown variant `pop`, expected one of `put`, `get`, `append`, \
              `cas`, `add`",
         ),
-        ("kv", "json", "{}".to_owned(), "no list of operations, nor an object with `history`"),
+        (
+            "kv",
+            "json",
+            "{}".to_owned(),
+            "expected a list of operations or an object with `history`",
+        ),
         (
             "queue",
             "json",
@@ -419,10 +430,10 @@ fn brackets_without_end_are_refused() {
     let open = "[".repeat(1_000_000);
     let closed = "]".repeat(1_000_000);
     for (value, expected) in [
-        (open.clone(), "line 1: a bracket or a text has no end"),
+        (open.clone(), "line 1: unclosed bracket or string"),
         (
             format!("{open}{closed}"),
-            "line 1: no write like this here (brackets stand too deep in each other): there are \
+            "line 1: unsupported write operation (brackets are nested too deeply); possible: \
              `:read nil`, `:write VALUE` and `:cas [OLD NEW]`",
         ),
     ] {
@@ -513,11 +524,12 @@ fn every_file_that_jepsen_writes_is_read() {
     ] {
         let path = file(name, &content);
         let (printed, code, said) = check_part("register", "jepsen", &path, &[]);
-        let expected = format!("not linearizable\n{window}; those with * cannot be ordered\n");
+        let expected =
+            format!("not linearizable\n{window}; operations marked * cannot be ordered\n");
         assert!(printed.starts_with(&expected), "{name}: {printed}");
         assert_eq!(code, Some(1), "{name}");
-        let others = if others == 0 { "" } else { ", 5 lines that are no events" };
-        assert_eq!(said, format!("lockstep: left out: 1 event of the nemesis{others}\n"), "{name}");
+        let others = if others == 0 { "" } else { ", 5 non-event lines" };
+        assert_eq!(said, format!("lockstep: ignored: 1 nemesis event{others}\n"), "{name}");
     }
 }
 
@@ -546,7 +558,7 @@ INFO [2026-03-04 11:12:13,458] jepsen worker 4 - jepsen.util 4\t:ok\t:write\t8
     let path = file("console.log", events);
     let (printed, code, said) = check_part("register", "jepsen", &path, &[]);
     assert_eq!((printed.as_str(), code), ("linearizable\n", Some(0)));
-    assert_eq!(said, "lockstep: left out: 1 event of the nemesis\n");
+    assert_eq!(said, "lockstep: ignored: 1 nemesis event\n");
 }
 
 #[test]
@@ -579,13 +591,12 @@ fn a_failed_write_that_was_seen_is_shown_and_so_is_a_value_from_nowhere() {
              3 :ok :write 9\n3 :invoke :read nil\n3 :ok :read {seen}"
         ))
     };
-    let begin = "not linearizable\nlines 5 to 6; those with * cannot be ordered\n";
-    let end = "the register was taken to hold nil at first (--initial)\n";
+    let begin = "not linearizable\nlines 5 to 6; operations marked * cannot be ordered\n";
+    let end = "assuming the register starts as nil (--initial)\n";
     let seen = "  1–2  2  write 8 → failed\n* 5–6  3  read → 8\n\
-                8 was written by what failed, which was taken never to have happened\n";
-    let hint = "logged as :fail though it only timed out: write 8 (line 2); what may have happened \
-                is :info\n";
-    let nowhere = "* 5–6  3  read → 7\nnobody had written 7\n";
+                8 was written by a failed operation, which is assumed to have had no effect\n";
+    let hint = "timeout logged as :fail: write 8 (line 2); use :info if the outcome is unknown\n";
+    let nowhere = "* 5–6  3  read → 7\n7 was never written\n";
     for (reason, value, expected) in [
         (":not-leader", 8, seen.to_owned()),
         (":timeout", 8, format!("{seen}{hint}")),
@@ -617,7 +628,7 @@ fn what_failed_is_shown_of_stores_and_queues_too() {
     let path = file("failed-kv.txt", &history.concat());
     let (printed, code) = check("kv", "porcupine-kv", &path, &[]);
     assert!(printed.contains("\n  3–4  0  append k b → failed\n"), "{printed}");
-    assert!(printed.contains("timed out: append k b (line 4); "), "{printed}");
+    assert!(printed.contains("timeout logged as :fail: append k b (line 4); "), "{printed}");
     assert_eq!(code, Some(1));
 
     let events = "\
@@ -629,7 +640,10 @@ fn what_failed_is_shown_of_stores_and_queues_too() {
     for model in ["queue", "bag"] {
         let (printed, code) = check(model, "jepsen", &path, &[]);
         assert!(printed.contains("\n  1–2  3  enqueue 31 → failed\n"), "{model}: {printed}");
-        assert!(printed.contains("\n31 was enqueued by what failed, "), "{model}: {printed}");
+        assert!(
+            printed.contains("\n31 was enqueued by a failed operation, "),
+            "{model}: {printed}"
+        );
         assert_eq!(code, Some(1), "{model}");
     }
 
@@ -680,7 +694,7 @@ fn versions_beside_values_are_left_out() {
         let path = file("versions.txt", &plain(&format!("{events}\n3 :ok :read [\"k\",{seen}]")));
         let (printed, code, said) = check_part("register", "jepsen", &path, &[]);
         assert_eq!((printed.lines().next().unwrap_or_default().to_owned(), code), expected);
-        assert_eq!(said, "lockstep: left out: 3 versions of values\n");
+        assert_eq!(said, "lockstep: ignored: 3 value versions\n");
     }
 }
 
@@ -742,12 +756,12 @@ fn a_file_means_the_same_however_an_editor_saved_it() {
 fn what_is_held_at_first_can_be_set_and_is_said() {
     let path = file("initial.txt", &plain("6 :invoke :read nil\n6 :ok :read 3"));
     let (printed, code) = check("register", "jepsen", &path, &[]);
-    let end = "the register was taken to hold nil at first (--initial)\n";
+    let end = "assuming the register starts as nil (--initial)\n";
     assert!(printed.starts_with("not linearizable\n") && printed.ends_with(end), "{printed}");
     assert_eq!(code, Some(1));
     assert_eq!(verdict("register", "jepsen", &path, &["--initial", "3"]), linearizable());
     let (printed, _) = check("register", "jepsen", &path, &["--initial", "4"]);
-    assert!(printed.contains("to hold 4 at first"), "{printed}");
+    assert!(printed.contains("starts as 4"), "{printed}");
 
     let read = json!({ "client": "c", "operation": "read", "answer": { "value": "off" },
                        "invoked_us": 1, "completed_us": 2 });
@@ -772,7 +786,7 @@ fn a_queue_may_promise_an_order_or_none() {
         5 :ok :dequeue 12";
     let path = file("order.txt", &plain(events));
     let (printed, code) = check("queue", "jepsen", &path, &[]);
-    assert!(printed.contains("first in, first out; --model bag asks for no order"), "{printed}");
+    assert!(printed.contains("first in, first out; use --model bag to ignore order"), "{printed}");
     assert_eq!(code, Some(1));
     assert_eq!(verdict("bag", "jepsen", &path, &[]), linearizable());
     for (more, expected) in [
@@ -825,12 +839,12 @@ fn a_total_queue_counts_every_attempt() {
         4 :invoke :drain nil";
     let path = file("attempts.txt", &plain(&format!("{events}\n4 :ok :drain [22,21]")));
     let (printed, code) = check("total-queue", "jepsen", &path, &[]);
-    let expected = "complete\ncame out: 2\nmore often than it went in: 0\n\
-                    though nobody had heard that it went in: 1\n";
+    let expected =
+        "complete\ndequeued: 2\nduplicated: 0\nrecovered (enqueue not acknowledged): 1\n";
     assert_eq!((printed.as_str(), code), (expected, Some(0)));
     let path = file("never-tried.txt", &plain(&format!("{events}\n4 :ok :drain [22,23]")));
     let (printed, code) = check("total-queue", "jepsen", &path, &[]);
-    assert!(printed.contains("\ncame out and never went in: 1 (23)\n"), "{printed}");
+    assert!(printed.contains("\nunexpected (dequeued, never enqueued): 1 (23)\n"), "{printed}");
     assert_eq!(code, Some(1));
     // Nobody knows what a drain took that crashed.
     for end in ["", "\n4 :info :drain :crashed"] {
@@ -857,7 +871,7 @@ fn help_says_what_there_is_and_what_nil_means() {
         "bag",
         "at least once (Amazon SQS)",
         "so a timeout is :info",
-        "A read that returned nil says that there was nothing",
+        "A read that returns nil means that there was no value",
     ] {
         assert!(said.contains(expected), "{expected}: {said}");
     }
@@ -906,7 +920,7 @@ fn extra_fields_are_allowed_and_named_where_they_could_matter() {
     let path = file("extra-told.json", &write_then_read(r#", "status": "ok""#, r#", "saw": 2"#));
     let (printed, code, said) = check_part("register", "json", &path, &[]);
     assert_eq!((printed.as_str(), code), ("linearizable\n", Some(0)));
-    assert_eq!(said, "lockstep: left out: the unknown fields `saw`, `status`\n");
+    assert_eq!(said, "lockstep: ignored: the unknown fields `saw`, `status`\n");
 }
 
 #[test]
@@ -935,17 +949,17 @@ fn jepsens_events_are_read_as_json() {
     let lines = events.map(|event| event.to_string());
     let expected = "\
 not linearizable
-key \"k\", lines 1 to 5; those with * cannot be ordered
+key \"k\", lines 1 to 5; operations marked * cannot be ordered
 * 1–3  0  write \"a\" → ok
 * 4–5  1  read → nil
-the register was taken to hold nil at first (--initial)
+assuming the register starts as nil (--initial)
 ";
     for content in [lines.join("\n"), format!("[{}]\n", lines.join(",\n"))] {
         let path = file("events.json", &content);
         for format in ["jepsen", "json"] {
             let (printed, code, said) = check_part("register", format, &path, &[]);
             assert_eq!((printed.as_str(), code), (expected, Some(1)));
-            assert_eq!(said, "lockstep: left out: 1 event of the nemesis\n");
+            assert_eq!(said, "lockstep: ignored: 1 nemesis event\n");
         }
     }
     let path = file("events-broken.json", &format!("[{},\n{{\"process\" 1}}]", lines[0]));
@@ -971,10 +985,11 @@ fn times_since_1970_are_printed_as_times() {
     ]);
     let expected = "\
 not linearizable
-from 2024-02-29 23:59:59.999994 to 2024-03-01 00:00:01.500000 UTC; those with * cannot be ordered
+from 2024-02-29 23:59:59.999994 to 2024-03-01 00:00:01.500000 UTC; \
+operations marked * cannot be ordered
 * 23:59:59.999994–23:59:59.999999  a  write 1 → unknown
 * 2024-03-01 00:00:00.000000–2024-03-01 00:00:01.500000  b  read → nil
-the register was taken to hold nil at first (--initial)
+assuming the register starts as nil (--initial)
 ";
     let path = file("epoch.json", &history.to_string());
     assert_eq!(check("register", "json", &path, &[]), (expected.to_owned(), Some(1)));
@@ -990,7 +1005,7 @@ fn a_line_of_another_logger_is_left_out() {
         );
         let (printed, code, said) = check_part("register", "jepsen", &file("other.log", &log), &[]);
         assert_eq!((printed.as_str(), code), ("linearizable\n", Some(0)));
-        assert_eq!(said, "lockstep: left out: 1 line that is no event\n");
+        assert_eq!(said, "lockstep: ignored: 1 non-event line\n");
     }
 }
 
@@ -1007,7 +1022,7 @@ fn versions_are_left_out_of_the_file_of_one_key() {
         let path = file("one-key.txt", &plain(&format!("{events}\n3 :ok :read {seen}")));
         let (printed, code, said) = check_part("register", "jepsen", &path, &[]);
         assert_eq!((printed.lines().next().unwrap_or_default().to_owned(), code), expected);
-        assert_eq!(said, "lockstep: left out: 3 versions of values\n");
+        assert_eq!(said, "lockstep: ignored: 3 value versions\n");
     }
 }
 

@@ -132,7 +132,7 @@ fn a_run_can_end_where_a_condition_comes_true() {
     assert!(log.lines().rev().nth(1).expect("another").contains("Became leader"), "{log}");
     assert_eq!(
         complaint(&["run", &link, "--until", "leader is n9"]),
-        "--until: no node here is called \"n9\"; possible: n1, n2, n3, n4, n5, nobody"
+        "--until: unknown node \"n9\"; possible: n1, n2, n3, n4, n5, nobody"
     );
 }
 
@@ -316,15 +316,15 @@ fn bad_input_is_one_clear_line_and_exit_code_2() {
                                "choices": [{ "at": "1s", "crash": "n9" }] });
     let path = file("unknown-node.json", &unknown_node);
     let nobody = format!(
-        "{path}: line 1, column 24: choices[0].crash: no node here is called \"n9\"; possible: n1, \
-         n2, n3, n4, n5, c1"
+        "{path}: line 1, column 24: choices[0].crash: unknown node \"n9\"; possible: n1, n2, n3, \
+         n4, n5, c1"
     );
-    let help = "`lockstep help` says what there is";
+    let help = "see `lockstep help`";
     for (arguments, expected) in [
-        (vec![], format!("what should be done? {help}")),
-        (vec!["dance"], format!("there is no command \"dance\"; {help}")),
-        (vec!["run"], format!("run what? {help}")),
-        (vec!["decode"], format!("of what? {help}")),
+        (vec![], format!("missing command; {help}")),
+        (vec!["dance"], format!("unknown command \"dance\"; {help}")),
+        (vec!["run"], format!("run: missing FILE or LINK; {help}")),
+        (vec!["decode"], format!("missing FILE or LINK; {help}")),
         (vec!["run", &path], nobody.clone()),
         (vec!["link", &path], nobody),
         (
@@ -343,11 +343,11 @@ fn bad_input_is_one_clear_line_and_exit_code_2() {
         (vec!["link", &path, "twice"], "unexpected argument \"twice\"".to_owned()),
         (
             vec!["bench", "--no-checks"],
-            "--lab and --no-checks: only with --steps or --commits, which say how many".to_owned(),
+            "--lab and --no-checks require --steps or --commits".to_owned(),
         ),
         (
             vec!["bench", "--lab", "cache", "--commits", "9"],
-            "--commits: only the lab raft has them".to_owned(),
+            "--commits requires the raft lab".to_owned(),
         ),
     ] {
         assert_eq!(complaint(&arguments), expected, "{arguments:?}");
@@ -546,11 +546,11 @@ fn a_log_is_searched_as_with_grep() {
     let nothing = run(&["log", &path, "--grep", "became LEADER"]);
     assert_eq!((code(&nothing), text(&nothing.stdout), text(&nothing.stderr)), (Some(1), "", ""));
     for (arguments, expected) in [
-        (vec!["log"], "the log of what? `lockstep help` says what there is"),
+        (vec!["log"], "log: missing FILE or LINK; see `lockstep help`"),
         (vec!["log", &path, "--grep", "Failed|(Recov"], "--grep, character 8: unclosed group"),
         (
             vec!["log", &path, "--node", "n1", "--node", "n9"],
-            "--node: no node here is called \"n9\"; possible: n1, n2, n3, c1, c2, c3, vault",
+            "--node: unknown node \"n9\"; possible: n1, n2, n3, c1, c2, c3, vault",
         ),
     ] {
         assert_eq!(complaint(&arguments), expected);
@@ -610,8 +610,11 @@ fn a_goal_is_compared_with_a_negative_stock() {
     let file = answers_case("two-pens-of-one");
     let goal = ["--of", "stock pen at most 0", "--trouble", "0", "--futures", "3", "--points", "2"];
     let said = printed(&[&["odds", &file, "--text"], &goal[..]].concat());
-    assert!(said.contains("as in the run") && said.contains("3 of 3"), "{said}");
-    assert!(said.contains("As long as the script goes on, chance has no part in it."), "{said}");
+    assert!(said.contains("true in this run") && said.contains("3 of 3"), "{said}");
+    assert!(
+        said.contains("With the scripted choices kept, the seed makes no difference."),
+        "{said}"
+    );
 }
 
 #[test]

@@ -95,10 +95,10 @@ fn all_bugs_of_a_lab_are_planted_and_no_others() {
 #[test]
 fn what_makes_no_sense_is_refused_in_one_line() {
     for (arguments, words) in [
-        (&["--bug", "gremlins"][..], "--bug: there is no bug \"gremlins\""),
+        (&["--bug", "gremlins"][..], "--bug: unknown bug \"gremlins\""),
         (&["--for", "ever"], "--for: must be a time of at most an hour, such as 5s or 150ms"),
         (&["--tame"], "invalid option '--tame'"),
-        (&["--lab", "kitchen"], "--lab: there is no lab \"kitchen\""),
+        (&["--lab", "kitchen"], "--lab: unknown lab \"kitchen\""),
     ] {
         assert_eq!(complaint(arguments), format!("lockstep: {words}"));
     }
@@ -154,7 +154,7 @@ fn a_search_goes_on_where_another_has_stopped() {
         (Some(0), &"nothing".into(), &seed.into())
     );
     assert_eq!(search(seed, 1).0["link"], found["link"]);
-    assert!(complaint(&[TOO_LATE, "--faults", "floods"]).contains("there are crashes, pauses"));
+    assert!(complaint(&[TOO_LATE, "--faults", "floods"]).contains("possible: crashes, pauses"));
 }
 
 #[test]
@@ -163,7 +163,8 @@ fn people_are_told_in_words() {
     let output = Command::new(env!("CARGO_BIN_EXE_lockstep")).args(options).output();
     let text = String::from_utf8(output.expect("the program runs").stdout).expect("UTF-8");
     assert!(
-        text.contains("Most hung on c1>n1#1, which took 14.") && !text.contains("null"),
+        text.contains("The outcome depended most on c1>n1#1, which took 14.")
+            && !text.contains("null"),
         "{text}"
     );
 }

@@ -34,35 +34,35 @@ fn file_of(lab: &str, fields: Value) -> String {
 fn what_is_no_scenario_file_is_refused() {
     let deep = "[".repeat(100_000);
     for (text, expected) in [
-        ("", "1, 1: there is nothing in the file; a scenario begins with {"),
-        ("{", "1, 1: this { has no }"),
-        ("{\n\"choices\": [\n", "2, 12: this [ has no ]"),
+        ("", "1, 1: the file is empty; a scenario begins with {"),
+        ("{", "1, 1: this { has no closing }"),
+        ("{\n\"choices\": [\n", "2, 12: this [ has no closing ]"),
         ("[1]", "1, 1: must be an object { … }"),
-        ("{} x", "1, 4: a file holds one scenario, and this comes after its end"),
-        (&deep, "1, 65: too many brackets stand in each other"),
-        ("{\"lockstep\": 1\r\n \"lab\": \"raft\"}", "1, 15: here a comma is missing"),
-        ("{\"lockstep\" 1}", "1, 13: after the name of a field must stand a colon and its value"),
-        ("{\"lockstep\":", "1, 13: here a value is missing"),
-        ("{\n\"seed\": 05}", "2, 10: a number is written like 5, 0.05 or 1e3"),
-        ("{\n\"seed\": -}", "2, 10: a number is written like 5, 0.05 or 1e3"),
-        ("{\"lab\": raft, \"seed\": 1}", "1, 9: a text must stand in quotes, such as \"raft\""),
-        ("{\"quiz\": True}", "1, 10: here must stand true, false or null, in small letters"),
+        ("{} x", "1, 4: unexpected text after the end of the scenario"),
+        (&deep, "1, 65: brackets are nested too deeply"),
+        ("{\"lockstep\": 1\r\n \"lab\": \"raft\"}", "1, 15: a comma is missing here"),
+        ("{\"lockstep\" 1}", "1, 13: expected a colon and a value after the field name"),
+        ("{\"lockstep\":", "1, 13: a value is missing here"),
+        ("{\n\"seed\": 05}", "2, 10: invalid number; write it like 5, 0.05 or 1e3"),
+        ("{\n\"seed\": -}", "2, 10: invalid number; write it like 5, 0.05 or 1e3"),
+        ("{\"lab\": raft, \"seed\": 1}", "1, 9: a string must be in quotes, such as \"raft\""),
+        ("{\"quiz\": True}", "1, 10: expected true, false or null, in lower case"),
         ("{\"lab\": “raft”}", "1, 9: quotes must be straight: \" or '"),
-        ("{\"lab\": \"raft,\n\"seed\": 1}", "1, 9: this text has no closing quote on its line"),
+        ("{\"lab\": \"raft,\n\"seed\": 1}", "1, 9: this string has no closing quote on its line"),
         (
             "{\"first\": \"a\\b\\c\"}",
-            "1, 15: a backslash means something else in a text; write \\\\ for one",
+            "1, 15: invalid escape in a string; write \\\\ for a backslash",
         ),
-        ("{ /* \"lockstep\": 1 }", "1, 3: this /* has no */"),
-        ("{\"seed\" = 1}", "1, 9: this cannot stand here"),
-        ("{,}", "1, 2: this cannot stand here"),
-        ("```json\n{ lab: }\n```", "2, 8: here a value is missing"),
-        ("```", "1, 1: there is nothing in the file; a scenario begins with {"),
+        ("{ /* \"lockstep\": 1 }", "1, 3: this /* has no closing */"),
+        ("{\"seed\" = 1}", "1, 9: unexpected character"),
+        ("{,}", "1, 2: unexpected character"),
+        ("```json\n{ lab: }\n```", "2, 8: a value is missing here"),
+        ("```", "1, 1: the file is empty; a scenario begins with {"),
         (
             "{\"lockstep\": 1, \"lab\": \"raft\",\n\"seed\": 2, \"seed\": 3}",
-            "2, 12: seed: was named before: once is enough",
+            "2, 12: seed: is listed more than once",
         ),
-        ("{\"lockstep\": 2}", "1, 2: lockstep: version 2 of the format is not known here"),
+        ("{\"lockstep\": 2}", "1, 2: lockstep: unsupported format version 2"),
     ] {
         let told = refusal(text).to_string().replace("column ", "");
         let about = &text[..text.len().min(80)];
@@ -86,8 +86,8 @@ fn a_file_that_names_no_lab_is_told_which_there_are() {
     let labs = Lab::ALL.map(Lab::name).join(", ");
     for (text, wrong) in [
         (r#"{"lockstep": 1}"#, "must be given"),
-        (r#"{"lockstep": 1, "lab": 7}"#, "must be a text"),
-        (r#"{"lockstep": 1, "lab": "post"}"#, r#"nothing is called "post" here"#),
+        (r#"{"lockstep": 1, "lab": 7}"#, "must be a string"),
+        (r#"{"lockstep": 1, "lab": "post"}"#, r#"unknown name "post""#),
     ] {
         assert_eq!(of_file(text), format!("lab: {wrong}; possible: {labs}"), "{text}");
     }
@@ -180,11 +180,11 @@ fn too_much_of_anything_is_refused() {
         ),
         (
             json!({ "breakpoints": ["leader", "commit", "leader"] }),
-            "breakpoints[2]: was named before: once is enough",
+            "breakpoints[2]: is listed more than once",
         ),
         (
             json!({ "breakpoints": ["role_change n9"] }),
-            "breakpoints[0]: nothing is called \"role_change n9\" here; possible: role_change n1, \
+            "breakpoints[0]: unknown name \"role_change n9\"; possible: role_change n1, \
              role_change n2, role_change n3, role_change n4, role_change n5",
         ),
         (json!({ "choices": [put] }), "choices[0].put[1]: more than the 100 bytes allowed"),

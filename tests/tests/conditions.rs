@@ -238,22 +238,19 @@ fn what_is_no_condition_is_refused_with_what_there_is() {
     let session = Story::FirstElection.scenario().open();
     let (lab, names) = (session.config().lab(), session.names());
     for (text, expected) in [
-        ("leadr", "nothing is called \"leadr\" here; did you mean \"leader\"?"),
-        ("role_change n9", "nothing is called \"role_change n9\" here; possible: role_change n1"),
-        ("leader is n9", "no node here is called \"n9\""),
-        ("leader is bob", "no node here is called \"bob\""),
-        ("role n9 is leader", "nothing is called \"role n9\" here"),
+        ("leadr", "unknown name \"leadr\"; did you mean \"leader\"?"),
+        ("role_change n9", "unknown name \"role_change n9\"; possible: role_change n1"),
+        ("leader is n9", "unknown node \"n9\""),
+        ("leader is bob", "unknown node \"bob\""),
+        ("role n9 is leader", "unknown name \"role n9\""),
         ("committed at least many", "must be a whole number"),
         ("leader at least n1", "must be a whole number"),
-        ("check log_matching is fine", "nothing is called \"fine\" here; possible: "),
-        (
-            "leader for 500ms",
-            "nothing is called \"leader for 500ms\" here; did you mean \"leader\"?",
-        ),
+        ("check log_matching is fine", "unknown name \"fine\"; possible: "),
+        ("leader for 500ms", "unknown name \"leader for 500ms\"; did you mean \"leader\"?"),
         ("leader is n1 for 2000s 0 times", "must lie between 1 and 1000000"),
         ("leader is n1 for 5000s", "must"),
         (&"leader ".repeat(1_000), "more than the 240 characters allowed"),
-        ("", "nothing is called \"\" here"),
+        ("", "unknown name \"\""),
     ] {
         let problem = read_condition("--until", text, lab, names).expect_err(text).to_string();
         assert!(problem.starts_with("--until: "), "{problem}");

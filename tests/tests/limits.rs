@@ -30,7 +30,7 @@ fn is_stopped(session: &Session) {
     assert!(!session.is_travelling());
     let problem = Problem::of_run(session).map(|problem| problem.to_string());
     let words =
-        format!("run: has more than the {MAX_UNDER_WAY} messages allowed on their way at once");
+        format!("run: has more than the {MAX_UNDER_WAY} messages allowed in flight at once");
     assert_eq!(problem, Some(words));
 }
 

@@ -57,7 +57,7 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
         (Generals, "attacks n1 is true", "possible: yes, no, nothing"),
         (System, "shipped c1 is 3", "possible: 0, 1, 2, more"),
         // Comparisons.
-        (Raft, "role n1 at least 2", "is no number; possible: role n1 is follower"),
+        (Raft, "role n1 at least 2", "is not a number; possible: role n1 is follower"),
         (Raft, "committed at least 5s", "must be a whole number"),
         (Raft, "committed at least more", "must be a whole number"),
         (Raft, "committed at most -1", "possible: 0, 1, 2"),

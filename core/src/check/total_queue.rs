@@ -49,8 +49,8 @@ struct Count {
 /// A drain has no end.
 pub fn judge(told: Told<Keyed<Queue>>) -> Result<Report, Problem> {
     if let Some(line) = told.endless_drain {
-        let what = "this drain crashed or never returned, so nobody knows what it took, and \
-                    total-queue cannot count: end the history with a drain that returns";
+        let what = "this drain crashed or never returned, so total-queue cannot tell which \
+                    elements it removed: end the history with a drain that returns";
         return Err(Problem { line, what: what.to_owned() });
     }
     let mut counts: BTreeMap<Text, Count> = BTreeMap::new();

@@ -29,7 +29,7 @@ impl Kind {
         match self {
             Self::Object => "an object { … }",
             Self::List => "a list [ … ]",
-            Self::Text => "a text",
+            Self::Text => "a string",
             Self::Number => "a whole number",
             Self::Boolean => "true or false",
             Self::Version => "1, the version of the format",
@@ -37,14 +37,15 @@ impl Kind {
             Self::Time => "a time with its unit, such as \"150ms\" or \"1.2s\"",
             Self::Milliseconds => "a whole number of milliseconds, such as 500 or \"500ms\"",
             Self::Moment => {
-                "a time with its unit, such as \"1.2s\", or \"1.2s+3\" (after three steps at it)"
+                "a time with its unit, such as \"1.2s\", or \"1.2s+3\" (three steps into that \
+                 time)"
             }
             Self::TimeRange => "two times such as [\"5ms\", \"15ms\"]",
             Self::Node => "the name of a node, such as \"n1\" or \"c1\"",
             Self::Message => "the name of a message, such as \"n1>n3#17\"",
             Self::Link => "two nodes such as [\"n1\", \"n3\"]",
-            Self::Choice => "exactly one thing to do",
-            Self::Operation => "one of put, get, append, cas, with its texts",
+            Self::Choice => "exactly one action",
+            Self::Operation => "one of put, get, append, cas, with its string arguments",
             Self::Factor => "a factor such as 1.5",
             Self::Clock => "one of rate, such as 1.5, and jump, such as \"-20ms\"",
             Self::Digest => "sixteen hexadecimal digits",
@@ -54,7 +55,7 @@ impl Kind {
             Self::Access => "one of read, write, cas, own, evict, flush, invalidate",
             Self::Task => "one of put, leave, join, add, remove",
             Self::Line => "a line such as \"x\"",
-            Self::Address => "a word such as \"x\", or \"x.1\" for the second of its line",
+            Self::Address => "a word such as \"x\", or \"x.1\" for the second word of that line",
         }
     }
 }
@@ -64,22 +65,22 @@ impl Syntax {
     #[must_use]
     pub const fn english(self) -> &'static str {
         match self {
-            Self::Empty => "there is nothing in the file; a scenario begins with {",
-            Self::OpenObject => "this { has no }",
-            Self::OpenList => "this [ has no ]",
-            Self::OpenText => "this text has no closing quote on its line",
-            Self::OpenComment => "this /* has no */",
-            Self::Comma => "here a comma is missing",
-            Self::Colon => "after the name of a field must stand a colon and its value",
-            Self::Value => "here a value is missing",
-            Self::Unquoted => "a text must stand in quotes, such as \"raft\"",
-            Self::Capital => "here must stand true, false or null, in small letters",
+            Self::Empty => "the file is empty; a scenario begins with {",
+            Self::OpenObject => "this { has no closing }",
+            Self::OpenList => "this [ has no closing ]",
+            Self::OpenText => "this string has no closing quote on its line",
+            Self::OpenComment => "this /* has no closing */",
+            Self::Comma => "a comma is missing here",
+            Self::Colon => "expected a colon and a value after the field name",
+            Self::Value => "a value is missing here",
+            Self::Unquoted => "a string must be in quotes, such as \"raft\"",
+            Self::Capital => "expected true, false or null, in lower case",
             Self::CurlyQuote => "quotes must be straight: \" or '",
-            Self::Escape => "a backslash means something else in a text; write \\\\ for one",
-            Self::Number => "a number is written like 5, 0.05 or 1e3",
-            Self::TooDeep => "too many brackets stand in each other",
-            Self::More => "a file holds one scenario, and this comes after its end",
-            Self::Unexpected => "this cannot stand here",
+            Self::Escape => "invalid escape in a string; write \\\\ for a backslash",
+            Self::Number => "invalid number; write it like 5, 0.05 or 1e3",
+            Self::TooDeep => "brackets are nested too deeply",
+            Self::More => "unexpected text after the end of the scenario",
+            Self::Unexpected => "unexpected character",
         }
     }
 }
@@ -114,30 +115,32 @@ impl fmt::Display for Wrong {
             Self::UnknownField => formatter.write_str("there is no such field"),
             Self::NotA(kind) => write!(formatter, "must be {}", kind.english()),
             Self::UnknownVersion(version) => {
-                write!(formatter, "version {version} of the format is not known here")
+                write!(formatter, "unsupported format version {version}")
             }
-            Self::NoSuchNode(name) => write!(formatter, "no node here is called {name:?}"),
-            Self::NoSuchName(name) => write!(formatter, "nothing is called {name:?} here"),
+            Self::NoSuchNode(name) => write!(formatter, "unknown node {name:?}"),
+            Self::NoSuchName(name) => write!(formatter, "unknown name {name:?}"),
             Self::NeverAnswered(answer) => write!(formatter, "the answer is never {answer:?}"),
             Self::NeverHappens(event) => write!(formatter, "{event:?} never happens in this lab"),
-            Self::NotComparable(query) => write!(formatter, "the answer to {query:?} is no number"),
+            Self::NotComparable(query) => {
+                write!(formatter, "the answer to {query:?} is not a number")
+            }
             Self::AfterCondition(rest) => write!(formatter, "the condition ends before {rest:?}"),
             Self::OutOfBounds(must) => write!(formatter, "must {}", English(*must)),
-            Self::OutOfOrder => formatter.write_str("must come after what stands before it"),
+            Self::OutOfOrder => formatter.write_str("is out of order"),
             Self::TooLong(most, unit) => {
                 write!(formatter, "more than the {most} {} allowed", unit.english())
             }
             Self::NotALink => formatter.write_str("not a Lockstep link"),
             Self::BadScript(error) => write!(formatter, "{error}"),
-            Self::Cut => formatter.write_str("the link ends too early: a part of it is missing"),
-            Self::Repeated => formatter.write_str("was named before: once is enough"),
+            Self::Cut => formatter.write_str("the link is truncated"),
+            Self::Repeated => formatter.write_str("is listed more than once"),
             Self::Altered => formatter.write_str("the link is incomplete or was altered"),
             Self::Newer => formatter.write_str("made by a newer version of Lockstep"),
             Self::TooManySteps(most) => {
                 write!(formatter, "takes more than the {most} steps allowed")
             }
             Self::TooManyMessages(most) => {
-                write!(formatter, "has more than the {most} messages allowed on their way at once")
+                write!(formatter, "has more than the {most} messages allowed in flight at once")
             }
         }
     }
@@ -155,32 +158,29 @@ impl fmt::Display for English {
             }
             Must::Ascend => formatter.write_str("have its smaller value first"),
             Must::NameServers => formatter.write_str("name servers that exist, each once"),
-            Must::HaveRisingTerms => {
-                formatter.write_str("have terms from 1 that never fall, and none above its own")
-            }
-            Must::NameEachOnce => formatter.write_str("name each thing once, in order"),
+            Must::HaveRisingTerms => formatter.write_str(
+                "have log terms that start at 1 or more, never decrease and do not exceed \
+                 the server's term",
+            ),
+            Must::NameEachOnce => formatter.write_str("list each item once, in order"),
             Must::NameTwoNodes => formatter.write_str("name two different nodes"),
-            Must::BeShort(most) => write!(formatter, "have texts of at most {most} bytes"),
+            Must::BeShort(most) => write!(formatter, "have strings of at most {most} bytes"),
             Must::BeFactorBetween(low, high) => {
                 write!(formatter, "lie between {} and {}", unscaled(low, 6), unscaled(high, 6))
             }
-            Must::HaveNoEmptyGroup => formatter.write_str("have somebody in every group"),
+            Must::HaveNoEmptyGroup => formatter.write_str("have at least one node in every group"),
             Must::HaveEntries(most) => write!(formatter, "have a log of at most {most} entries"),
             Must::BePlainNames => formatter.write_str(
                 "have names of at most 32 letters from a to z, digits, - and _, none of them a \
-                 word of scripts",
+                 script keyword",
             ),
             Must::NameClients => formatter.write_str("name clients that exist, each once"),
-            Must::DivideByGroups => {
-                formatter.write_str("be a number of which each group gets the same share")
-            }
+            Must::DivideByGroups => formatter.write_str("be divisible by the number of groups"),
             Must::BelongToLab => formatter.write_str("be something that this lab has"),
-            Must::BeAnswered => {
-                formatter.write_str("stand before another caption, which answers it")
-            }
+            Must::BeAnswered => formatter.write_str("be followed by a caption that answers it"),
             Must::LeaveChoice => formatter.write_str("have two answers or more"),
             Must::NameOtherBranch => {
-                formatter.write_str("name another branch than the one that the cursor is on")
+                formatter.write_str("name a branch other than the one the cursor is on")
             }
             Must::HaveTerms(most) => write!(formatter, "have terms of at most {most}"),
         }

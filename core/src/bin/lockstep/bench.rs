@@ -46,15 +46,14 @@ pub(crate) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
         }
         (None, None) if lab.is_none() && checks => measure()?,
         (None, None) => {
-            let reason =
-                "--lab and --no-checks: only with --steps or --commits, which say how many";
+            let reason = "--lab and --no-checks require --steps or --commits";
             return Err(Failure::Input(reason.to_owned()));
         }
         (Some(_), Some(_)) => {
-            return Err(Failure::Input("--steps or --commits: only one of them".to_owned()));
+            return Err(Failure::Input("--steps and --commits cannot be used together".to_owned()));
         }
         (None, Some(_)) => {
-            return Err(Failure::Input("--commits: only the lab raft has them".to_owned()));
+            return Err(Failure::Input("--commits requires the raft lab".to_owned()));
         }
     }
     Ok(ExitCode::SUCCESS)
@@ -224,9 +223,9 @@ fn detectors(output: &mut impl Write) -> io::Result<()> {
 
 /// What the lock table alone costs, for each client, and how much more of it where there are most.
 fn locks(output: &mut impl Write) -> io::Result<()> {
-    writeln!(output, "lock table alone, microseconds for each of so many clients")?;
+    writeln!(output, "lock table alone, microseconds per client, by number of clients")?;
     let sizes = SIZES.map(|size| format!("{size:>8}")).join("");
-    writeln!(output, "{:<32}{sizes}  most / least", "")?;
+    writeln!(output, "{:<32}{sizes}  last / first", "")?;
     let costs: Vec<[f64; PHASES.len()]> = SIZES.into_iter().map(lock_costs).collect();
     for (phase, (name, _)) in PHASES.iter().enumerate() {
         write!(output, "{name:<32}")?;

@@ -67,11 +67,12 @@ pub(crate) fn run(parser: Parser) -> Result<ExitCode, Failure> {
         (Object::Kv, Format::Json) => kv(&options, store_in_json),
         (Object::Coherence, Format::Json) => memory(&options),
         (Object::Kv | Object::Coherence, Format::Jepsen) => Err(Failure::Input(
-            "--format: jepsen has all models but kv and coherence; a register may have keys"
+            "--format: jepsen does not support kv or coherence; for independent keys, use \
+             --model register"
                 .to_owned(),
         )),
         (_, Format::PorcupineKv) => {
-            Err(Failure::Input("--format: porcupine-kv has kv only".to_owned()))
+            Err(Failure::Input("--format: porcupine-kv supports only --model kv".to_owned()))
         }
     }?;
     super::print(&text)?;
@@ -108,7 +109,7 @@ fn register(options: &Options, read: fn(&str) -> Reading<Keyed<Register>>) -> Pr
         (Some(typed), _) => jepsen::value(typed),
     };
     let held = initial.as_deref().unwrap_or("nil");
-    let assumed = format!("the register was taken to hold {held} at first (--initial)");
+    let assumed = format!("assuming the register starts as {held} (--initial)");
     judged(options, told(options, read)?, &initial, "key", &assumed)
 }
 
@@ -116,22 +117,22 @@ fn kv(options: &Options, read: fn(&str) -> Reading<Kv>) -> Printed {
     let initial = options.initial.as_deref().map(Text::from);
     let initial = initial.and_then(porcupine::something);
     let held = initial.as_ref().map_or_else(|| "nothing".to_owned(), |held| format!("{held:?}"));
-    let assumed = format!("each key was taken to hold {held} at first (--initial)");
+    let assumed = format!("assuming each key starts with {held} (--initial)");
     judged(options, told(options, read)?, &initial, "key", &assumed)
 }
 
 fn mutex(options: &Options, read: fn(&str) -> Reading<Keyed<Mutex>>) -> Printed {
-    judged(options, told(options, read)?, &false, "key", "the mutex was taken to be free at first")
+    judged(options, told(options, read)?, &false, "key", "assuming the mutex starts unlocked")
 }
 
 fn queue(options: &Options, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printed {
-    let assumed = "the queue was taken to be first in, first out; --model bag asks for no order";
+    let assumed = "assuming the queue is first in, first out; use --model bag to ignore order";
     judged(options, told(options, read)?, &Line::default(), "key", assumed)
 }
 
 fn bag(options: &Options, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printed {
     let told = told(options, read)?.map(by_element);
-    judged(options, told, &0, "element", "the queue was taken to be empty at first")
+    judged(options, told, &0, "element", "assuming the queue starts empty")
 }
 
 /// Whether all that went into a queue came out again: more than once, if need be.
@@ -164,14 +165,14 @@ where
         (count > 0).then(|| format!("{count} {}", if count == 1 { one } else { many }))
     };
     let left_out = [
-        count(told.nemesis, "event of the nemesis", "events of the nemesis"),
-        count(told.versions, "version of a value", "versions of values"),
-        count(told.other_lines, "line that is no event", "lines that are no events"),
+        count(told.nemesis, "nemesis event", "nemesis events"),
+        count(told.versions, "value version", "value versions"),
+        count(told.other_lines, "non-event line", "non-event lines"),
         text::unknown_fields(&told.unknown_fields),
     ];
     let left_out: Vec<String> = left_out.into_iter().flatten().collect();
     if !left_out.is_empty() {
-        eprintln!("lockstep: left out: {}", left_out.join(", "));
+        eprintln!("lockstep: ignored: {}", left_out.join(", "));
     }
     Ok(told)
 }
@@ -192,7 +193,7 @@ fn budget<M: Model>(options: &Options, history: &[Operation<M>]) -> u64 {
 }
 
 fn undecided(budget: u64) -> (String, ExitCode) {
-    let text = format!("a budget of {budget} steps was spent (--budget)\n");
+    let text = format!("the budget of {budget} steps ran out (--budget)\n");
     (text, ExitCode::from(UNDECIDED))
 }
 

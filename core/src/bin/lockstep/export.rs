@@ -20,7 +20,8 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let argument = argument.ok_or_else(|| Failure::Input(format!("export what? {HINT}")))?;
+    let argument =
+        argument.ok_or_else(|| Failure::Input(format!("export: missing FILE or LINK; {HINT}")))?;
     let format = format.ok_or_else(|| Failure::Input(format!("--format: must be {}", names())))?;
     let scenario = read(&argument)?;
     let end = until.end(&scenario)?;

@@ -99,7 +99,7 @@ pub(super) fn families(parser: &mut Parser) -> Result<Families, Failure> {
     let family = |name: &str| {
         Family::ALL.into_iter().find(|family| family.name() == name).ok_or_else(|| {
             let known = Family::ALL.map(Family::name).join(", ");
-            Failure::Input(format!("--faults: there are no {name:?}; there are {known}, or none"))
+            Failure::Input(format!("--faults: unknown fault {name:?}; possible: {known}, or none"))
         })
     };
     let names = parser.value()?.string()?;
@@ -108,6 +108,8 @@ pub(super) fn families(parser: &mut Parser) -> Result<Families, Failure> {
 
 /// What is counted: what somebody says after `--of`.
 fn outcome(scenario: &Scenario, text: Option<&str>) -> Result<Outcome, Failure> {
-    let text = text.ok_or_else(|| Failure::Input("--of: what may come about?".to_owned()))?;
+    let text = text.ok_or_else(|| {
+        Failure::Input("--of is missing; give a goal, such as --of failure".to_owned())
+    })?;
     scenario.scope().closed().outcome(text).map_err(refused("--of"))
 }

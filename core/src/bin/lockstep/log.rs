@@ -30,7 +30,8 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let argument = argument.ok_or_else(|| Failure::Input(format!("the log of what? {HINT}")))?;
+    let argument =
+        argument.ok_or_else(|| Failure::Input(format!("log: missing FILE or LINK; {HINT}")))?;
     let scenario = read(&argument)?;
     let end = until.end(&scenario)?;
     let session = scenario.open();

@@ -7,30 +7,30 @@ use crate::{Failure, HINT};
 pub(super) const USAGE: &str = "\
 usage: lockstep check --model MODEL --format FORMAT [--initial VALUE] [--budget STEPS] FILE
 
-Says whether a history of what clients saw is linearizable, and if not, which operations show it.
+Checks whether a client history is linearizable. If not, prints the operations that show it.
 
-A MODEL is what the history is compared with:
-  register    one value: read, write, compare-and-set
-  kv          a store of keys: get, put, append, compare-and-set
-  mutex       a lock that one holds at a time
-  queue       a queue, first in, first out
-  bag         a queue without order: each element comes out at most once, after it came in
-  total-queue a queue that delivers at least once (Amazon SQS), emptied at the end: all that went
-              in came out
-  coherence   memory: one order for each address, real time aside (json only)
-A FORMAT is how it is written:
-  jepsen        jepsen.log, history.txt or history.edn (all but kv and coherence)
-  porcupine-kv  Porcupine's histories of a store (kv)
+MODEL is the model to check the history against:
+  register    a single value: read, write, compare-and-set
+  kv          a key-value store: get, put, append, compare-and-set
+  mutex       a lock with one holder at a time
+  queue       a first-in, first-out queue
+  bag         an unordered queue: each element is dequeued at most once, after it was enqueued
+  total-queue a queue that delivers at least once (Amazon SQS) and is drained at the end: every
+              enqueued element must be dequeued
+  coherence   shared memory: one order per address, ignoring real time (json only)
+FORMAT is the file format:
+  jepsen        jepsen.log, history.txt or history.edn (all models except kv and coherence)
+  porcupine-kv  Porcupine's key-value histories (kv only)
   json          a list of operations, the result of `lockstep run`, or Jepsen's events as JSON
 
---initial VALUE  what a register or each key holds at first (nothing)
---budget STEPS   how much a search may cost (2000000, or more for a long history)
+--initial VALUE  the initial value of a register or of each key (default: no value)
+--budget STEPS   the maximum number of search steps (default: 2000000, more for a long history)
 
-A read that returned nil says that there was nothing, not that nothing is known: after a write it
-is a contradiction. In Jepsen's files :fail says that the operation did not happen, whatever the
-reason; :info, that it may have happened, or may still: so a timeout is :info.
+A read that returns nil means that there was no value, not that the result is unknown: after a
+write, it is a violation. In Jepsen's files, :fail means that the operation did not happen, whatever
+the reason. :info means that it may have happened or may still happen, so a timeout is :info.
 
-Exit code 0: it fits the model; 1: it does not; 2: bad input; 3: undecided, the budget was spent.
+Exit codes: 0 the history fits the model; 1 it does not; 2 bad input; 3 undecided (out of budget).
 ";
 
 /// What a history is compared with.
@@ -68,7 +68,7 @@ fn named<T: Copy>(parser: &mut Parser, option: &str, all: &[(&str, T)]) -> Resul
     let found = all.iter().find(|(known, _)| *known == name);
     found.map(|(_, value)| *value).ok_or_else(|| {
         let known: Vec<&str> = all.iter().map(|(known, _)| *known).collect();
-        Failure::Input(format!("{option}: no {name:?} here: there are {}", known.join(", ")))
+        Failure::Input(format!("{option}: unknown value {name:?}; possible: {}", known.join(", ")))
     })
 }
 
@@ -109,13 +109,13 @@ impl Options {
         let missing = |what: &str| Failure::Input(format!("{what}; {HINT}"));
         let object = object.ok_or_else(|| missing("--model is missing"))?;
         if initial.is_some() && !matches!(object, Object::Register | Object::Kv) {
-            let what = "--initial: only a register and the keys of kv hold something at first";
+            let what = "--initial: only the register and kv models have an initial value";
             return Err(Failure::Input(what.to_owned()));
         }
         Ok(Some(Self {
             object,
             format: format.ok_or_else(|| missing("--format is missing"))?,
-            file: file.ok_or_else(|| missing("check what?"))?,
+            file: file.ok_or_else(|| missing("check: missing FILE"))?,
             initial,
             budget,
         }))

@@ -30,8 +30,9 @@ pub(super) fn window<M: Written>(
         Times::Lines => format!("lines {from} to {to}"),
         Times::Events => format!("events {from} to {to}"),
     };
-    let least = if found.is_least { "" } else { " (a shorter window was beyond the budget)" };
-    let mut text = format!("{object}{span}{least}; those with * cannot be ordered\n");
+    let least =
+        if found.is_least { "" } else { " (the budget ran out; a shorter window may exist)" };
+    let mut text = format!("{object}{span}{least}; operations marked * cannot be ordered\n");
     let row = |place: &usize| {
         let mark = if found.unorderable.contains(place) { '*' } else { ' ' };
         (history[*place].called, format!("{mark} {}", operation(&history[*place], clock)))
@@ -54,10 +55,10 @@ pub(super) fn window<M: Written>(
         }
         let written = M::WRITTEN;
         if failed.is_empty() {
-            writeln!(text, "nobody had {written} {value}").expect("text takes everything");
+            writeln!(text, "{value} was never {written}").expect("text takes everything");
         } else {
-            let what = "was taken never to have happened";
-            writeln!(text, "{value} was {written} by what failed, which {what}")
+            let what = "is assumed to have had no effect";
+            writeln!(text, "{value} was {written} by a failed operation, which {what}")
                 .expect("text takes everything");
         }
     }
@@ -82,10 +83,7 @@ pub(super) fn timeouts<M: Model>(
         0 => String::new(),
         more => format!(" and {more} more"),
     };
-    format!(
-        "logged as :fail though it only timed out: {action}{place}{more}; what may have happened \
-         is :info\n"
-    )
+    format!("timeout logged as :fail: {action}{place}{more}; use :info if the outcome is unknown\n")
 }
 
 /// An operation on one line.
@@ -129,20 +127,20 @@ pub(super) fn counted(report: &Report) -> String {
     };
     let Report { lost, unexpected, duplicated, recovered, taken } = report;
     format!(
-        "{}{}came out: {taken}\nmore often than it went in: {duplicated}\n\
-         though nobody had heard that it went in: {recovered}\n",
-        list("went in and never came out", lost),
-        list("came out and never went in", unexpected),
+        "{}{}dequeued: {taken}\nduplicated: {duplicated}\n\
+         recovered (enqueue not acknowledged): {recovered}\n",
+        list("lost (acknowledged, never dequeued)", lost),
+        list("unexpected (dequeued, never enqueued)", unexpected),
     )
 }
 
 /// What shows that a history is not coherent.
 pub(super) fn contradiction(history: &[Operation<Memory>], found: &coherence::Violation) -> String {
-    let least = if found.is_least { "" } else { " (there may be something shorter)" };
+    let least = if found.is_least { "" } else { " (a shorter example may exist)" };
     let what = match found.shape {
-        Shape::Unordered => "those with * have no order together",
-        Shape::ThinAir => "nobody wrote what it saw",
-        _ => "each with * comes before the next, and the last before the first",
+        Shape::Unordered => "operations marked * have no consistent order",
+        Shape::ThinAir => "the value read was never written",
+        _ => "operations marked * form a cycle: each must precede the next",
     };
     let shown = found.cycle.iter().map(|link| &link.operation).chain(&found.sources);
     let clock = Clock::starting_at(shown.map(|place| history[*place].called).min().unwrap_or(0));

@@ -63,12 +63,12 @@ fn options(mut parser: Parser) -> Result<Options, Failure> {
     let refuse = |what: &str| Err(Failure::Input(what.to_owned()));
     let is_curve = options.of.is_some() || options.points.is_some() || options.says_how();
     match from.checked_add(futures.into()) {
-        None => refuse("--from: there are not so many seeds after it"),
+        None => refuse("--from: too large; not enough seeds follow it"),
         _ if options.ask.is_some() && is_curve => {
-            refuse("--of, --points, --alone, --trouble and --faults are for a curve, not for --ask")
+            refuse("--of, --points, --alone, --trouble and --faults cannot be used with --ask")
         }
         _ if options.ask.is_none() && options.after_us.is_some() => {
-            refuse("--after is for --ask: a curve has all moments")
+            refuse("--after requires --ask; a curve covers the whole run")
         }
         Some(end) => Ok(Options { seeds: from..end, ..options }),
     }
@@ -98,7 +98,7 @@ impl Options {
 /// Prints a curve and where it jumps, or what futures answer.
 pub(crate) fn run(parser: Parser) -> Result<ExitCode, Failure> {
     let options = options(parser)?;
-    let nothing = || Failure::Input(format!("the odds of what? {HINT}"));
+    let nothing = || Failure::Input(format!("odds: missing FILE or LINK; {HINT}"));
     let scenario = read(options.run.as_deref().ok_or_else(nothing)?)?;
     let end = options.until_us.map_or_else(|| scenario.end(), Moment::after);
     if let Some(query) = &options.ask {

@@ -21,7 +21,7 @@ pub(super) fn run(
     scenario.scope().closed().check_query(query).map_err(refused("--ask"))?;
     let from = Moment::before(after_us.unwrap_or(0));
     if from.time_us >= end.time_us {
-        let what = "--after: the run is over by then; --until says when the futures answer";
+        let what = "--after: must be before the end of the run; use --until to set a later end";
         return Err(Failure::Input(what.to_owned()));
     }
     let session = played(scenario, end)?;

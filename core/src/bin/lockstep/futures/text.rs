@@ -13,38 +13,43 @@ pub(super) fn of(line: &Value) -> String {
     match line["type"].as_str().unwrap_or_default() {
         "odds" => {
             let question = match line["faults"].is_null() {
-                true => "Was it bad luck? Futures with other luck from each moment on",
+                true => "Was it bad luck? Futures reseeded at each moment",
                 false => "When did it become fragile? Futures with random faults after each moment",
             };
-            let own = if line["in_the_run"] == true { "as in the run" } else { "unlike the run" };
-            format!("{question},\nin which, {own}: {of}\n")
+            let own =
+                if line["in_the_run"] == true { "true in this run" } else { "false in this run" };
+            format!("{question}.\nGoal: {of} ({own})\n")
         }
         "point" if line["step"].is_null() => format!("{:>25} {}", "other seeds", bar(line)),
         "point" => format!("{time:>12} step {:<7} {}", words(&line["step"]), bar(line)),
         "jump" => jump(line),
-        "tally" => format!("With other luck from {after} on, {} at {time}:\n", line["ask"]),
+        "tally" => format!("Reseeded at {after}, answers to {} at {time}:\n", line["ask"]),
         "answer" => format!("{:>12} {}", words(&line["answer"]), bar(line)),
         "random" => {
             let faults = Some(words(&line["faults"])).filter(|faults| !faults.is_empty());
             let (faults, from) = (faults.as_deref().unwrap_or("none"), &line["from"]);
-            format!("Looking for: {of}\nFrom {after} on, from seed {from}. Faults: {faults}")
+            format!("Looking for: {of}\nStarting at {after}, with seed {from}. Faults: {faults}")
         }
-        "progress" => format!("Nothing in {seeds} futures so far (--from {next})."),
+        "progress" => format!("Not found in {seeds} futures so far (--from {next})."),
         "nothing" => format!(
-            "Nothing in {seeds} futures of these faults. That is no proof; --from {next} goes on."
+            "Not found in {seeds} futures with these faults. This is not a proof; continue with \
+             --from {next}."
         ),
         "found" => found(line),
         _ => {
             let shape = match line["shape"].as_str() {
                 // These futures all make the script's choices, so one of those may have decided it.
                 Some("flat") if line["script"] == true => {
-                    "As long as the script goes on, chance has no part in it.\n"
+                    "With the scripted choices kept, the seed makes no difference.\n"
                 }
-                Some("flat") => "Every future ends as the run does.\n",
+                Some("flat") => "Every future ends the same way as this run.\n",
                 Some("gradual") => "No single moment decided it.\n",
                 _ => "",
             };
-            format!("\n{shape}{} futures of this model: no probability, no proof.", line["futures"])
+            format!(
+                "\n{shape}{} futures of this model; the counts are not real odds or a proof.",
+                line["futures"]
+            )
         }
     }
 }
@@ -52,7 +57,7 @@ pub(super) fn of(line: &Value) -> String {
 fn jump(line: &Value) -> String {
     let (time, step) = (seconds(&line["time_us"]), &line["step"]);
     let mut lines = vec![format!(
-        "\nIt jumps from {} to {} at {time}, in step {step}:",
+        "\nThe curve jumps from {} to {} at {time}, in step {step}:",
         line["from"], line["to"]
     )];
     for event in line["events"].as_array().into_iter().flatten() {
@@ -65,26 +70,29 @@ fn jump(line: &Value) -> String {
         let ending = took.map_or_else(|| "was lost".to_owned(), |took| format!("took {took}"));
         let [below, above] = match limit {
             Some(limit) => [format!("Up to {limit}"), "Longer".to_owned()],
-            None => ["Where it arrives", "Where it is lost"].map(str::to_owned),
+            None => ["If it arrives", "If it is lost"].map(str::to_owned),
         };
         let [shorter, longer] = [&by["shorter"], &by["longer"]].map(share);
-        lines.push(format!("Most hung on {}, which {ending}.", words(&by["what"])));
+        lines.push(format!("The outcome depended most on {}, which {ending}.", words(&by["what"])));
         lines.push(format!("{below}: {shorter}. {above}: {longer}."));
     }
-    lines.extend(line["link"].as_str().map(|link| format!("The other end: {link}")));
+    lines.extend(line["link"].as_str().map(|link| format!("The other outcome: {link}")));
     lines.join("\n")
 }
 
 fn found(line: &Value) -> String {
     let time = seconds(&line["time_us"]);
     let mut lines = vec![match line["needed"][0].is_null() {
-        true => format!("It is so by {time} without any fault."),
-        false => format!("Found with seed {}: it is so at {time}. What it takes:", line["seed"]),
+        true => format!("The goal is reached by {time} without any fault."),
+        false => format!(
+            "Found with seed {}: the goal is reached at {time}. Steps to reproduce:",
+            line["seed"]
+        ),
     }];
     for one in line["needed"].as_array().into_iter().flatten() {
         lines.push(format!("{:>12}  {}", seconds(&one["time_us"]), words(&one["choice"])));
     }
-    lines.push(line["link"].as_str().unwrap_or("It is too long for a link.").to_owned());
+    lines.push(line["link"].as_str().unwrap_or("The run is too long for a link.").to_owned());
     lines.join("\n")
 }
 

@@ -35,12 +35,12 @@ fn past_blanks(text: &str) -> &str {
 
 fn in_words(error: &Error) -> String {
     match error.code {
-        Code::UnexpectedEOF => "a bracket or a text has no end".to_owned(),
-        Code::UnmatchedDelimiter(letter) => format!("{letter:?} closes nothing"),
-        Code::InvalidEscape => "a text has an unknown escape".to_owned(),
-        Code::InvalidNumber | Code::InvalidRadix(_) => "a number is spelled wrongly".to_owned(),
-        Code::HashMapDuplicateKey => "a map has a key twice".to_owned(),
-        Code::SetDuplicateKey => "a set has an element twice".to_owned(),
+        Code::UnexpectedEOF => "unclosed bracket or string".to_owned(),
+        Code::UnmatchedDelimiter(letter) => format!("unmatched {letter:?}"),
+        Code::InvalidEscape => "unknown escape in a string".to_owned(),
+        Code::InvalidNumber | Code::InvalidRadix(_) => "invalid number".to_owned(),
+        Code::HashMapDuplicateKey => "duplicate key in a map".to_owned(),
+        Code::SetDuplicateKey => "duplicate element in a set".to_owned(),
         _ => "this is not EDN".to_owned(),
     }
 }
@@ -138,7 +138,7 @@ pub(super) fn maps(text: &str) -> Result<Vec<(usize, Edn<'_>)>, Problem> {
             if past_blanks(end).is_empty() {
                 return Ok(maps);
             }
-            return Err(Problem::new(line, "something follows after the end of the history"));
+            return Err(Problem::new(line, "unexpected text after the end of the history"));
         }
         if form.is_empty() {
             let Some(closing) = closing else { return Ok(maps) };
@@ -155,7 +155,10 @@ pub(super) fn maps(text: &str) -> Result<Vec<(usize, Edn<'_>)>, Problem> {
             _ => false,
         };
         if !is_map {
-            return Err(Problem::new(line, "no event: expected a map, `{:process 0, :type …}`"));
+            return Err(Problem::new(
+                line,
+                "not an event: expected a map, `{:process 0, :type …}`",
+            ));
         }
         maps.push((line, map));
         line += lines_in(&form[..form.len() - after.len()]);
@@ -219,7 +222,7 @@ pub(super) fn value(form: &Edn<'_>) -> Result<Option<Text>, String> {
 }
 
 fn spelled(form: &Edn<'_>, depth: u32) -> Result<String, String> {
-    let depth = depth.checked_sub(1).ok_or("brackets stand too deep in each other")?;
+    let depth = depth.checked_sub(1).ok_or("brackets are nested too deeply")?;
     let all = |forms: &mut dyn Iterator<Item = &Edn<'_>>| -> Result<String, String> {
         let all: Result<Vec<String>, String> = forms.map(|form| spelled(form, depth)).collect();
         Ok(all?.join(" "))

@@ -40,7 +40,7 @@ impl<M: Model> Events<M> {
         let operation = place.and_then(|place| self.history[place].as_ref());
         let waited = operation.map(|operation| &operation.action);
         waited.ok_or_else(|| {
-            Problem::new(line, format!("process {process} has called nothing that could end"))
+            Problem::new(line, format!("process {process} has a completion without an invocation"))
         })
     }
 

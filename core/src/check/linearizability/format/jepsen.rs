@@ -164,8 +164,8 @@ pub fn read<M: Logged>(text: &str) -> Result<Told<Keyed<M>>, Problem> {
         Found::in_log(&log)?
     };
     if lines.is_empty() {
-        let what = "no event stands in it: expected `PROCESS :invoke :FUNCTION VALUE`, as it \
-                    stands in a log, or `{:process 0, :type :invoke, :f :read, :value nil}`";
+        let what = "no events found: expected `PROCESS :invoke :FUNCTION VALUE`, as in a log, or \
+             `{:process 0, :type :invoke, :f :read, :value nil}`";
         return Err(Problem::new(0, what));
     }
     let versions = versions::leave_out(&mut lines);
@@ -202,7 +202,7 @@ fn operations<M: Logged>(lines: &[Line<'_>], times: Times) -> Result<Told<Keyed<
             Kind::Ok => {
                 let called = events.action(&line.process, line.number)?;
                 if functions.get(&line.process) != Some(&&line.function) {
-                    return Err(line.wrong("the call was of another function"));
+                    return Err(line.wrong("the function differs from that of the call"));
                 }
                 let answers = answers::<M>(line, has_keys.then_some(called.key.as_ref()))?;
                 if let Some(written) = written::<M>(line, called, has_keys) {
@@ -236,7 +236,7 @@ fn call<M: Logged>(line: &Line<'_>, has_keys: bool) -> Result<KeyedAction<M::Act
             (edn::value(key).map_err(|what| line.wrong(what))?, value)
         }
         Some((_, Edn::Nil)) if count == 0 => {
-            return Err(line.wrong("this call has a key, and others have none"));
+            return Err(line.wrong("this call has a key, but others do not"));
         }
         _ => (None, value),
     };
@@ -274,9 +274,9 @@ fn answers<M: Logged>(
     let mut value = line.value()?;
     if let Some(called) = called {
         let (key, rest) = edn::pair(value)
-            .ok_or_else(|| line.wrong("the call had a key, and what it returned has none"))?;
+            .ok_or_else(|| line.wrong("the call had a key, but its result has none"))?;
         if edn::value(key).map_err(|what| line.wrong(what))?.as_ref() != called {
-            return Err(line.wrong("the call had another key"));
+            return Err(line.wrong("the key differs from that of the call"));
         }
         value = rest;
     }

@@ -118,7 +118,7 @@ where
                 operation.returned = returned.filter(|returned| *returned >= called);
             }
             (Outcome::Unknown | Outcome::Pending, _) => {}
-            (Outcome::Ok, None) => return Err("what was carried out needs `completed_us`".into()),
+            (Outcome::Ok, None) => return Err("a completed operation needs `completed_us`".into()),
             (Outcome::Ok, Some(returned)) if returned < called => {
                 return Err("`completed_us` is before `invoked_us`".into());
             }
@@ -212,11 +212,12 @@ where
             if let Some(rows) = holder.map_err(wrong)?.history
                 && found.replace(rows).is_some()
             {
-                return Err(Problem::new(0, "there are two histories in it"));
+                return Err(Problem::new(0, "the file contains two histories"));
             }
         }
-        found
-            .ok_or_else(|| Problem::new(0, "no list of operations, nor an object with `history`"))?
+        found.ok_or_else(|| {
+            Problem::new(0, "expected a list of operations or an object with `history`")
+        })?
     };
     let (mut history, mut failed) = (Vec::new(), Vec::new());
     let mut unknown_fields = BTreeSet::new();

@@ -41,7 +41,7 @@ pub(super) fn maps(text: &str) -> Result<Vec<(usize, Edn<'static>)>, Problem> {
         match rest.strip_prefix(']').filter(|_| is_list) {
             Some(after) if after.trim().is_empty() => return Ok(maps),
             Some(_) => {
-                return Err(Problem::new(line, "something follows after the end of the history"));
+                return Err(Problem::new(line, "unexpected text after the end of the history"));
             }
             None => {}
         }
@@ -51,7 +51,7 @@ pub(super) fn maps(text: &str) -> Result<Vec<(usize, Edn<'static>)>, Problem> {
                 let fields = fields.into_iter().map(|(name, value)| field(name, value));
                 maps.push((line, Edn::Map(fields.collect())));
             }
-            Some(Ok(_)) => return Err(Problem::new(line, "no event: expected an object")),
+            Some(Ok(_)) => return Err(Problem::new(line, "not an event: expected an object")),
             Some(Err(error)) => {
                 let line = line + error.line().saturating_sub(1);
                 return Err(Problem::new(line, super::json::without_place(&error)));

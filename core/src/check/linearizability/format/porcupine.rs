@@ -50,7 +50,7 @@ pub fn read(text: &str) -> Result<Told<Kv>, Problem> {
         events.add(&process, event, *line, times.at(*line, before))?;
     }
     if maps.len() == nemesis {
-        return Err(Problem::new(0, "no operation stands in it"));
+        return Err(Problem::new(0, "no operations found"));
     }
     let (mut history, failed) = events.finish();
     // Who appends an empty text does nothing and learns nothing; to our store it would be a value.
@@ -84,7 +84,7 @@ impl<'a, 'e> Fields<'a, 'e> {
     fn text(&self, name: &'static str) -> Result<Text, Problem> {
         match self.get(name)? {
             Edn::Str(text) => Ok((&**text).into()),
-            _ => Err(self.wrong(format!(":{name} must be a text"))),
+            _ => Err(self.wrong(format!(":{name} must be a string"))),
         }
     }
 

@@ -68,7 +68,7 @@ fn spelled<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Text>, D
     match serde_json::Value::deserialize(deserializer)? {
         serde_json::Value::Null => Ok(None),
         serde_json::Value::Array(_) | serde_json::Value::Object(_) => {
-            Err(D::Error::custom("a value must be a text, a number, a truth value or null"))
+            Err(D::Error::custom("a value must be a string, a number, a boolean or null"))
         }
         value => Ok(Some(value.to_string().into())),
     }

@@ -61,7 +61,7 @@ impl Line<'_> {
     pub(super) fn misfit<M: Logged>(&self, why: &str) -> Problem {
         let why = if why.is_empty() { String::new() } else { format!(" ({why})") };
         let Self { function, .. } = self;
-        self.wrong(format!("no {function} like this here{why}: there are {}", M::FUNCTIONS))
+        self.wrong(format!("unsupported {function} operation{why}; possible: {}", M::FUNCTIONS))
     }
 
     pub(super) fn value(&self) -> Result<&Edn<'_>, Problem> {
@@ -96,7 +96,7 @@ impl<'a> Found<'a> {
         let (_, rest) = word(word(rest).1);
         let wrong = |what: &str| Problem::new(number, what);
         let Some(known) = kind.strip_prefix(':').and_then(Kind::named) else {
-            return Err(wrong(&format!("no event is called {kind}")));
+            return Err(wrong(&format!("unknown event type {kind}")));
         };
         if process.starts_with(':') {
             self.nemesis += 1;
@@ -128,7 +128,7 @@ impl<'a> Found<'a> {
                 |name| edn::field(&map, name).ok_or_else(|| wrong(&format!(":{name} is missing")));
             if let Some(Edn::Int(index)) = edn::field(&map, "index") {
                 if *index < last {
-                    return Err(wrong("events must stand in the order of their :index"));
+                    return Err(wrong("events must be in :index order"));
                 }
                 last = *index;
             }
