@@ -224,7 +224,7 @@ mod tests {
     fn what_is_wrong_with_a_file_is_said_in_words() {
         let file = "{\"lockstep\": 1, \"lab\": \"raft\",\n \"sed\": 3}";
         let said = ask(&Errand::Read(file.into())).expect_err("a misspelt field");
-        let expected = "line 2, column 2: sed: there is no such field; did you mean “seed”?";
+        let expected = "line 2, column 2: sed: unknown field; did you mean “seed”?";
         assert_eq!(said, expected);
         assert!(ask(&Errand::Write { name: String::new(), link: "#x".to_owned() }).is_err());
     }

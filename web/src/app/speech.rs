@@ -219,7 +219,7 @@ mod tests {
         look(&mut speech, &session, Pace::Still);
         session.go(Goal::Moment(Moment::after(Story::OldTermCounted.scenario().until_us)));
         let said = look(&mut speech, &session, Pace::Still);
-        assert!(said.contains("” does not hold: "), "{said}");
+        assert!(said.contains("” fails: "), "{said}");
     }
 
     #[test]
@@ -230,7 +230,7 @@ mod tests {
         look(&mut speech, &session, Pace::Still);
         session.go(Goal::Steps(session.steps() + 1));
         let said = look(&mut speech, &session, Pace::Still);
-        assert!(said.contains(" receives from ") || said.contains("runs out"), "{said}");
+        assert!(said.contains(" receives from ") || said.contains("timer expires"), "{said}");
         speech.forget();
         assert!(look(&mut speech, &session, Pace::Still).starts_with("Term 1"));
     }

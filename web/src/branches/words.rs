@@ -229,7 +229,7 @@ mod tests {
         let choice = format!(r#"{{ "at": "{at}", "crash": "{to}" }}"#);
         let [one, other] = told(&format!(r#"{{ "at": "{at}", "choices": [{choice}] }}"#));
         assert!(one.starts_with(&format!("{to} receives from")), "{one} / {other}");
-        assert!(other.starts_with(&format!("{to} is crashed")), "{other}");
+        assert!(other.starts_with(&format!("{to} crashes")), "{other}");
         assert!(other.contains("is lost") && other.contains("the receiver is down"), "{other}");
     }
 
@@ -239,6 +239,6 @@ mod tests {
         let choice = format!(r#"{{ "at": "{at}", "delay": "{id}", "by": "20ms" }}"#);
         let [one, other] = told(&format!(r#"{{ "at": "{at}", "choices": [{choice}] }}"#));
         assert!(one.starts_with(&format!("{to} receives from")), "{one} / {other}");
-        assert!(other.contains("takes 20 ms longer") && other.contains("Later, at 0."), "{other}");
+        assert!(other.contains("is delayed by 20 ms") && other.contains("Later, at 0."), "{other}");
     }
 }

@@ -20,6 +20,19 @@ const MAX_NEAREST: usize = 4;
 /// What a story of the nearest topic scores there: more than words can.
 const OF_NEAREST_TOPIC: u32 = 1_000;
 
+/// The headings of earlier releases, each with today's. Shared `#find=` addresses contain them.
+pub(super) const FORMER_HEADINGS: [(Both, &str); 9] = [
+    (["All questions", "Semua pertanyaan"], "All stories"),
+    (["Servers come and go", "Server masuk dan keluar"], "Membership changes"),
+    (["Lease and fencing", "Lease dan fencing"], "Leases and fencing"),
+    (["Waiting time", "Lama menunggu"], "Waiting time"),
+    (["A node fails", "Node yang gagal"], "Node failures"),
+    (["Done more than once", "Dikerjakan berulang"], "Duplicate processing"),
+    (["Start and election", "Mulai dan pemilihan"], "Startup and election"),
+    (["Failures and figures", "Kegagalan dan angka"], "Failures and metrics"),
+    (["It has happened", "Ini pernah terjadi"], "Real outages"),
+];
+
 /// How well a story fits a search, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fit {
@@ -137,6 +150,9 @@ impl Indexed {
 impl Hits {
     pub(super) fn of(text: &str) -> Self {
         let query = Query::of(text);
+        let is_asked = |name: &&str| query.is(&Words::of(name));
+        let renamed = FORMER_HEADINGS.iter().find(|(former, _)| former.iter().any(is_asked));
+        let query = renamed.map_or(query, |(_, heading)| Query::of(heading));
         // Its words may be in some story, but none is about it.
         let mut absent = NEAREST.iter().flat_map(|(terms, _)| terms.split(','));
         // A declared lab may be about such a subject.

@@ -7,7 +7,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
 use crate::find::catalogue::{Group, after};
 use crate::find::hints::hints;
-use crate::find::hits::Hits;
+use crate::find::hits::{FORMER_HEADINGS, Hits};
 use crate::find::register::{SHELVES, WEEKS};
 use crate::find::{self, Shown};
 use crate::run::Origin;
@@ -118,6 +118,19 @@ fn the_words_of_testing_and_exams_find_their_story_first() {
         ("latihan ujian", "who-can-be-elected"),
     ] {
         assert_eq!(Hits::of(text).first().map(Story::name), Some(name), "{text}");
+    }
+}
+
+#[test]
+fn a_heading_of_an_earlier_release_finds_the_stories_under_todays() {
+    let stories = |text| -> Vec<Story> {
+        Hits::of(text).best.into_iter().flat_map(|(_, stories)| stories).collect()
+    };
+    assert_eq!(stories("all questions"), stories("all stories"));
+    assert!(stories("all questions").len() > 50);
+    for (former, heading) in FORMER_HEADINGS {
+        assert!(!stories(heading).is_empty(), "{heading}");
+        assert_eq!(former.map(stories), [heading; 2].map(stories), "{heading}");
     }
 }
 

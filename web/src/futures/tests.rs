@@ -94,7 +94,7 @@ fn the_sentence_says_what_would_have_had_to_be_otherwise() {
     let end = "took 2.78 ms. If over 2.81 ms, the run ends differently in 81 of 81 futures.";
     assert!(near_miss.starts_with("c1's") && near_miss.ends_with(end), "{near_miss}");
     let restart = said(&told("fatal-restart"));
-    assert!(restart.starts_with("At 0.836 s: n2 is restarted."), "{restart}");
+    assert!(restart.starts_with("At 0.836 s: n2 restarts."), "{restart}");
 }
 
 #[test]

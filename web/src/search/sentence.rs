@@ -96,14 +96,10 @@ mod tests {
             (
                 "committed at least 5",
                 "at least 5 entries are committed",
-                "minimal 5 entri ter-commit",
+                "minimal 5 entri sudah di-commit",
             ),
             ("term n1 at most 2", "n1 is in term at most 2", "n1 di term maksimal 2"),
-            (
-                "check log_matching is fails",
-                "“Log matching” does not hold",
-                "“Kecocokan log” dilanggar",
-            ),
+            ("check log_matching is fails", "“Log matching” fails", "“Kecocokan log” dilanggar"),
         ] {
             let condition = Condition::read(text, Lab::Raft, names).expect(text);
             assert_eq!(Language::English.condition(Lab::Raft, names, &condition), english);

@@ -95,7 +95,7 @@ mod tests {
         );
         assert_eq!(
             english(Bug::ReclaimTooEarly),
-            "“The directory agrees” fails: h1 says of x: I; but it is M in n1"
+            "“The directory agrees” fails: h1 lists x as I, but it is M in n1"
         );
         assert_eq!(
             told(Bug::StalledForgotten, Language::Indonesian),

@@ -180,6 +180,6 @@ mod tests {
         assert_eq!(english("check log_matching", "fails"), "“Log matching” fails");
         let indonesian = Language::Indonesian.statement(Lab::Locks, "holder stock", "nobody");
         assert_eq!(indonesian, "tak ada yang memegang stock");
-        assert_eq!(Language::English.question(Lab::Raft, "leader"), "Who leads?");
+        assert_eq!(Language::English.question(Lab::Raft, "leader"), "Who is the leader?");
     }
 }

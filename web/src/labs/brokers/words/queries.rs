@@ -10,9 +10,10 @@ impl Asked<'_> {
     pub(in crate::labs::brokers) fn of_queue(&self) -> [String; 2] {
         let Self { language, word, about: [of, ..], .. } = *self;
         match word {
-            "state" => {
-                [say!(language, "What state is {of} in?", "Apa status {of}?"), self.message_state()]
-            }
+            "state" => [
+                say!(language, "What state is {of} in?", "Apa status pesan {of}?"),
+                self.message_state(),
+            ],
             "owner" => [
                 say!(language, "Which broker delivers {of}?", "Broker mana yang mengirim {of}?"),
                 format!("{} {of}", self.who(["delivers", "deliver", "mengirim"])),
