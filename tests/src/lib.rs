@@ -7,10 +7,12 @@
 //! - [`cluster`]: a whole simulated cluster, driven through the same session as the page.
 //! - [`scenarios`]: scenarios out of nothing, for tests of what comes in by a file or a link.
 //! - [`faults`]: random faults that follow from a seed.
+//! - [`manual`]: the text of the reference manual.
 //! - [`tidy`]: what the tidy test looks for in source text.
 
 pub mod cluster;
 pub mod faults;
+pub mod manual;
 pub mod messages;
 pub mod scenarios;
 pub mod server;

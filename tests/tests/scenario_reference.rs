@@ -1,5 +1,5 @@
-//! The reference of scenario files (`docs/scenario-files.md`) is whole and right: its examples
-//! open, and it names everything that a file can name.
+//! The reference of scenario files (`docs/scenario-files.md` and `docs/labs/`) is complete and
+//! correct: its examples open, and it names everything that a file can name.
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
@@ -8,8 +8,7 @@ use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::process::TimerKind;
-
-const REFERENCE: &str = include_str!("../../docs/scenario-files.md");
+use lockstep_tests::manual::REFERENCE;
 
 /// The scenarios among its examples.
 fn examples() -> Vec<&'static str> {

@@ -13,6 +13,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
+use lockstep_tests::manual::REFERENCE;
 use serde_json::Value;
 
 /// The longest of these stories, in microseconds: what is never answered takes as long as a check
@@ -97,15 +98,15 @@ fn without_the_bug_the_same_run_is_clean_and_the_check_had_something_to_judge() 
 
 #[test]
 fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
-    let manual = include_str!("../../docs/scenario-files.md");
-    let (_, table) = manual.split_once("\n## Checks\n").expect("it has that section");
+    // The labs' pages follow this heading.
+    let (_, table) = REFERENCE.split_once("\n## Checks\n").expect("it has that section");
     let stories: Vec<_> = told().map(|(bug, scenario)| (bug.name(), expected(&scenario))).collect();
     // A coverage check says that something has happened, and cannot fail.
     let can_fail = |check: &Check| check.kind() != Kind::Sometimes;
     for check in Check::all().filter(|check| can_fail(check) && check.lab() != Lab::Example) {
         let start = format!("| `{}` |", check.name());
         let row = table.lines().find(|row| row.starts_with(&start));
-        let row = row.unwrap_or_else(|| panic!("docs/scenario-files.md needs `{start} … | bug |`"));
+        let row = row.unwrap_or_else(|| panic!("its page in docs/labs needs `{start} … | bug |`"));
         let is_shown = |(bug, failing): &(&str, Vec<Check>)| {
             row.ends_with(&format!("| `{bug}` |")) && failing.contains(&check)
         };
