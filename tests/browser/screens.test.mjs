@@ -251,6 +251,15 @@ for (const language of ["en", "id"]) {
     }));
 }
 
+test("on a laptop the bar shows every lab without scrolling", async () => {
+  for (const language of ["en", "id"]) {
+    await withPage({ width: 1280, height: 720, language }, async (page) => {
+      await open(page);
+      assert.equal(await page.locator(".labs").evaluate((labs) => labs.scrollWidth - labs.clientWidth), 0, language);
+    });
+  }
+});
+
 test("on a laptop two branches and their figures stand beside each other, and the stage keeps its room", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {
     await open(page, { told: true });

@@ -190,8 +190,8 @@ pub fn comes_again(seed: u64, demand: Demand) {
     assert_eq!(played(one.trial).digest(), digest, "seed {seed}");
 }
 
-/// Asserts that the first failing run for `demand`, within `most_seeds` seeds, shrinks to fewer
-/// choices and still fails the same check. Returns the violation.
+/// Asserts that one of the first five failing runs for `demand`, within `most_seeds` seeds, shrinks
+/// to fewer choices, and that each shrunk run still fails the same check. Returns the violation.
 ///
 /// # Panics
 /// If it does not, or if no run fails.
@@ -200,13 +200,17 @@ pub fn shrinks(demand: Demand, most_seeds: u64) -> Violation {
     let found = (0..most_seeds).map(|seed| draw(seed, demand));
     // A run with very few choices may have nothing to spare.
     let found = found.filter(|drawn| drawn.trial.choices.len() > 3);
-    let mut found = found.filter_map(|drawn| Some((drawn.violation()?, drawn.trial)));
-    let (violation, trial) = found.next().expect("some run fails a check");
-    let shrunk = shrink(trial.clone(), violation);
-    assert_eq!(shrunk.violates(violation.check), Some(shrunk.end));
-    assert!(shrunk.choices.len() < trial.choices.len(), "{:?}", shrunk.choices);
-    assert_eq!(Scenario::of_trial(&shrunk).check(), Ok(()));
-    violation
+    let found = found.filter_map(|drawn| Some((drawn.violation()?, drawn.trial)));
+    for (violation, trial) in found.take(5) {
+        let shrunk = shrink(trial.clone(), violation);
+        assert_eq!(shrunk.violates(violation.check), Some(shrunk.end), "{demand:?}");
+        assert_eq!(Scenario::of_trial(&shrunk).check(), Ok(()), "{demand:?}");
+        // A run can be minimal as it is drawn.
+        if shrunk.choices.len() < trial.choices.len() {
+            return violation;
+        }
+    }
+    panic!("no failing run was found and shrunk: {demand:?}");
 }
 
 /// Replays runs that once failed a check without a planted bug. Since then, either the protocol or

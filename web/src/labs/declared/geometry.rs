@@ -71,6 +71,8 @@ fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
         Some(index) if index < in_column => (right, on_top + index),
         Some(index) => (left, on_top + 2 * in_column - 1 - index),
     };
+    // Without a server on top, n1 takes the upper left place, where reading starts.
+    let server = |index: u8| server((index + names.servers - 1 + on_top) % names.servers);
     let client = |index: u8| {
         let is_alone = index + 1 == names.clients && names.clients % 2 == 1;
         let x = if is_alone { width / 2.0 } else { [left, right][usize::from(index % 2)] };
@@ -85,6 +87,15 @@ fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
 mod tests {
     use super::*;
     use crate::geometry::area::assert_apart;
+
+    #[test]
+    fn on_a_phone_the_first_server_comes_first_in_reading_order() {
+        for servers in 2..=9 {
+            let (_, cards) = above_each_other(Names { servers, ..Names::default() }, TITLE);
+            let place = |card: &Area| (card.top, card.left);
+            assert!(cards[1..].iter().all(|card| place(&cards[0]) < place(card)), "{servers}");
+        }
+    }
 
     #[test]
     fn no_two_cards_overlap_and_none_leaves_the_stage() {
