@@ -12,7 +12,7 @@ const permissions = ["clipboard-read", "clipboard-write"];
 async function playTheStory(page) {
   await open(page);
   await page.getByLabel("Scenario").selectOption({ label: "Leader in the minority" });
-  await page.waitForSelector(".panel :text('commits none')");
+  await page.waitForSelector(".panel :text('cannot commit them')");
   for (let i = 0; i < 4; i += 1) await page.keyboard.press("+");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.waitForFunction(() => {
@@ -51,7 +51,7 @@ test("a new user finds why an isolated leader's write was lost, and links to its
     await page.locator(".events li.selected").getByRole("button", { name: "Why?" }).click();
     await page.waitForSelector(".chain");
     const chain = await page.locator(".inspect > .chain > li").allInnerTexts();
-    assert.match(chain[0], /timer runs out/);
+    assert.match(chain[0], /timer expires/);
     assert.match(chain.at(-1), /removes its entries from 2 on.*conflict.*§5\.3/s);
     await shoot(page, "acceptance-why");
     const here = await state(page);

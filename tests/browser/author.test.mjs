@@ -38,10 +38,10 @@ for (const [form, window] of Object.entries({ projector, phone })) {
       await page.keyboard.press("Escape");
       await page.locator("#write-sentence").blur();
       await page.getByRole("button", { name: "Ask the class" }).click();
-      const leads = page.getByRole("button", { name: /^Who leads\?/ });
+      const leads = page.getByRole("button", { name: /^Who is the leader\?/ });
       assert.match(await leads.innerText(), /n5$/, "the run has answered already");
       await leads.click();
-      await page.getByText("only you see this").waitFor();
+      await page.getByText("hidden in the story").waitFor();
       await assertAccessible(page);
       await shoot(page, `author-asks-${form}`);
       const at = await page.getByLabel("When the run answers").inputValue();
@@ -58,7 +58,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
       const fragment = await page.evaluate(() => location.hash);
       await withPage({ ...window, fresh: true }, async (student) => {
         await open(student, { fragment, told: true });
-        await student.getByRole("heading", { name: /^Who leads at .* s\?$/ }).waitFor();
+        await student.getByRole("heading", { name: /^Who is the leader at .* s\?$/ }).waitFor();
         await student.getByText("Tap a server, or").waitFor();
         assert.equal(await student.locator(".ask-mark").count(), 5);
         await assertAccessible(student);

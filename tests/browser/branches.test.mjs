@@ -77,7 +77,7 @@ test("a branch is renamed in place, and deleted without its children", () =>
     await at(page, 1.4, 1);
     await page.getByRole("button", { name: "Delete" }).click();
     const question = page.locator(".author-row [role=alert]");
-    assert.match(await question.innerText(), /^Delete B\? .*What grew from it stays: cut in two\.$/);
+    assert.match(await question.innerText(), /^Delete B\? .*Its child branches are kept: cut in two\.$/);
     await page.getByRole("button", { name: "Keep it" }).click();
     assert.equal((await state(page)).branches, 3);
     await limb(page, /^B: crash/).focus();
@@ -102,8 +102,8 @@ test("two branches are compared side by side, and the first difference is put in
     const text = await words.innerText();
     const [, time] = text.match(/First difference at (\d\.\d{3}) s\./);
     assert.ok(Number(time) >= 0.6 && Number(time) < 0.7, text);
-    assert.match(text, /C\s*n\d is crashed\. — This does not happen\./);
-    assert.match(text, /A\s*n\d's heartbeat timer runs out\./);
+    assert.match(text, /C\s*n\d crashes\. — This does not happen\./);
+    assert.match(text, /A\s*n\d's heartbeat timer expires\./);
     assert.equal(await page.locator(".lanes .differs").count(), 2, "it is marked on both");
     await page.waitForSelector(".line.other .flight");
     const positions = await page.locator(".differs").evaluateAll((marks) => marks.map((mark) => mark.getAttribute("transform")));

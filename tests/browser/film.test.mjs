@@ -13,7 +13,7 @@ async function ask(page, told) {
   await open(page, { told });
   if (!told) await seek(page, 0.5);
   await page.keyboard.press("s");
-  await page.getByRole("button", { name: "Film…" }).click();
+  await page.getByRole("button", { name: "Export video…" }).click();
 }
 
 async function make(page, button) {
@@ -63,7 +63,7 @@ test("where the browser encodes videos, a film can be one", () =>
 async function askWithChangingText(page) {
   await open(page, { fragment: "#story=minority-leader" });
   await page.keyboard.press("s");
-  await page.getByRole("button", { name: "Film…" }).click();
+  await page.getByRole("button", { name: "Export video…" }).click();
   await page.getByLabel("From second").fill("0");
   await page.getByLabel("to second").fill("2");
 }

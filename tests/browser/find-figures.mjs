@@ -8,10 +8,10 @@ const [, , url, executablePath = "/usr/bin/chromium"] = process.argv;
 
 // A topic, and some words of the question that is about it.
 const WANTED = {
-  "split vote": "campaign at once",
-  deadlock: "Who gives way",
-  MESI: "four letters",
-  twice: "fifty times",
+  "split vote": "start an election at once",
+  deadlock: "Which one is aborted",
+  MESI: "keep caches coherent",
+  twice: "processed 50 times",
 };
 
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });

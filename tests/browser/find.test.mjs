@@ -21,7 +21,7 @@ async function tells(page, story) {
 test("the overview fits a projector, and a topic leads to its stories", () =>
   withPage(laptop, async (page) => {
     await open(page, { told: true });
-    await button(page, "Questions").click();
+    await button(page, "Stories").click();
     await at(page, "#find");
     assert.ok(await page.locator("#found").evaluate((all) => all.scrollHeight <= all.clientHeight), "nothing scrolls");
     await assertAccessible(page);
@@ -85,7 +85,7 @@ test("a short link opens its step, is shared as it is, and says what does not ex
     await page.locator(".dot.now[aria-label='3']").waitFor();
     await page.locator(".share").click();
     await page.locator(".notice").waitFor();
-    assert.ok((await copied(page)).endsWith(`${site.url}#story=minority-leader&step=3`));
+    assert.equal(await copied(page), `${site.url}#story=minority-leader&step=3`);
     await page.evaluate(() => (location.hash = "story=lock-ring&step=40"));
     await page.getByRole("alert").getByText("no step “40”").waitFor();
     await tells(page, "lock-ring");
@@ -98,7 +98,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
   withPage(phone, async (page) => {
     await open(page, { told: true });
     const views = [".home", ".reported", ".syllabus", ".telling:not(.home *)", ".stage-card"];
-    await button(page, "Questions").tap();
+    await button(page, "Stories").tap();
     await link(page, "For a course").tap();
     await page.locator("#lock-opposite-order").tap();
     await tells(page, "lock-opposite-order");

@@ -29,14 +29,14 @@ for (const [form, window] of Object.entries({ projector, phone })) {
       assert.equal(await page.locator(".futures-curve").count(), 0, "the guess comes first");
       await assertAccessible(page);
       await line.click({ position: { x: 0.9 * width, y: 40 } });
-      await says(page, ".sentence", /earlier than you thought\. c2's .* took 2\.35 ms\. Over 2\.89 ms.* 71 of 71/);
+      await says(page, ".sentence", /earlier than you thought\. c2's .* took 2\.35 ms\. If over 2\.89 ms.* 71 of 71/);
       const [mark, fork] = await Promise.all(
         [".decisive line", "path.other-end"].map((part) => page.$eval(part, (it) => it.getBoundingClientRect().x)),
       );
       assert.ok(Math.abs(mark - fork) < 3, `lanes and curve have one axis: ${mark}, ${fork}`);
       await assertAccessible(page);
       await shoot(page, `futures-decided-${form}`);
-      await press(page, "Show me the other end");
+      await press(page, "Show the other outcome");
       await says(page, ".sentence", /^This time c2's/);
       assert.equal((await state(page)).branch, 1);
       await press(page, "Next");
@@ -73,8 +73,8 @@ test("a failed check leads to the step that made the run fragile", () =>
     await openFile(page, "labs/raft/stories/fatal-restart", false);
     await seek(page, 0.9);
     await page.locator("#tab-checks").click();
-    await press(page, "From when on?");
-    await says(page, '.decided[aria-busy="false"]', /n2 is restarted/);
+    await press(page, "When did it go wrong?");
+    await says(page, '.decided[aria-busy="false"]', /n2 restarts/);
     await assertAccessible(page);
     await press(page, "Go there");
     assert.equal((await state(page)).time_us, 836_000);
@@ -102,13 +102,13 @@ test("a search that finds nothing says so, can be stopped, and goes on", () =>
     await open(page);
     await press(page, "Futures");
     await press(page, "What could go wrong?");
-    const fears = page.getByRole("combobox", { name: "What you fear" });
+    const fears = page.getByRole("combobox", { name: "Failure to search for" });
     await fears.selectOption({ index: (await fears.locator("option").count()) - 1 });
     await press(page, "Look for it");
-    await says(page, ".decided", /Nothing in 1\s500 futures of these faults/);
-    await press(page, "Look further");
+    await says(page, ".decided", /Not found in 1\s500 futures with these faults/);
+    await press(page, "Keep looking");
     // At once, or a quick machine would be done first.
     await page.$eval(".counting button", (stop) => stop.click());
-    await press(page, "Look further");
-    await says(page, '.decided[aria-busy="false"]', /Nothing in [34]\s\d{3} futures/);
+    await press(page, "Keep looking");
+    await says(page, '.decided[aria-busy="false"]', /Not found in [34]\s\d{3} futures/);
   }));

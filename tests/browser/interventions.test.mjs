@@ -54,14 +54,14 @@ test("a message is let go after it was held, and delayed by a number", () =>
     const due = async () => (await messages(page)).find((message) => message.name === name).due_us;
     await page.keyboard.press("m");
     await page.keyboard.press("u");
-    await page.getByRole("button", { name: "Let go" }).click();
+    await page.getByRole("button", { name: "Release" }).click();
     await waitFor(page, () => globalThis.lockstep.state().state.messages.every(({ held }) => !held));
     assert.equal(await due(), due_us);
     await page.keyboard.press("y");
-    await page.getByLabel("longer by").fill("-3");
+    await page.getByLabel("delay by").fill("-3");
     assert.match(await page.locator(".wrong").innerText(), /Must be 0 ms–1 hour/);
     await page.getByRole("button", { name: "100 ms" }).click();
-    await page.getByLabel("longer by").fill("12.5");
+    await page.getByLabel("delay by").fill("12.5");
     await page.keyboard.press("Enter");
     await page.locator(".tools").getByRole("button", { name: /^Delay/ }).waitFor();
     assert.equal(await due(), due_us + 12_500);
@@ -97,7 +97,7 @@ test("a message is dragged to its receiver, and another back so that it takes lo
     const [first, second] = await messages(page);
     const place = (name) => middle(page.locator(`[data-message="${name}"] .hit`));
     await drag(page, await place(first.name), await middle(server(page, first.to)), async () => {
-      await page.getByText(`Let go to deliver ${first.name}.`).waitFor();
+      await page.getByText(`Release to deliver ${first.name}.`).waitFor();
     });
     await seek(page, VOTES_FLY + 0.0001);
     assert.ok((await messages(page)).every(({ name }) => name !== first.name));
@@ -125,7 +125,7 @@ test("every timer of a node is listed with what is left of it, and fires now", (
     await page.keyboard.press("o");
     await page.keyboard.press("Enter");
     await page.keyboard.press("0");
-    await page.getByRole("button", { name: "Fire now: gives up" }).click();
+    await page.getByRole("button", { name: "Fire now: request timeout" }).click();
     await waitFor(page, () => globalThis.lockstep.state().state.clients[0].last.outcome === "unknown");
   }));
 
@@ -136,7 +136,7 @@ test("a link is cut by dragging from one server to another, one way with Shift, 
     const at = async (name) => middle(server(page, name));
     await drag(page, await at("n1"), await at("n3"), async () => {
       assert.equal(await page.locator("line.drag.aims").count(), 1);
-      await page.getByText("Let go to cut n1 ↔ n3.").waitFor();
+      await page.getByText("Release to cut n1 ↔ n3.").waitFor();
       await shoot(page, "drag-cut");
     });
     const cuts = async () => (await state(page)).state.cuts.map((cut) => cut.join(">")).sort();
@@ -169,7 +169,7 @@ test("a line drawn across the ring parts the servers on its two sides", () =>
     );
     const between = (one, other) => [0, 1].map((axis) => (places[one][axis] + places[other][axis]) / 2);
     await drag(page, between("n2", "n3"), between("n5", "n1"), async () => {
-      await page.getByText(/Let go to part/).waitFor();
+      await page.getByText(/Release to partition/).waitFor();
       await shoot(page, "drag-partition");
     });
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 12);
@@ -229,13 +229,13 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     await page.locator("dialog").getByRole("button", { name: "Begin" }).click({ force: true });
     assert.equal((await state(page)).digest, digest, "nothing begins while something is wrong");
     await field(page, "servers").fill("4");
-    await page.locator("#about-servers").getByText("only 1 may fail").waitFor();
+    await page.locator("#about-servers").getByText("tolerates only 1 down").waitFor();
     await field(page, "heartbeat").fill("400");
     await page.locator("#about-heartbeat").getByText("longer than an election timeout").waitFor();
     await page.locator("dialog").getByText("⚠ 2:").waitFor();
     await page.locator("dialog summary").last().click();
     await field(page, "syncmax").fill("0.25");
-    await page.locator("#about-syncmax").getByText("Below its lower end.").waitFor();
+    await page.locator("#about-syncmax").getByText("Must be at least the minimum.").waitFor();
     await field(page, "syncmax").fill("20");
     await field(page, "clients").fill("3");
     await field(page, "load").fill("5000");
@@ -312,7 +312,7 @@ test("a history that is not linearizable fails the check: the window and the ope
     assert.equal(await page.locator("#tab-clients.alarm").count(), 1);
     await page.locator("#tab-checks").click();
     await page.getByRole("button", { name: "See the history" }).click();
-    await page.getByText(/^Not linearizable: no order explains what was seen of x/).waitFor();
+    await page.getByText(/^Not linearizable: no order explains what clients saw of x/).waitFor();
     assert.equal(await page.locator(".operation-bar.bad").count(), 2);
     assert.equal(await page.locator(".history-picture .window").count(), 1);
     await shoot(page, "violation");
