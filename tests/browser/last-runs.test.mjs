@@ -207,7 +207,7 @@ for (const [name, deny] of [
       await open(page);
       await page.keyboard.press("1");
       await page.keyboard.press("k");
-      const notice = page.getByRole("alert").getByText("keeps no more");
+      const notice = page.getByRole("alert").getByText("storage is full or blocked");
       await notice.waitFor();
       await page.getByRole("button", { name: "Dismiss" }).click();
       const run = await actTwice(page);

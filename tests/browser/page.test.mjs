@@ -441,5 +441,5 @@ test("a check that fails stands first among all, and names its message", () =>
     await page.locator(".told .bar .lab").last().click();
     await page.getByRole("tab", { name: "Checks" }).click();
     const first = await page.locator(".reports > li").first().innerText();
-    assert.match(first, /^Time is extended[^]*n1, c1 and c2, message 1/);
+    assert.match(first, /^Timeouts are extended[^]*n1, c1 and c2, message 1/);
   }));

@@ -43,7 +43,7 @@ test("a bug is planted at random, and nothing on the page names it", () =>
     await page.keyboard.press("Escape");
     assert.equal(await page.locator(".quiz select").count(), 0, "there is nothing to be named yet");
     await button(page, "Hint").click();
-    await page.locator(".quiz").getByText(/^It is about: /).waitFor();
+    await page.locator(".quiz").getByText(/^Look at: /).waitFor();
     await button(page, "Give up").click();
     await page.locator(".quiz").getByText("This was the bug:").waitFor();
     assert.ok((await page.locator(".quiz strong").innerText()).length > 10);
@@ -54,17 +54,17 @@ test("the cluster is broken by hand, a wrong rule is told to be wrong, and the r
     await open(page);
     await openFile(page, TWICE);
     await breakIt(page);
-    await button(page, "Name the rule").click();
-    const list = page.getByLabel("What do they do?");
+    await button(page, "Name the bug").click();
+    const list = page.getByLabel("Which bug is it?");
     await list.selectOption("commit_old_term");
-    await button(page, "That is it").click();
-    await page.locator(".quiz").getByText(/No, it is another\. Tries: 1\./).waitFor();
+    await button(page, "Submit").click();
+    await page.locator(".quiz").getByText(/No, it is a different bug\. Tries: 1\./).waitFor();
     await shoot(page, "quiz");
     await assertAccessible(page);
     await list.selectOption("vote_twice");
-    await button(page, "That is it").click();
+    await button(page, "Submit").click();
     await page.locator(".quiz").getByText("Right! Tries: 2.").waitFor();
-    await page.locator(".quiz").getByText(/^One vote a term/).waitFor();
+    await page.locator(".quiz").getByText(/^Each server votes once per term/).waitFor();
     await assertAccessible(page);
   }));
 
@@ -81,7 +81,7 @@ test("a shared link asks the same, and does not tell", () =>
       const told = await other.locator(".panel").innerHTML();
       assert.ok(!told.includes("vote_twice") && !told.includes("dalam satu term (§5.2)"));
       await other.getByRole("button", { name: "Petunjuk" }).click();
-      await other.getByText("Ini tentang: Pemilihan.").waitFor();
+      await other.getByText("Perhatikan: Pemilihan.").waitFor();
       const small = await other.locator(".quiz button").evaluateAll((all) =>
         all.map((one) => one.getBoundingClientRect()).filter(({ height }) => height < 43.5).length,
       );
@@ -112,29 +112,29 @@ test("in the cache lab it is a rule of the cache, which is named once a check fa
     await open(page);
     await openFile(page, SILENT);
     const card = page.locator(".quiz");
-    await card.getByText(/^One rule of the cache is broken/).waitFor();
+    await card.getByText(/^Every node here has the same planted bug\. Read, write, evict/).waitFor();
     assert.ok(!(await page.locator(".panel").innerHTML()).includes("shared_written"));
     await page.keyboard.press("n");
     assert.equal(await page.locator("dialog .bugs input:checked").count(), 0, "the form keeps silent");
     await page.keyboard.press("Escape");
     await seek(page, 0.2);
     await page.getByText("A check fails: something is broken.").waitFor();
-    await button(page, "Name the rule").click();
-    const list = page.getByLabel("What do they do?");
+    await button(page, "Name the bug").click();
+    const list = page.getByLabel("Which bug is it?");
     assert.equal(await list.locator("option[value=vote_twice]").count(), 0, "none of Raft's");
     await list.selectOption("stale_write_back");
-    await button(page, "That is it").click();
-    await card.getByText(/No, it is another\. Tries: 1\./).waitFor();
+    await button(page, "Submit").click();
+    await card.getByText(/No, it is a different bug\. Tries: 1\./).waitFor();
     await button(page, "Hint").click();
-    await card.getByText("It is about: Who may write.").waitFor();
+    await card.getByText("Look at: Write permission.").waitFor();
     await assertAccessible(page);
     await shoot(page, "quiz-cache");
     await list.selectOption("shared_written");
-    await button(page, "That is it").click();
+    await button(page, "Submit").click();
     await card.getByText("Right! Tries: 2.").waitFor();
     await button(page, "Another bug").click();
     await card.getByText("No check has failed yet.").waitFor();
-    await card.getByText(/^One rule of the cache is broken/).waitFor();
+    await card.getByText(/^Every node here has the same planted bug\. Read, write, evict/).waitFor();
     assert.equal(await card.locator("select").count(), 0, "there is nothing to be named yet");
   }));
 
@@ -142,7 +142,7 @@ test("and it is told in Indonesian, too", () =>
   withPage({ width: 1440, height: 900, language: "id" }, async (page) => {
     await open(page);
     await openFile(page, SILENT);
-    await page.locator(".quiz").getByText(/^Satu aturan cache dilanggar/).waitFor();
+    await page.locator(".quiz").getByText(/^Semua node di sini punya bug yang ditanam\. Baca, tulis, evict/).waitFor();
     await button(page, "Petunjuk").click();
-    await page.locator(".quiz").getByText("Ini tentang: Siapa boleh menulis.").waitFor();
+    await page.locator(".quiz").getByText("Perhatikan: Izin tulis.").waitFor();
   }));

@@ -74,7 +74,7 @@ test("where the browser has no room, it is said, and nothing is lost", () =>
     });
     await dialog(page).getByRole("textbox", { name: "Name" }).fill("two");
     await page.keyboard.press("Enter");
-    await dialog(page).getByRole("alert").getByText("keeps no more").waitFor();
+    await dialog(page).getByRole("alert").getByText("storage is full or blocked").waitFor();
     assert.deepEqual(await keptNames(page), ["one"]);
   }));
 
@@ -151,7 +151,7 @@ test("the share dialog counts, says what is inside, and gives the code for anoth
     // The page parts thousands by a narrow space.
     const length = String(link.length).replace(/(?=\d{3}$)/, "\\s?");
     await dialog(page).getByText(new RegExp(`${length} characters; up to 2`)).waitFor();
-    await dialog(page).getByText(/Inside: interventions \d+, branches 1/).waitFor();
+    await dialog(page).getByText(/Interventions: \d+, branches: 1/).waitFor();
     assert.equal(await dialog(page).locator(".trouble").count(), 0);
     await named(page, "Copy").nth(1).click();
     await dialog(page).getByText("Copied.").waitFor();

@@ -76,9 +76,9 @@ test("any condition can be put together, is read aloud, and stops the run", () =
     await page.getByRole("button", { name: "Other condition…" }).click();
     const form = page.getByRole("group", { name: "Condition" });
     const sentence = form.locator("output");
-    await form.getByLabel("What", { exact: true }).selectOption({ label: "Who leads?" });
+    await form.getByLabel("What", { exact: true }).selectOption({ label: "Who is the leader?" });
     await form.getByLabel("Answer").selectOption("nobody");
-    await form.getByLabel("for so many ms").fill("50");
+    await form.getByLabel("lasting (ms)").fill("50");
     await page.waitForFunction(() => document.querySelector(".compose output").textContent === "nobody leads for 50 ms");
     await assertAccessible(page);
     await shoot(page, "condition");
@@ -110,7 +110,7 @@ test("a condition that cannot be meant is refused, with what is possible", () =>
     await page.getByRole("button", { name: "Other condition…" }).click();
     const form = page.getByRole("group", { name: "Condition" });
     const stop = form.getByRole("button", { name: "Stop there" });
-    await form.getByLabel("What", { exact: true }).selectOption({ label: "Who believes that it leads?" });
+    await form.getByLabel("What", { exact: true }).selectOption({ label: "Who claims to be leader?" });
     for (const [answer, refusal] of [
       ["n9", "the answer is never “n9”; possible: n1, n2"],
       ["n2 n1", "did you mean “n1 n2”?"],
@@ -182,12 +182,12 @@ test("the events are searched as with grep, by keys alone, and what matches is m
     await page.waitForSelector(".events small mark");
     // What is no expression hides nothing, and says why.
     await field.fill("becomes (a");
-    await page.waitForSelector(".filters .wrong:has-text('Not a regular expression')");
+    await page.waitForSelector(".filters .wrong:has-text('Invalid regular expression')");
     assert.equal(await field.getAttribute("aria-invalid"), "true");
     assert.ok((await page.locator(".events li").count()) > count);
     await assertAccessible(page);
     await field.fill("becomes the leader");
-    await page.waitForSelector(".filters .wrong:has-text('Not')", { state: "detached" });
+    await page.waitForSelector(".filters .wrong:has-text('Invalid')", { state: "detached" });
     await page.waitForFunction(() => document.querySelectorAll(".events li").length === 1);
     const { state: { steps } } = await state(page);
     await page.locator(".events li button").press("Enter");
@@ -223,10 +223,10 @@ test("the rule that just fired is lit, a press goes to its next firing, and its 
   withPage({}, async (page) => {
     await open(page);
     await tab(page, "Rules");
-    const rule = page.locator(".rules li", { hasText: "Otherwise: vote for it" });
+    const rule = page.locator(".rules li", { hasText: "Otherwise: grant the vote" });
     await rule.locator("button").click();
     const first = await moved(page, 0);
-    await page.waitForSelector(".rules li.lit:has-text('Otherwise: vote for it')");
+    await page.waitForSelector(".rules li.lit:has-text('Otherwise: grant the vote')");
     await rule.locator("button").click();
     const second = await moved(page, first.state.steps);
     assert.ok(second.state.steps > first.state.steps);

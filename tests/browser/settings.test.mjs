@@ -46,13 +46,13 @@ test("everything is switched on by one button, and a spare server stands apart",
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await page.keyboard.press("n");
-    await page.locator("#about-sessions").getByText("session exactness has its assumption void").waitFor();
+    await page.locator("#about-sessions").getByText("session exactness is not applicable").waitFor();
     await button(page, "Everything on").click();
     assert.equal(await field(page, "pre_vote").isChecked(), true);
     assert.equal(await field(page, "pipeline").inputValue(), "4");
     assert.equal(await field(page, "reads").inputValue(), "1");
     await field(page, "sessions").uncheck();
-    await page.locator("#about-sessions").getByText("carried out twice").waitFor();
+    await page.locator("#about-sessions").getByText("applied twice").waitFor();
     await field(page, "sessions").check();
     await field(page, "pipeline").fill("9");
     await page.locator("#about-pipeline").getByText("Must be 1–8.").waitFor();
@@ -81,11 +81,11 @@ test("the same seed with one switch turned is two clicks away, and what differs 
     await open(page);
     await seek(page, 2);
     await page.getByRole("toolbar").getByRole("button", { name: "Settings" }).click();
-    await button(page, "Blank entry: Compare with “on”").click();
+    await button(page, "No-op on election: Compare with “on”").click();
     const words = page.locator(".difference");
     await words.waitFor();
     assert.match(await words.innerText(), /First difference at 0\.2\d\d s\./);
-    assert.match(await words.innerText(), /B\s*Blank entry is now: on\. — .*\s*A\s*This does not happen\./);
+    assert.match(await words.innerText(), /No-op on election: on\s*No-op on election is now: on\. — .*\s*A\s*This does not happen\./);
     assert.equal(await page.locator(".lanes .differs").count(), 2, "it is marked on both");
     const { branch, time_us } = await state(page);
     assert.deepEqual([branch, time_us], [1, 2_000_000]);
@@ -107,15 +107,15 @@ test("leadership is handed over, by click and by keys", () =>
     await open(page);
     await openFile(page, FULL);
     await page.keyboard.press(";");
-    await page.getByText("No server leads now.").waitFor();
+    await page.getByText("There is no leader now.").waitFor();
     await seek(page, 1);
     const first = (await leaderOf(page)).name;
     const second = ["n1", "n2", "n3"].find((name) => name !== first);
     await page.locator(`.server[data-node=${first}]`).focus();
     await page.keyboard.press("Enter");
     // The server's own buttons, and the row of tools, lead to the same question.
-    await page.locator(".inspect").getByRole("button", { name: "Hand over" }).click();
-    await page.getByRole("group", { name: "Hand over to" }).getByRole("button", { name: second }).click();
+    await page.locator(".inspect").getByRole("button", { name: "Transfer leadership" }).click();
+    await page.getByRole("group", { name: "Transfer to" }).getByRole("button", { name: second }).click();
     await seek(page, 1.4);
     assert.equal((await leaderOf(page)).name, second);
     await page.keyboard.press(";");
@@ -169,12 +169,12 @@ test("one link is slow, one way, and is seen to be", () =>
     await button(page, "Slow down").click();
     await button(page, "One way").click();
     await page.keyboard.press("4");
-    await page.getByLabel("delay from").fill("500");
-    await page.getByLabel("delay to").fill("900");
+    await page.getByLabel("min delay").fill("500");
+    await page.getByLabel("max delay").fill("900");
     await page.keyboard.press("Enter");
     await waitFor(page, () => globalThis.lockstep.state().state.clogged?.length === 1);
     assert.deepEqual((await state(page)).state.clogged, [["n2", "n4"]]);
-    await page.getByRole("img", { name: "n2 → n4 is slower or worse than the rest" }).waitFor();
+    await page.getByRole("img", { name: "n2 → n4 is slower or less reliable than other links" }).waitFor();
     await assertAccessible(page);
     await shoot(page, "slow-link");
   }));
@@ -205,7 +205,7 @@ test("two leaders of one term are called that, and a failing check pushes no tab
     await open(page);
     await page.getByLabel("Scenario").selectOption("bug-vote-twice");
     await seek(page, 0.5);
-    await page.getByText(/n[12] and n[12] both lead term 1, which must never be\./).waitFor();
+    await page.getByText(/n[12] and n[12] both lead term 1, which must never happen\./).waitFor();
     await page.locator("#tab-checks.alarm").waitFor();
     const [tab, panel] = await Promise.all(
       ["#tab-clients", ".panel"].map((one) => page.locator(one).boundingBox()),

@@ -155,7 +155,7 @@ test("a guess is compared with what the run does", () =>
     for (let step = 0; step < 3; step += 1) await goOn(page);
     await page.getByRole("button", { name: "yes" }).click();
     await waitFor(page, () => document.querySelector(".sentence .wrong"));
-    assert.match(await sentence(page), /^✕ You said yes\. The run says no\. No\. n4 hears/);
+    assert.match(await sentence(page), /^✕ You said yes\. The run says no\. No\. n4 sees the newer term/);
     await page.keyboard.press("ArrowLeft");
     await waitFor(page, () => document.querySelectorAll(".dot.past").length === 3);
     assert.equal(await page.locator(".sentence .wrong").count(), 0);

@@ -65,7 +65,7 @@ test("the shop goes on while each machine is stopped in turn", () =>
       assert.match(await node(page, "c1").textContent(), new RegExp(`c1-${turn + 1} book.*shipped`), machine);
       await page.locator(".layers button", { hasText: "Cache" }).click();
       await page.waitForSelector(".stage .coherence");
-      assert.doesNotMatch(await node(page, "c1").textContent(), /lease over/, "its lines have moved");
+      assert.doesNotMatch(await node(page, "c1").textContent(), /lease expired/, "its lines have moved");
       await page.locator(".layers button").first().click();
       await node(page, machine).click();
       await page.getByRole("button", { name: /^Restart/ }).click();
