@@ -20,8 +20,8 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
     use Lab::{Brokers, Cache, Detectors, Generals, Locks, Raft, System};
     for (lab, text, said) in [
         // Names.
-        (Raft, "value k is 1", r#"called "k" here; possible: x, y, z"#),
-        (Raft, "role n9 is leader", r#"called "n9" here; possible: n1, n2"#),
+        (Raft, "value k is 1", r#"unknown name "k"; possible: x, y, z"#),
+        (Raft, "role n9 is leader", r#"unknown node "n9"; possible: n1, n2"#),
         (Raft, "outcome c1 0 is ok", "possible: 1, 2"),
         (Raft, "check log_maching is holds", r#"did you mean "log_matching"?"#),
         (Raft, "check sold_once is holds", "possible: election_safety"),

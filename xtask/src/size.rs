@@ -21,7 +21,7 @@ use std::path::{Path, PathBuf};
 const TARGET_BYTES: usize = 245_000;
 /// The budget for a first visit, which keeps the gap to the target from growing. Lower it whenever
 /// the page gets lighter, and never raise it without a reason in the commit.
-const BUDGET_BYTES: usize = 264_000;
+const BUDGET_BYTES: usize = 264_800;
 /// What a lab should cost when it is opened. The lock lab does not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// What a lab may cost then.

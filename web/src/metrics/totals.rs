@@ -44,7 +44,7 @@ pub(crate) fn differences(
     Some(rows.filter(|(_, [own, other])| own != other).collect())
 }
 
-/// Sums up one metric until `until_us`, as labels with values. The labels depend only on the metric.
+/// Sums up one metric until `until_us`, as labels with values. Each run has the same labels.
 fn total(
     record: &Record,
     series: &Series,
