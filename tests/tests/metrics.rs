@@ -72,7 +72,7 @@ fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash()
     let survey = measured(&session, u64::MAX);
     let measured_us = series(&survey, "leaderless_time").now(0);
     // After each election, the followers hear of their leader one network delay later.
-    let heard_us = 2 * u64::from(session.config().network.delay_max_us);
+    let heard_us = 2 * session.config().network.delay_max_us;
     assert!(
         (until_elected_us..until_elected_us + heard_us).contains(&measured_us),
         "{measured_us}"
