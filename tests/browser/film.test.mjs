@@ -13,7 +13,7 @@ async function ask(page, told) {
   await open(page, { told });
   if (!told) await seek(page, 0.5);
   await page.keyboard.press("s");
-  await page.getByRole("button", { name: "Export video…" }).click();
+  await page.getByRole("button", { name: /^(Export|Ekspor) video…$/ }).click();
 }
 
 async function make(page, button) {

@@ -117,6 +117,7 @@ test("where only this computer can open the page, handout and wall say so instea
   withPage({ fresh: true, permissions: ["clipboard-write"] }, async (page) => {
     await publishAt(page, null);
     await open(page, { fragment: "#story=minority-leader", told: true });
+    await waitFor(page, () => !globalThis.lockstep.state().travelling);
     const head = await printed(page, () => {
       const header = document.querySelector(".handout header");
       return { text: header.textContent, codes: header.querySelectorAll(".qr").length };

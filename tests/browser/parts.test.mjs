@@ -48,6 +48,7 @@ for (const [language, width, purpose] of [["en", 1280, "A simulator of distribut
       release();
       await page.waitForSelector("#shell", { state: "detached" });
       assert.deepEqual(await said(), ["Lockstep", purpose]);
+      assert.ok((await page.locator("header").boundingBox()).height <= 50, "the bar has one row");
     }));
 }
 

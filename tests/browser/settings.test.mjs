@@ -89,6 +89,13 @@ test("the same seed with one switch turned is two clicks away, and what differs 
     assert.equal(await page.locator(".lanes .differs").count(), 2, "it is marked on both");
     const { branch, time_us } = await state(page);
     assert.deepEqual([branch, time_us], [1, 2_000_000]);
+    // The no-op is one more committed entry.
+    const total = (name) => page.locator(".totals tr", { hasText: name }).locator("td");
+    await total("Commit index").first().waitFor();
+    const [withNoOp, without] = (await total("Commit index").allInnerTexts()).map(Number);
+    assert.equal(withNoOp, without + 1);
+    await total("Failed checks").getByText("0").first().waitFor();
+    assert.deepEqual(await total("Failed checks").allInnerTexts(), ["0", "0"]);
     await assertAccessible(page);
     await shoot(page, "one-switch");
     // By keys alone: the dialog opens on its first control; and a setting can be changed from now on, too.

@@ -88,7 +88,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
         await shoot(page, `story-crashed-${form}-${language}`);
         await page.locator(".back").click();
         await waitFor(page, () => globalThis.lockstep.state().branch === 0);
-        assert.match(await sentence(page), /^n5 /);
+        assert.match(await sentence(page), /^(Timer )?n5\b/);
         await assertAccessible(page);
       }));
   }

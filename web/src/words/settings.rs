@@ -186,7 +186,7 @@ impl Language {
     /// The section of the form that is about settings.
     #[must_use]
     pub const fn beyond(self) -> &'static str {
-        choose!(self, "Advanced", "Lanjutan")
+        choose!(self, "Protocol options", "Opsi protokol")
     }
 
     /// Every setting on, or as the paper's core has it.
