@@ -324,7 +324,9 @@ fn what_has_happened_names_its_report_and_tells_what_would_have_helped() {
     for incident in Incident::ALL {
         let Scenario { source, captions, branches, .. } = Story::Happened(incident).scenario();
         assert!(source.is_some(), "{incident:?}");
-        assert!(captions[0].english.starts_with("A model of what "), "{incident:?}");
+        // The first sentence says that the story is only a model of the report.
+        let opening = captions[0].english.split(". ").next().expect("a sentence");
+        assert!(opening.contains(" model") && opening.contains(" report"), "{opening}");
         assert!(!branches.is_empty(), "{incident:?}");
         for branch in 1..=branches.len() {
             assert!(captions.iter().any(|caption| caption.branch == branch), "{incident:?}");

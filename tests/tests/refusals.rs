@@ -21,7 +21,7 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
     for (lab, text, said) in [
         // Names.
         (Raft, "value k is 1", r#"unknown name "k"; possible: x, y, z"#),
-        (Raft, "role n9 is leader", r#"unknown node "n9"; possible: n1, n2"#),
+        (Raft, "role n9 is leader", r#"unknown name "n9"; possible: n1, n2"#),
         (Raft, "outcome c1 0 is ok", "possible: 1, 2"),
         (Raft, "check log_maching is holds", r#"did you mean "log_matching"?"#),
         (Raft, "check sold_once is holds", "possible: election_safety"),
