@@ -1,4 +1,4 @@
-// Takes the pictures of the README and of links to the page anew: `cargo xtask pictures` builds the page and runs this.
+// Retakes the README's pictures and the link preview: `cargo xtask pictures` builds the page and runs this.
 
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";

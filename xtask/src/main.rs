@@ -57,7 +57,7 @@ cargo xtask bench --scaling [--lab LAB]     measure time and memory of short and
 cargo xtask size                            weigh the page in dist/ as a browser would load it
 cargo xtask address                         write into README.md and index.html where Lockstep is
                                             published, as Cargo.toml says it
-cargo xtask pictures                        take the pictures of README.md anew";
+cargo xtask pictures                        retake the pictures of README.md";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -96,9 +96,8 @@ impl Session {
                 && witness.view_answer(query).is_some_and(|shown| shown == expected)
     }
 
-    /// What can be asked of the run at the cursor, where it has an answer: the most telling queries
-    /// first, of all topics in turn. Of one topic, the query with an answer that few others have
-    /// tells most: which server leads, and not which ones follow.
+    /// Returns the queries that have an answer at the cursor, taking each topic in turn. Within a
+    /// topic, a query with a rare answer comes first: the leader's role before a follower's.
     #[must_use]
     pub fn queries(&self) -> Vec<String> {
         self.witness().queries()

@@ -18,8 +18,8 @@ impl Arrow {
         self.about.is_some_and(|about| about.transaction == transaction)
     }
 
-    /// What has become of it by the end of a step, and when, in microseconds; nothing while it is
-    /// on its way.
+    /// Returns how the message ended and when, in microseconds, or `None` if it is still in flight
+    /// after `step`.
     #[must_use]
     pub fn ended_by(&self, step: u64) -> Option<(End, u64)> {
         let is_over = matches!(self.end, End::Arrived | End::Lost(_)) && self.event.step() <= step;

@@ -1,4 +1,4 @@
-//! The figures of two branches beside each other, both at the cursor's moment.
+//! Compares two branches at the cursor's moment: their lab's figures, and their failed checks.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::LabView;

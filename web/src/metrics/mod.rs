@@ -1,7 +1,7 @@
 //! Metrics: the figures of a run as small charts, over the time that the timeline shows.
 //!
 //! What is drawn comes from a [`Survey`] of the core, which replays the run and measures it. That
-//! is done while charts or totals are shown and the run is not seeking, a slice a frame; what
+//! is done while the charts are open or two branches are compared, one slice per frame; what
 //! has been measured is drawn already. Where the run becomes another (a choice in the past, another
 //! branch), the old survey is shown as far as it still holds, until the new one has caught up.
 //! Two branches that are compared are both measured, and their charts stand beside each other.

@@ -18,7 +18,7 @@ const NO_VALUE: &str = "–";
 pub(crate) type Row = (String, [String; 2]);
 
 /// Returns the rows in which the two branches differ at the cursor, or `None` until both are
-/// measured that far.
+/// measured that far. While the run plays, the rows cover what is measured so far.
 pub(crate) fn differences(
     metrics: &Metrics,
     run: &Run,
@@ -26,12 +26,11 @@ pub(crate) fn differences(
     language: Language,
 ) -> Option<Vec<Row>> {
     let (now_us, lab) = (run.scene.moment.time_us, run.session.config().lab());
-    let totals = |branch| {
+    let measured = |branch| {
         let (record, end_us) = metrics.measured(&run.session, branch)?;
-        // While the run plays, measuring is a few frames behind: both columns wait for it.
         Some((record, end_us.min(now_us)))
     };
-    let ((own, own_us), (other, other_us)) = (totals(run.scene.branch)?, totals(other)?);
+    let ((own, own_us), (other, other_us)) = (measured(run.scene.branch)?, measured(other)?);
     let until_us = own_us.min(other_us);
     if until_us < now_us && !run.player.playing {
         return None;

@@ -1,8 +1,8 @@
 //! Scenario files: JSON for people to write.
 //!
 //! Every field but `lockstep` and `lab` has a default; fields that do not exist are refused, so a
-//! typing error is never silently ignored. What there is to write is told in
-//! `docs/scenario-files.md`, for those who write files by hand: whoever adds a field adds it there.
+//! typing error is never silently ignored. Document each new field in `docs/scenario-files.md`,
+//! or in its lab's page in `docs/labs/`.
 //!
 //! Reading goes from the text to a tree (`syntax`), through readers to a scenario (`read`), which
 //! is then checked as a whole. Whatever is wrong on the way has its path, by which `place` finds

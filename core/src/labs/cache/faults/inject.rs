@@ -1,8 +1,7 @@
-//! What happens to caches and to nobody else: what they are asked, and what befalls whoever has
-//! copies.
+//! The cache lab's own random requests and faults.
 //!
-//! Chance alone would mostly hit nodes that have nothing: so whoever owns a line, or shares one, is
-//! looked for, as a storm of the Raft lab looks for the leader.
+//! Uniformly random faults would mostly hit nodes that hold no line. So these faults target a
+//! line's owner or sharers, as the Raft lab's faults target the leader.
 
 use super::{ASK, CRASH_HOME, CRASH_OWNER, CUT_OFF, NAP};
 use crate::lab::Choice;
@@ -79,8 +78,7 @@ pub(super) fn holder(
     if held.is_empty() { None } else { Some(nemesis.rng.pick(&held)) }
 }
 
-/// Somebody with a copy and its home do not hear of each other, one way or both; or nobody
-/// hears of it any more.
+/// Cuts a cache that holds a copy off from its home, in one or both directions, or isolates it.
 fn cut_off(nemesis: &mut Nemesis, run: &mut Run, config: &CacheConfig) {
     let Some((node, line)) = holder(nemesis, run, config, CacheState::may_read) else { return };
     let Some(watch) = run.monitor.cache() else { return };

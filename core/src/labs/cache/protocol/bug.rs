@@ -17,7 +17,7 @@ planted_bugs! {
         StaleWriteBack = "stale_write_back",
         /// The home tells a writer to wait for one acknowledgement too few.
         AckCountShort = "ack_count_short",
-        /// An owner that gave somebody a copy to read goes on as if it had the only one.
+        /// An owner that shared a line still treats its copy as exclusive.
         OwnerKeepsExclusive = "owner_keeps_exclusive",
         /// The home does not write down who got a shared copy, so nobody will invalidate it.
         SharerForgotten = "sharer_forgotten",

@@ -37,11 +37,11 @@ planted_bugs! {
         BlamesOthers = "blames_others",
         /// A heartbeat that was sent before the last one counts as new.
         LateBeatRevives = "late_beat_revives",
-        /// A node that was forgotten comes back because somebody else has not heard of its end.
+        /// Stale gossip from a peer revives a node that was forgotten.
         HearsayRevives = "hearsay_revives",
         /// Nobody tells a node that has restarted which incarnation number it had.
         RestartUnheard = "restart_unheard",
-        /// Whom to probe is drawn each time, so that somebody may never be.
+        /// Each probe's target is random, so a node may never be probed.
         RandomTarget = "random_target",
         /// Akka's φ goes by the deviation that it has measured, however small.
         FloorIgnored = "floor_ignored",

@@ -44,7 +44,7 @@ impl Setting {
 planted_bugs! {
     /// A rule that can be broken.
     pub enum Bug {
-        /// Whoever has the plan attacks, whatever was confirmed.
+        /// A general that has the plan attacks regardless of confirmations.
         AttackUnconfirmed = "attack_unconfirmed",
     }
 }

@@ -12,7 +12,7 @@ planted_bugs! {
         /// A release wakes the first in the queue without looking whether others still hold the
         /// lock: an exclusive one is granted beside others.
         GrantBesideHolders = "grant_beside_holders",
-        /// Tokens are counted anew in each term of the leader.
+        /// The token counter restarts in each term.
         TokenPerTerm = "token_per_term",
         /// Each server ends sessions by its own clock, instead of by an entry of the log.
         LeaseByOwnClock = "lease_by_own_clock",
@@ -22,13 +22,13 @@ planted_bugs! {
         LostWakeUp = "lost_wake_up",
         /// A release wakes only the first in the queue, though its neighbours are compatible.
         WakeOnlyOne = "wake_only_one",
-        /// A shared lock is granted although somebody waits for an exclusive one: writers starve.
+        /// A shared lock is granted while an exclusive request waits, so writers starve.
         ReadersOvertake = "readers_overtake",
         /// An end of a lease that was proposed before a renewal is carried out after it.
         ExpireUnchecked = "expire_unchecked",
         /// Soft edges are not looked at: a cycle that goes through a queue is not found.
         BlindToQueues = "blind_to_queues",
-        /// Somebody is aborted who only waits for a cycle and is no part of it.
+        /// The deadlock victim is a transaction that waits for the cycle but is not in it.
         WrongVictim = "wrong_victim",
         /// A client that asks again for what it has got is granted it again, with a new token.
         GrantTwice = "grant_twice",
@@ -39,13 +39,11 @@ planted_bugs! {
         VaultForgetsReads = "vault_forgets_reads",
         /// A timed-out wait is taken out of the queue, but nobody behind it is woken.
         TimeOutWakesNobody = "time_out_wakes_nobody",
-        /// A release is carried out though the client does not hold the lock: whoever does loses
-        /// it.
+        /// A release from a client that does not hold the lock takes it from its holder.
         ReleaseUnchecked = "release_unchecked",
         /// A transaction that is tried again gets a new age, and so never becomes the oldest.
         RetryForgetsAge = "retry_forgets_age",
-        /// By wait-die, whoever would wait for a younger transaction dies, not who would wait for
-        /// an older one.
+        /// Wait-die is reversed: a transaction dies if it would wait for a younger one.
         DieForYounger = "die_for_younger",
         /// In a deadlock the oldest transaction gives way, though the youngest should.
         OldestGivesWay = "oldest_gives_way",
