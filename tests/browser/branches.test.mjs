@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, state, unfold, withPage } from "./harness.mjs";
 
 async function seek(page, seconds) {
   await page.evaluate((time) => globalThis.lockstep.seek(time), seconds);
@@ -125,6 +125,7 @@ test("two branches are compared side by side, and the first difference is put in
 
 // Writes a note at this moment, and comes back to the laboratory.
 async function note(page, text) {
+  await unfold(page, "Notes");
   await page.getByRole("button", { name: "Write a note" }).click();
   await page.locator("#write-sentence").fill(text);
   await page.getByRole("button", { name: "Laboratory" }).click();

@@ -155,7 +155,7 @@ print("scrubbing over the whole run", await scrub());
 await seek(edge_s);
 await page.getByRole("button", { name: "heartbeats" }).click();
 while (await page.locator(".lanes .density").count()) {
-  await page.getByRole("button", { name: "Zoom in" }).click();
+  await page.keyboard.press("Shift+ArrowUp");
   // What the window holds is read first.
   await page.waitForTimeout(500);
 }

@@ -19,8 +19,8 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
   const page = await browser.newPage({ viewport: { width, height }, reducedMotion: "reduce", serviceWorkers: "block" });
   await page.goto(url);
   await page.waitForFunction(() => globalThis.lockstep);
-  await page.locator(".openings > .button").last().click();
-  await page.locator(".openings").waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "All stories" }).click();
+  await page.locator(".doors").waitFor({ state: "detached" });
   const search = page.getByRole("search").locator("input");
   const screens = [];
   for (const [topic, words] of Object.entries(WANTED)) {

@@ -171,17 +171,18 @@ export async function shoot(page, name) {
   await page.screenshot({ path: join(folder, `${name}.png`) });
 }
 
-// Fails where axe finds a violation of WCAG 2.2 A or AA, naming the rule and the elements.
-export async function assertAccessible(page) {
+// Fails where axe finds a violation of WCAG 2.2 A or AA, naming the rule and the elements. `within` limits it to one part,
+// such as an open menu, which covers other controls.
+export async function assertAccessible(page, within = null) {
   // Not a script element, which the page's policy would refuse.
   await page.evaluate(axe.source);
-  const violations = await page.evaluate(async () => {
+  const violations = await page.evaluate(async (within) => {
     const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
-    const { violations } = await globalThis.axe.run(document, { runOnly: tags });
+    const { violations } = await globalThis.axe.run(within ?? document, { runOnly: tags });
     return violations.map(({ id, help, nodes }) => {
       return { id, help, elements: nodes.map((node) => node.html) };
     });
-  });
+  }, within);
   assert.deepEqual(violations, []);
 }
 
@@ -204,4 +205,21 @@ export async function seek(page, seconds) {
     },
     seconds,
   );
+}
+
+// Opens the laboratory's menu or list of this name, unless it is open.
+export async function unfold(page, name) {
+  const button = page.locator("button[aria-expanded]").and(page.getByRole("button", { name }));
+  if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+}
+
+// Opens each lab with the laboratory's chooser, and gives `use` its name.
+export async function inEachLab(page, use) {
+  await unfold(page, "Lab:");
+  for (const lab of await page.locator(".lab-choice b").allInnerTexts()) {
+    await unfold(page, "Lab:");
+    await page.locator(".lab-choice b").getByText(lab, { exact: true }).click();
+    await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
+    await use(lab);
+  }
 }

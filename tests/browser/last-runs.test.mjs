@@ -262,7 +262,7 @@ test("what an earlier version kept is found, and stays for it", () =>
     await waitFor(page, () => globalThis.lockstep.state().replay === "verified");
     assert.equal((await state(page)).digest, digest);
     // What is chosen now is kept under the project's name, beside what was there.
-    await page.getByRole("button", { name: "EN", exact: true }).click();
+    await page.getByRole("button", { name: "English" }).click();
     await seek(page, 0.8);
     await page.keyboard.press("a");
     await dialog(page).getByRole("button", { name: "Overwrite" }).click();

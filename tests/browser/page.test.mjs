@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, site, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, site, state, unfold, waitFor, withPage } from "./harness.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -257,7 +257,7 @@ test("the language is switched and remembered", () =>
     await open(page);
     assert.equal(await page.getAttribute("html", "lang"), "id");
     await page.getByRole("button", { name: "Bagikan momen ini" }).waitFor();
-    await page.getByRole("button", { name: "EN", exact: true }).click();
+    await page.getByRole("button", { name: "English" }).click();
     await page.getByRole("button", { name: "Share this moment" }).waitFor();
     await page.reload();
     await page.getByRole("button", { name: "Share this moment" }).waitFor();
@@ -269,9 +269,11 @@ test("the theme follows the system until it is chosen, and is remembered", () =>
     const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await open(page);
     assert.equal(await background(), "rgb(17, 21, 28)");
+    await unfold(page, "More");
     await page.getByRole("button", { name: "Light theme" }).click();
     await waitFor(page, () => getComputedStyle(document.body).backgroundColor === "rgb(246, 245, 241)");
     await page.reload();
+    await unfold(page, "More");
     await page.getByRole("button", { name: "Dark theme" }).waitFor();
     assert.equal(await background(), "rgb(246, 245, 241)");
   }));

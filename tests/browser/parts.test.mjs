@@ -20,7 +20,7 @@ async function hold(page, files) {
 const places = (page) =>
   page.evaluate(() => {
     const box = ({ x, y, width, height }) => [x, y, width, height].map(Math.round);
-    const pieces = ["header", ".strip", ".stage", ".openings", ".next", ".course"];
+    const pieces = ["header", ".strip", ".stage", ".doors", ".next"];
     return pieces.map((path) => [path, ...box(document.querySelector(path).getBoundingClientRect())]);
   });
 
@@ -38,17 +38,21 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     }));
 }
 
-for (const [language, width, purpose] of [["en", 1280, "A simulator of distributed systems"], ["id", 390, "Simulator sistem terdistribusi"]]) {
+for (const [language, width, purpose] of [
+  ["en", 1280, "A simulator of distributed systems: watch them run, make them fail."],
+  ["id", 390, "Simulator sistem terdistribusi: amati, lalu buat gagal."],
+]) {
   test(`the first page says its name and purpose before and after the program loads: ${language}`, () =>
     withPage({ width, height: 720, language, fresh: true }, async (page) => {
       const said = async () => (await page.locator(".product").innerText()).split(/\n+/);
       const release = await hold(page, /\.wasm/);
       await page.goto(site.url, { waitUntil: "commit" });
       await page.locator("#shell .product").getByText(purpose).waitFor();
+      const shell = await page.locator("header").boundingBox();
       release();
       await page.waitForSelector("#shell", { state: "detached" });
       assert.deepEqual(await said(), ["Lockstep", purpose]);
-      assert.ok((await page.locator("header").boundingBox()).height <= 50, "the bar has one row");
+      assert.deepEqual(await page.locator("header").boundingBox(), shell, "the bar keeps its size");
     }));
 }
 

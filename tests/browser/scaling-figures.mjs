@@ -38,6 +38,7 @@ const tasks = {
   },
   "search backwards": async (page) => {
     // No check fails, so the search reads the whole run.
+    await page.getByRole("button", { name: "Step to" }).click();
     await page.getByLabel("Step to").selectOption({ label: "check failure" });
     await page.locator(".step-to button").first().click();
   },

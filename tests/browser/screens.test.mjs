@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, inEachLab, open, seek, shoot, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, reducedMotion: "reduce" };
 const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
@@ -21,15 +21,6 @@ async function openFile(page, path) {
 }
 
 const toLaboratory = (page) => page.locator(".told .bar .lab").last().click();
-
-// Gives `use` each lab's name, when its first run is shown.
-async function inEachLab(page, use) {
-  for (const lab of await page.locator(".labs .lab").allInnerTexts()) {
-    await page.locator(".labs .lab", { hasText: lab }).click();
-    await page.locator('.labs [aria-pressed="true"]', { hasText: lab }).waitFor();
-    await use(lab);
-  }
-}
 
 // What the browser's settings call the font size.
 async function setTextSize(page, percent) {
@@ -250,15 +241,6 @@ for (const language of ["en", "id"]) {
       });
     }));
 }
-
-test("on a laptop the bar shows every lab without scrolling", async () => {
-  for (const language of ["en", "id"]) {
-    await withPage({ width: 1280, height: 720, language }, async (page) => {
-      await open(page);
-      assert.equal(await page.locator(".labs").evaluate((labs) => labs.scrollWidth - labs.clientWidth), 0, language);
-    });
-  }
-});
 
 test("on a laptop two branches and their figures stand beside each other, and the stage keeps its room", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {

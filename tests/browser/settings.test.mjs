@@ -120,8 +120,7 @@ test("leadership is handed over, by click and by keys", () =>
     const second = ["n1", "n2", "n3"].find((name) => name !== first);
     await page.locator(`.server[data-node=${first}]`).focus();
     await page.keyboard.press("Enter");
-    // The server's own buttons, and the row of tools, lead to the same question.
-    await page.locator(".inspect").getByRole("button", { name: "Transfer leadership" }).click();
+    await page.locator(".node-menu").getByRole("button", { name: "Transfer leadership" }).click();
     await page.getByRole("group", { name: "Transfer to" }).getByRole("button", { name: second }).click();
     await seek(page, 1.4);
     assert.equal((await leaderOf(page)).name, second);
@@ -156,7 +155,7 @@ test("servers join and leave, drawn as what they are", () =>
     assert.equal(await page.locator(".server.outside").count(), 0);
     // The leader itself leaves: by clicks.
     await page.locator(`.server[data-node=${five.name}]`).click();
-    await page.getByRole("toolbar").getByRole("button", { name: "Members" }).click();
+    await page.locator(".node-menu").getByRole("button", { name: "Members" }).click();
     await tool.getByRole("button", { name: `${five.name}: member` }).click();
     await tool.getByRole("button", { name: `${five.name}: learner` }).click();
     await tool.getByRole("button", { name: "Apply" }).click();
@@ -229,7 +228,7 @@ test("the stage stays where it is when a leader is selected, and a branch not se
     const server = page.locator(`.server[data-node=${leader}] .disc`);
     const before = await server.boundingBox();
     await page.locator(`.server[data-node=${leader}]`).click();
-    await page.getByRole("toolbar").getByRole("button", { name: "Members" }).waitFor();
+    await page.locator(".node-menu").getByRole("button", { name: "Members" }).waitFor();
     assert.deepEqual(await server.boundingBox(), before);
     const [from, to] = await page.locator(".limb").last().locator("> line").evaluate((line) =>
       ["x1", "x2"].map((name) => line[name].baseVal.value),

@@ -129,25 +129,6 @@ for (const [form, window] of Object.entries({ projector, phone })) {
     }));
 }
 
-test("what has happened leads to its run, and to its report in another tab", () =>
-  withPage({ ...projector, fresh: true }, async (page) => {
-    await open(page, { told: true });
-    const card = page.locator(".incidents li").first();
-    const report = await card.getByRole("link").getAttribute("href");
-    assert.match(report, /^https:/);
-    // By the keyboard: the link comes after its headline.
-    await card.getByRole("button").focus();
-    await page.keyboard.press("Tab");
-    assert.equal(await page.evaluate(() => document.activeElement.href), report);
-    await page.keyboard.press("Shift+Tab");
-    await page.keyboard.press("Enter");
-    await waitFor(page, () => globalThis.lockstep.state().origin.startsWith("incident-"));
-    const link = page.locator(".strip").getByRole("link");
-    const attributes = ["href", "target", "rel"].map((name) => link.getAttribute(name));
-    assert.deepEqual(await Promise.all(attributes), [report, "_blank", "noopener noreferrer"]);
-    await assertAccessible(page);
-  }));
-
 test("a guess is compared with what the run does", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { told: true });

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { open, seek, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
 
 // How many pieces the paths of this class have: lines of messages, say. Nothing where there are no such paths.
 const pieces = (page, selector) =>
@@ -152,7 +152,7 @@ test("where there is nothing to zoom, the wheel scrolls the page", () =>
   withPage({ width: 1280, height: 560 }, async (page) => {
     await open(page);
     const scrolled = () => page.evaluate(() => scrollY);
-    const isWhole = () => chip(page, "Whole run").getAttribute("aria-disabled");
+    const whole = chip(page, "Whole run");
     const toLanes = async () => {
       await page.evaluate(() => scrollTo(0, 50));
       const line = await page.locator(".scrubber").boundingBox();
@@ -165,10 +165,10 @@ test("where there is nothing to zoom, the wheel scrolls the page", () =>
     const first = await toLanes();
     await page.mouse.wheel(0, 60);
     await waitFor(page, (first) => scrollY > first, first);
-    assert.equal(await isWhole(), "true");
+    assert.equal(await whole.count(), 0);
     const second = await toLanes();
     await page.mouse.wheel(0, -300);
-    await waitFor(page, () => document.querySelector(".lens > .chip:last-child").ariaDisabled === "false");
+    await whole.waitFor();
     assert.equal(await scrolled(), second, "it zooms");
     // As close as can be: there is no closer look.
     for (let n = 0; n < 12; n += 1) await page.mouse.wheel(0, -400);
@@ -181,6 +181,7 @@ test("while it plays, a window that is zoomed follows the cursor", () =>
   withPage({}, async (page) => {
     await open(page);
     await seek(page, 0.3);
+    await unfold(page, "Zoom and filter");
     for (let n = 0; n < 4; n += 1) await page.getByRole("button", { name: "Zoom in" }).click();
     const [, before] = await window(page);
     await page.evaluate(() => {
@@ -225,6 +226,7 @@ test("pointing at a message lights it on the stage, and the other way round", ()
       if (seen.messages.some(({ kind, sent_us, due_us }) => kind === "vote_request" && seen.time_us > (sent_us + due_us) / 2)) break;
       await seek(page, (seen.time_us + 1_000) / 1e6);
     }
+    await unfold(page, "Zoom and filter");
     for (let n = 0; n < 5; n += 1) await page.getByRole("button", { name: "Zoom in" }).click();
     const [line] = await ends(page, "vote-request");
     await page.mouse.move((line.from[0] + line.to[0]) / 2, (line.from[1] + line.to[1]) / 2);
@@ -299,6 +301,7 @@ test("on a phone a finger scrubs, and buttons zoom", () =>
     await page.touchscreen.tap(line.x + line.width / 4, line.y + 10);
     await waitFor(page, () => globalThis.lockstep.state().time_us !== 1e6);
     near((await state(page)).time_us, until_us / 4, until_us / 40);
+    await unfold(page, "Zoom and filter");
     await page.getByRole("button", { name: "Zoom in" }).tap();
     const [from, to] = await window(page);
     assert.ok(to - from < (until_us / 1e6) * 0.6);

@@ -25,7 +25,7 @@ const ways = {
   },
   "from its button": async (page) => {
     await page.goto(url);
-    const pressed = await page.locator(".tour-entry button").evaluate((button) => (button.click(), performance.now()));
+    const pressed = await page.locator(".door").first().evaluate((button) => (button.click(), performance.now()));
     return (await page.evaluate(drawn)) - pressed;
   },
 };

@@ -9,7 +9,7 @@ const shows = (page, part) => page.locator(".asked", { hasText: `Part ${part}:` 
 test("the tour begins on the first page, and goes on where it was left", () =>
   withPage({ language: "en", fresh: true }, async (page) => {
     await open(page, { told: true });
-    await page.getByRole("button", { name: "Tour: the whole system" }).click();
+    await page.getByRole("button", { name: "Take the tour" }).click();
     await shows(page, "1");
     await waitFor(page, () => globalThis.location.hash === "#tour=1");
 
@@ -23,7 +23,6 @@ test("the tour begins on the first page, and goes on where it was left", () =>
     await shows(page, "6A");
 
     await open(page, { told: true });
-    assert.equal(await page.locator(".tour-entry").innerText(), "Continue the tour: part 6A");
-    await page.locator(".tour-entry button").click();
+    await page.getByRole("button", { name: "Continue the tour: part 6A" }).click();
     await shows(page, "6A");
   }));

@@ -22,6 +22,7 @@ test("a scenario file is read, and written as it was read", () =>
     await page.evaluate((text) => globalThis.lockstep.open(text), file);
     await opened(page, "file");
     assert.equal(await page.evaluate(() => globalThis.lockstep.state().state.servers.length), 3);
+    await page.getByRole("button", { name: "Save…" }).click();
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as a file" }).click()]);
     const written = JSON.parse(await readFile(await download.path(), "utf8"));
     assert.equal(written.seed, 3);

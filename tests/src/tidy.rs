@@ -90,7 +90,7 @@ pub const REGISTRIES: [&str; 10] = [
     "core/src/bin/lockstep/bench.rs",
     "web/src/find/register",
     "web/src/labs/mod.rs",
-    "web/src/labs/register.rs",
+    "web/src/labs/register",
     "web/src/main.rs",
 ];
 

@@ -23,7 +23,9 @@ use crate::author;
 use crate::futures::words::FutureWord;
 use crate::geometry::Lane;
 use crate::interventions;
+use crate::interventions::node_menu;
 use crate::new_run;
+use crate::run::embed::{Control, shows};
 use crate::run::{Origin, Run};
 use crate::saved;
 use crate::saved::trail::Held;
@@ -101,11 +103,8 @@ pub trait LazyUi: Debug + Sync {
     /// What stands in place of the story while another one is looked for.
     fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// What has happened, on the page that welcomes.
-    fn happened(&self, language: Language, open: &Callback<Story>) -> Html;
-
-    /// The way into the tour, on the page that welcomes.
-    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html;
+    /// Draws the first page's ways into the labs, the tour and the outages.
+    fn doors(&self, model: &Model, page: &Context) -> Html;
 
     /// The claims that stand in place of the picture at the end of the tour.
     fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
@@ -119,7 +118,7 @@ pub trait LazyUi: Debug + Sync {
     /// The right answer in the picture, which only its author sees.
     fn right(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// What can be done to a message, at the message.
+    /// Draws the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
 
     /// The dialog that is open.
@@ -301,12 +300,8 @@ impl LazyUi for WholeLazyUi {
         view::finder::finder(model, page)
     }
 
-    fn happened(&self, language: Language, open: &Callback<Story>) -> Html {
-        crate::story::questions::happened(language, open)
-    }
-
-    fn tour(&self, model: &Model, language: Language, open: &Callback<Story>) -> Html {
-        tour::view::entry(&model.tour, language, open)
+    fn doors(&self, model: &Model, page: &Context) -> Html {
+        view::doors::first_page(model, page)
     }
 
     fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
@@ -331,7 +326,13 @@ impl LazyUi for WholeLazyUi {
         let own = page.of(Action::Interventions);
         let offer = |command| features::interventions::offer(model, command, page.language);
         let menu = interventions::view::menu(&model.interventions, &model.run, &own, offer);
-        html! { <>{ for menu }</> }
+        // A story has its own buttons for a selected node.
+        let acts = model.story.is_none()
+            && model.dialog.is_none()
+            && !model.run.window.prints
+            && shows(model.run.window.embed, Control::Act);
+        let of_node = || node_menu::menu(&model.interventions, &model.run, &own, offer);
+        html! { <>{ for menu.or_else(|| acts.then(of_node)?) }</> }
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {

@@ -10,7 +10,7 @@ use crate::run::Run;
 use crate::run::embed::Control;
 use crate::timeline::Frame;
 use crate::ui::Page;
-use crate::ui::icons::{icon_button, paths};
+use crate::ui::icons::{icon, icon_button, paths};
 use crate::words::Language;
 use crate::words::number::tenths;
 
@@ -45,7 +45,7 @@ fn walk(page: &Page<Action>, count: usize) -> Html {
     }
 }
 
-/// Write at this moment, go from one note to the next, and list them.
+/// Draws the button that opens the list of notes, where they are also written and stepped through.
 pub(crate) fn buttons(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
     let count = run.captions.len();
     if let Some(embed) = run.window.embed {
@@ -54,8 +54,6 @@ pub(crate) fn buttons(branches: &Branches, run: &Run, page: &Page<Action>) -> Ht
     }
     html! {
         <div class="notes">
-            { small(page, BranchWord::Write, paths::EDIT, Action::Write) }
-            { walk(page, count) }
             <button
                 class="button"
                 aria-expanded={branches.listing.to_string()}
@@ -71,6 +69,13 @@ pub(crate) fn buttons(branches: &Branches, run: &Run, page: &Page<Action>) -> Ht
             </button>
             <div id="notes" class="note-list" hidden={!branches.listing}>
                 if branches.listing {
+                    <div class="note-tools">
+                        <button class="button" onclick={page.on::<MouseEvent>(Action::Write)}>
+                            { icon(paths::EDIT) }
+                            { page.language.branches(BranchWord::Write) }
+                        </button>
+                        { walk(page, count) }
+                    </div>
                     { list(run, page) }
                 }
             </div>

@@ -26,6 +26,7 @@ mod words;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::hits::Hits;
+use crate::words::Language;
 
 /// The id of the search field.
 pub(crate) const FIELD: &str = "find";
@@ -33,6 +34,11 @@ pub(crate) const FIELD: &str = "find";
 pub(crate) const BODY: &str = "found";
 /// The most characters of a search.
 const LONGEST_SEARCH: usize = 80;
+
+/// Returns the name of the real outages' topic. A search for it lists them.
+pub(crate) fn outages(language: Language) -> &'static str {
+    register::INCIDENTS.name[language as usize]
+}
 
 /// What a person is looking for.
 #[derive(Debug, Default)]

@@ -17,7 +17,7 @@ use crate::run::{Play, Run};
 use crate::search::Search;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
-use crate::words::{Word, words};
+use crate::words::{Language, Word, words};
 
 /// The class of a check that fails.
 const FAILS: &str = "fails";
@@ -58,20 +58,33 @@ fn mark(path: &'static str) -> Html {
     }
 }
 
-/// The lines of the checks and of the clients' history. What fails comes first: there are too many
-/// to be seen at once.
-fn failed_first(
-    reports: &[CheckReport],
-    line: impl Fn(&CheckReport) -> Html,
-    history: Option<(bool, Html)>,
-) -> impl Iterator<Item = Html> {
-    let fails = |report: &CheckReport| matches!(report.verdict, Verdict::Fails(_));
-    let lines = reports.iter().map(|report| (fails(report), line(report)));
-    let (failed, others): (Vec<_>, Vec<_>) = lines.chain(history).partition(|(fails, _)| *fails);
-    failed.into_iter().chain(others).map(|(_, line)| line)
+/// The entries of a list of checks, with the clients' history as one more check.
+struct Entries {
+    failed: Vec<Html>,
+    others: Vec<Html>,
+    /// How many checks have each verdict, as in "12 hold · 3 not reached".
+    tally: String,
 }
 
-/// One line for each check.
+/// The class of the verdict on the clients' history, and its entry.
+type History = Option<(&'static str, Html)>;
+
+fn entries(
+    language: Language,
+    reports: &[CheckReport],
+    entry: impl Fn(&CheckReport) -> Html,
+    history: History,
+) -> Entries {
+    let all = reports.iter().map(|report| (verdict_class(&report.verdict), entry(report)));
+    let all: Vec<_> = all.chain(history).collect();
+    let count = |class| all.iter().filter(|(other, _)| *other == class).count();
+    let tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
+    let (failed, others) = all.into_iter().partition(|(class, _)| *class == FAILS);
+    let drawn = |entries: Vec<(&str, Html)>| entries.into_iter().map(|(_, it)| it).collect();
+    Entries { failed: drawn(failed), others: drawn(others), tally }
+}
+
+/// Draws a line for each check that fails, and counts the others.
 pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
     let history = linearizability_line(run, page);
     html! { <Summary page={page.clone()} reports={Rc::clone(&run.scene.checks)} {history} /> }
@@ -81,8 +94,7 @@ pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
 struct SummaryProps {
     page: Page<Action>,
     reports: Rc<[CheckReport]>,
-    /// Whether the clients' history fails, and its line, if there is one.
-    history: Option<(bool, Html)>,
+    history: History,
 }
 
 /// What the checks say in a word each, which hardly ever changes while the run is played.
@@ -98,12 +110,13 @@ fn Summary(props: &SummaryProps) -> Html {
             </li>
         }
     };
+    let Entries { failed, tally, .. } =
+        entries(page.language, &props.reports, line, props.history.clone());
     html! {
         <div class="check-summary">
             <h3 class="section">{ page.word(Word::Checks) }</h3>
-            <ul class="checks">
-                { for failed_first(&props.reports, line, props.history.clone()) }
-            </ul>
+            <ul class="checks">{ for failed }</ul>
+            <p class="tally">{ tally }</p>
         </div>
     }
 }
@@ -130,7 +143,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
     Some((verdict_class(&like), verdict_icon(&like), word))
 }
 
-fn linearizability_line(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> {
+fn linearizability_line(run: &Run, page: &Page<Action>) -> History {
     let (class, mark, word) = linearizability(run, page)?;
     let line = html! {
         <li key="linearizability" {class}>
@@ -139,10 +152,10 @@ fn linearizability_line(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> 
             <span class="verdict">{ word }</span>
         </li>
     };
-    Some((class == FAILS, line))
+    Some((class, line))
 }
 
-fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<(bool, Html)> {
+fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
     let (class, mark, word) = linearizability(run, page)?;
     let check = run.session.history_check()?;
     let see = Action::Show(Tab::Clients);
@@ -166,10 +179,10 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> Option<(bool, Html)
             </div>
         </li>
     };
-    Some((class == FAILS, line))
+    Some((class, line))
 }
 
-/// Each check with what it means, and where it failed first.
+/// Draws each check with its meaning. Failures come first, and the others are folded away.
 pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
     let (reports, names) = (&run.scene.checks, run.session.names());
     let report = |report: &CheckReport| {
@@ -196,12 +209,17 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
             </li>
         }
     };
+    let Entries { failed, others, tally } =
+        entries(page.language, reports, report, linearizability_report(run, page));
     html! {
         <div class="check-reports">
             <p class="nothing">{ page.word(Word::ChecksIntro) }</p>
-            <ul class="reports">
-                { for failed_first(reports, report, linearizability_report(run, page)) }
-            </ul>
+            <p class="tally">{ tally }</p>
+            <ul class="reports">{ for failed }</ul>
+            <details open={run.window.prints}>
+                <summary>{ page.language.other_checks(others.len()) }</summary>
+                <ul class="reports">{ for others }</ul>
+            </details>
         </div>
     }
 }

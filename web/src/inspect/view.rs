@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use crate::inspect::Action;
 use crate::interventions;
-use crate::interventions::{Command, leads, view as tools};
 use crate::run;
 use crate::run::{Run, Selection};
 use crate::search::{Search, why};
@@ -141,10 +140,6 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
             <dl class="facts three">{ for lines }</dl>
             <div class="dialog-tools">
                 { why::role(&page.of(Action::Search), server.node) }
-                if leads(server) {
-                    { tools::button(&page.of(Action::Interventions), Command::Transfer) }
-                    { tools::button(&page.of(Action::Interventions), Command::Members) }
-                }
             </div>
             { carried }
             { peers(page, view, server) }

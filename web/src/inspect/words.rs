@@ -1,8 +1,8 @@
-//! What the side panel's pages are called.
+//! The texts of the side panel's tabs and of its lists of checks.
 
 use crate::futures::words::FutureWord;
 use crate::inspect::Tab;
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, choose, say};
 
 impl Language {
     /// The name of a page of the side panel.
@@ -17,5 +17,34 @@ impl Language {
             Tab::Rules => Word::Rules,
             Tab::Futures => return self.futures(FutureWord::Futures),
         })
+    }
+
+    /// Returns the numbers of checks that fail, hold, are not reached and are not applicable.
+    pub(crate) fn tally(self, [fail, hold, not_reached, void]: [usize; 4]) -> String {
+        let verb = |count, one, many| if count == 1 { one } else { many };
+        let counted = [
+            (fail, choose!(self, verb(fail, "fails", "fail"), self.word(Word::Fails))),
+            (hold, choose!(self, verb(hold, "holds", "hold"), self.word(Word::Holds))),
+            (not_reached, self.word(Word::NotReached)),
+            (void, self.word(Word::AssumptionVoid)),
+        ];
+        let parts = counted.iter().filter(|(count, _)| *count > 0);
+        parts.map(|(count, word)| format!("{count} {word}")).collect::<Vec<_>>().join(" · ")
+    }
+
+    /// Returns the label above the checks that do not fail.
+    pub(crate) fn other_checks(self, count: usize) -> String {
+        say!(self, "Checks without a failure ({count})", "Uji yang tidak dilanggar ({count})")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tally_leaves_out_verdicts_that_no_check_has() {
+        assert_eq!(Language::English.tally([1, 12, 0, 2]), "1 fails · 12 hold · 2 not applicable");
+        assert_eq!(Language::Indonesian.tally([0, 1, 3, 0]), "1 terpenuhi · 3 belum tercapai");
     }
 }

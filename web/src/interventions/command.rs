@@ -97,16 +97,36 @@ impl Command {
     pub const OF_MESSAGES: [Self; 5] =
         [Self::Lose, Self::Duplicate, Self::Delay, Self::Hold, Self::Deliver];
 
-    /// What a leader can be told.
-    const OF_LEADERS: [Self; 2] = [Self::Transfer, Self::Members];
+    /// The interventions in a node's menu.
+    pub(crate) const OF_NODES: [Self; 6] =
+        [Self::Crash, Self::Restart, Self::Pause, Self::TimeOut, Self::CutLink, Self::Clock];
 
-    /// The interventions that have buttons: to nodes, or to messages where one is selected, and
-    /// those to the whole cluster; and those of a leader where one is selected.
-    pub fn shown(message: bool, leader: bool) -> impl Iterator<Item = Self> {
-        let hidden = move |command| Self::OF_MESSAGES.contains(command) != message;
-        let (some, all) = Self::ALL.split_at(11);
-        let some = some.iter().filter(move |command| !hidden(command));
-        let all = all.iter().filter(move |command| leader || !Self::OF_LEADERS.contains(command));
-        some.chain(all).copied()
+    /// The interventions that a leader's menu has besides.
+    pub(crate) const OF_LEADERS: [Self; 2] = [Self::Members, Self::Transfer];
+
+    /// The interventions under "Inject fault".
+    pub(crate) const FAULTS: [Self; 3] = [Self::Partition, Self::Network, Self::Luck];
+
+    /// The interventions beside "Inject fault". Healing is offered only while a link is cut.
+    pub(crate) const OF_RUN: [Self; 3] = [Self::Operate, Self::Settings, Self::Heal];
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_intervention_has_one_button() {
+        let lists: [&[Command]; 5] = [
+            &Command::OF_MESSAGES,
+            &Command::OF_NODES,
+            &Command::OF_LEADERS,
+            &Command::FAULTS,
+            &Command::OF_RUN,
+        ];
+        for command in Command::ALL {
+            let buttons = lists.iter().filter(|list| list.contains(&command));
+            assert_eq!(buttons.count(), 1, "{command:?}");
+        }
     }
 }

@@ -7,13 +7,14 @@
 //! - `deed`: what one of them comes to now, or why it makes no sense;
 //! - `drag`: what a line or a message that is dragged on the stage comes to;
 //! - `update`: what an action does, and what the page is asked for;
-//! - `view`, `asking`, `numbers`, `settings`: what is drawn;
+//! - `view`, `node_menu`, `asking`, `numbers`, `settings`: what is drawn;
 //! - `words`: what is said, in every language.
 
 pub(crate) mod asking;
 pub mod command;
 pub mod deed;
 pub mod drag;
+pub(crate) mod node_menu;
 pub(crate) mod numbers;
 pub(crate) mod settings;
 #[cfg(test)]
@@ -50,6 +51,8 @@ pub struct Interventions {
     pub drag: Option<Drag>,
     /// The message whose menu is open.
     pub menu: Option<MessageId>,
+    /// The node whose menu is open, while it is selected.
+    pub node_menu: Option<NodeId>,
     /// Whether links are cut in one direction.
     pub one_way: bool,
 }
@@ -99,6 +102,17 @@ pub enum Tool {
     },
     /// Numbers are asked for.
     Numbers(NumberForm),
+}
+
+/// The direction of the links that are cut, seen from one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// The node neither sends nor receives.
+    Both,
+    /// The node receives nothing.
+    In,
+    /// Nothing that the node sends arrives.
+    Out,
 }
 
 /// An operation as a person puts it together.
@@ -179,6 +193,8 @@ pub enum Action {
         /// Whether the opposite direction is healed too.
         both_ways: bool,
     },
+    /// Cuts all links between a node and its peers.
+    Isolate(NodeId, Way),
     /// The menu of a message opens.
     Menu(MessageId),
     /// A pointer is pressed on the stage.
@@ -200,6 +216,8 @@ pub enum Request {
     Say(Reason),
     /// Select this.
     Select(Selection),
+    /// Select this node, and open its menu.
+    OpenNodeMenu(NodeId),
     /// Select this message, and open its menu.
     OpenMenu(MessageId),
     /// Show all settings.

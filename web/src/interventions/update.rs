@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::geometry::flight::is_crowd;
 use crate::interventions::drag::{Aim, Drag, Grip};
 use crate::interventions::{
-    Action, Deed, Interventions, OperationForm, OperationKind, Request, Tool, deed, fire,
+    Action, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed, fire,
 };
 use crate::run::{Reason, Replay, Run, Selection};
 use crate::ui::form::NumberForm;
@@ -26,7 +26,7 @@ pub(crate) fn update(
 ) -> Vec<Request> {
     match action {
         Action::Do(command) => {
-            interventions.menu = None;
+            (interventions.menu, interventions.node_menu) = (None, None);
             match own.unwrap_or_else(|| deed(run, interventions.one_way, command)) {
                 Ok(Deed::Make(choice)) => return vec![Request::Make(choice)],
                 Ok(Deed::ShowSettings) => return vec![Request::ShowSettings],
@@ -60,13 +60,22 @@ pub(crate) fn update(
         Action::Heal { from, to, both_ways } => {
             return vec![Request::Make(Choice::Heal { from, to, both_ways })];
         }
+        Action::Isolate(node, way) => {
+            interventions.tool = Tool::None;
+            let peers = parted(run.session.names()).filter(|peer| *peer != node);
+            let cut = |peer| {
+                let (from, to) = if way == Way::In { (peer, node) } else { (node, peer) };
+                Request::Make(Choice::Cut { from, to, both_ways: way == Way::Both })
+            };
+            return peers.map(cut).collect();
+        }
         Action::Menu(message) => {
             // A menu at something that runs away could not be used.
             run.player.playing = false;
             return vec![Request::OpenMenu(message)];
         }
         Action::Press(at) => {
-            interventions.menu = None;
+            (interventions.menu, interventions.node_menu) = (None, None);
             interventions.drag = Some(Drag::begin(&run.scene.view, &run.scene.layout, at));
         }
         Action::Drag(at, one_way) => {
@@ -138,7 +147,7 @@ pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) 
             }
             return Vec::new();
         }
-        _ => return vec![Request::Select(Selection::Node(node))],
+        _ => return vec![Request::OpenNodeMenu(node)],
     };
     interventions.tool = Tool::None;
     vec![Request::Make(choice)]

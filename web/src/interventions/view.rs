@@ -10,14 +10,15 @@ use crate::geometry::flight;
 use crate::interventions::drag::{Aim, MENU_HEIGHT, MENU_WIDTH, menu_corner};
 use crate::interventions::update::parted;
 use crate::interventions::{
-    Action, Command, Interventions, OperationForm, OperationKind, Tool, condition, leads, numbers,
+    Action, Command, Interventions, OperationForm, OperationKind, Tool, Way, numbers,
 };
 use crate::run;
 use crate::run::{Reason, Run, Selection};
 use crate::table::Own;
+use crate::ui::dropdown::Dropdown;
 use crate::ui::{ENTER, ESCAPE, Page};
 use crate::words::number::tenths;
-use crate::words::{Word, say};
+use crate::words::{Word, choose, say};
 
 /// An intervention as it is offered now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,9 +42,12 @@ pub(crate) fn bar(
     let row = match &interventions.tool {
         _ if interventions.is_dragging() => drag_bar(page, names, &interventions.aim(run)),
         Tool::None => {
-            let shown = Command::shown(is_message(run), is_leader(run));
-            let offers: Vec<Offer> = shown.map(offer).collect();
-            html! { <Commands {offers} resumes={resumes(run)} page={page.clone()} /> }
+            let of_message = Command::OF_MESSAGES.into_iter().filter(|_| is_message(run));
+            let offers = Command::OF_RUN.into_iter().chain(of_message).map(&offer);
+            let is_offered = |it: &Offer| it.command != Command::Heal || it.reason.is_none();
+            let offers: Vec<Offer> = offers.filter(is_offered).collect();
+            let faults = Command::FAULTS.map(&offer);
+            html! { <Commands {faults} {offers} resumes={is_held(run)} page={page.clone()} /> }
         }
         Tool::Cut { from, both_ways, clogs } => cut_bar(page, names, *from, *both_ways, *clogs),
         Tool::Transfer { from } => transfer_bar(page, names, *from),
@@ -70,39 +74,47 @@ fn is_message(run: &Run) -> bool {
     messages.iter().any(|message| run.selection == Some(Selection::Message(message.id)))
 }
 
-/// Whether a leader is selected: then there are buttons for what it can be told.
-fn is_leader(run: &Run) -> bool {
-    let Some(Selection::Node(node)) = run.selection else { return false };
-    run.scene.view.servers.get(node.index()).is_some_and(leads)
-}
-
-/// Whether the selected node is paused, or the selected message held, so that it can be let go.
-fn resumes(run: &Run) -> bool {
-    let view = &run.scene.view;
-    let node = match run.selection {
-        Some(Selection::Node(node)) => node,
-        Some(Selection::Message(id)) => {
-            return view.messages.iter().any(|message| message.id == id && message.held);
-        }
-        _ => return false,
-    };
-    condition(view, node) == (true, true)
+/// Returns whether the selected message is held, so that it can be released.
+fn is_held(run: &Run) -> bool {
+    let mut held = run.scene.view.messages.iter().filter(|message| message.held);
+    held.any(|message| run.selection == Some(Selection::Message(message.id)))
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct CommandsProps {
+    faults: [Offer; Command::FAULTS.len()],
     offers: Vec<Offer>,
     resumes: bool,
     page: Page<Action>,
 }
 
-/// All interventions. One that makes no sense now says why when it is pressed all the same.
+/// Draws the interventions that concern no single node. A button that does not apply now says why
+/// when it is pressed.
 #[component]
 fn Commands(props: &CommandsProps) -> Html {
-    let CommandsProps { offers, resumes, page } = props;
+    let CommandsProps { faults, offers, resumes, page } = props;
+    let language = page.language;
+    let fault = |offer: &Offer| {
+        html! {
+            <li key={offer.command.key()}>
+                { offered(page, *offer, false) }
+                <small>{ language.command_meaning(offer.command) }</small>
+            </li>
+        }
+    };
     html! {
         <div class="tools" role="toolbar" aria-label={page.word(Word::Actions)}>
-            { for offers.iter().map(|offer| offered(page, *offer, *resumes)) }
+            <Dropdown class="faults upwards" label={choose!(language, "Inject fault", "Beri gangguan")}>
+                <ul>{ for faults.iter().map(fault) }</ul>
+                <p>{ choose!(
+                    language,
+                    "Select a node to crash it, pause it or cut its links. Select a message to drop it.",
+                    "Pilih node untuk mematikan, menjeda, atau memutus jalurnya. Pilih pesan untuk menghilangkannya.",
+                ) }</p>
+            </Dropdown>
+            <div class="commands">
+                { for offers.iter().map(|offer| offered(page, *offer, *resumes)) }
+            </div>
         </div>
     }
 }
@@ -113,7 +125,7 @@ pub(crate) fn button(page: &Page<Action>, command: Command) -> Html {
 }
 
 /// The button of an intervention. `resumes`: what is paused or held is let go by it.
-fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html {
+pub(crate) fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html {
     let Offer { command, name, reason } = offer;
     let label = name.unwrap_or_else(|| match command {
         Command::Pause if resumes => page.word(Word::ResumeNode),
@@ -151,7 +163,7 @@ pub(crate) fn menu(
     let (view, layout) = (&run.scene.view, &run.scene.layout);
     let message = view.messages.iter().find(|message| message.id == id)?;
     let corner = menu_corner(layout, flight::place(message, layout, view.time_us));
-    let resumes = resumes(run);
+    let resumes = is_held(run);
     let buttons = Command::OF_MESSAGES.map(|command| offered(page, offer(command), resumes));
     Some(html! {
         <foreignObject
@@ -221,8 +233,27 @@ fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clo
                 { choice(Word::BothWays, [true, clogs]) }
                 { choice(Word::OneWay, [false, clogs]) }
             </span>
+            if !clogs {
+                { all_links(page, from, name) }
+            }
             { cancel(page) }
         </div>
+    }
+}
+
+/// Draws the menu that cuts all links of a node at once.
+fn all_links(page: &Page<Action>, node: NodeId, name: NodeName) -> Html {
+    let language = page.language;
+    let item = |way, label: String| {
+        let onclick = page.on::<MouseEvent>(Action::Isolate(node, way));
+        html! { <button class="button" {onclick}>{ label }</button> }
+    };
+    html! {
+        <Dropdown class="all-links upwards" label={choose!(language, "All links", "Semua jalur")}>
+            { item(Way::Both, say!(language, "To and from {name}", "Ke dan dari {name}")) }
+            { item(Way::In, say!(language, "To {name} only", "Hanya ke {name}")) }
+            { item(Way::Out, say!(language, "From {name} only", "Hanya dari {name}")) }
+        </Dropdown>
     }
 }
 

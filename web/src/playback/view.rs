@@ -30,7 +30,7 @@ pub(crate) fn row<A>(run: &Run, page: &Page<A>, steps: Html, notes: Html) -> Htm
             }
             <span class="space" />
             { notes }
-            { replay_state(page, run.replay, scene.digest, travelling) }
+            { replay_state(page, run.replay, travelling) }
         </div>
     }
 }
@@ -114,13 +114,13 @@ fn speed_slider<A>(page: &Page<A>, speed: Speed) -> Html {
     }
 }
 
-/// Whether the run is what its link says; else, its digest.
-fn replay_state<A>(page: &Page<A>, replay: Replay, now: u64, travelling: bool) -> Html {
+/// Says whether the replay matches the digest in its link.
+fn replay_state<A>(page: &Page<A>, replay: Replay, travelling: bool) -> Html {
     let short = |value| digest(value)[..4].to_owned();
     let (class, text) = match replay {
         Replay::Underway { .. } => ("underway", page.word(Word::Replaying).to_owned()),
         _ if travelling => ("underway", page.word(Word::Replaying).to_owned()),
-        Replay::Unclaimed => ("own", format!("{} #{}", page.word(Word::Digest), short(now))),
+        Replay::Unclaimed => ("own", String::new()),
         Replay::Verified(value) => {
             ("verified", format!("✓ {} #{}", page.word(Word::ReplayVerified), short(value)))
         }
@@ -130,7 +130,5 @@ fn replay_state<A>(page: &Page<A>, replay: Replay, now: u64, travelling: bool) -
         }
         Replay::OtherEngine => ("differs", format!("! {}", page.word(Word::OtherEngine))),
     };
-    // The digest changes all the time while the run is played: only a verdict is read out.
-    let role = (class != "own").then_some("status");
-    html! { <p class={classes!("replay", class)} {role}>{ text }</p> }
+    html! { <p class={classes!("replay", class)} role="status">{ text }</p> }
 }

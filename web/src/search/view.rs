@@ -11,6 +11,7 @@ use crate::search::target::{breakpoints, failure_of};
 use crate::search::words::SearchWord;
 use crate::search::{Action, Search, Target};
 use crate::ui::Page;
+use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
 
 /// Back and on to the nearest of something.
@@ -39,13 +40,15 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
         target.map(Action::Target)
     });
     html! {
-        <div class="step-to">
-            { button(SearchWord::Previous, paths::BACK_TO, true) }
-            <select class="field" aria-label={page.language.search(SearchWord::StepTo)} {onchange}>
-                { for Target::all().enumerate().filter(is_here).map(item) }
-            </select>
-            { button(SearchWord::Next, paths::FORWARD_TO, false) }
-        </div>
+        <Dropdown class="skip upwards" stays_open=true label={page.language.search(SearchWord::StepTo)}>
+            <div class="step-to">
+                { button(SearchWord::Previous, paths::BACK_TO, true) }
+                <select class="field" aria-label={page.language.search(SearchWord::StepTo)} {onchange}>
+                    { for Target::all().enumerate().filter(is_here).map(item) }
+                </select>
+                { button(SearchWord::Next, paths::FORWARD_TO, false) }
+            </div>
+        </Dropdown>
     }
 }
 

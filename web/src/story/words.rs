@@ -27,8 +27,6 @@ pub enum TellWord {
     Back,
     /// Where one is in the story.
     Steps,
-    /// Before other questions.
-    OrAsk,
     /// A button: the list of all questions.
     All,
     /// Before the answers that one can choose.
@@ -94,7 +92,6 @@ impl Language {
             TellWord::Skip => choose!(self, "Skip ahead", "Lewati"),
             TellWord::Back => choose!(self, "Back", "Kembali"),
             TellWord::Steps => choose!(self, "Steps", "Langkah"),
-            TellWord::OrAsk => choose!(self, "Or begin with a question", "Atau pilih pertanyaan"),
             TellWord::All => choose!(self, "Stories", "Cerita"),
             TellWord::Guess => choose!(self, "Your guess:", "Tebakan Anda:"),
             TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),

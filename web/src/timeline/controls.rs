@@ -1,6 +1,4 @@
 //! How the timeline is looked at: which messages are drawn, how large, and what is pointed at.
-//!
-//! The switches are the legend, too: each carries the shape of what it shows.
 
 use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
@@ -10,6 +8,7 @@ use crate::timeline::hit::Hit;
 use crate::timeline::words::TimelineWord;
 use crate::timeline::{Action, Filter, Timeline};
 use crate::ui::Page;
+use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon_button, message_icon, paths};
 use crate::ui::kinds::Group;
 use crate::words::Language;
@@ -26,43 +25,55 @@ pub(crate) fn row(
     groups: Vec<Named>,
     more: Html,
 ) -> Html {
-    let filter = timeline.filter;
     html! {
         <div class="lens" role="group" aria-label={page.language.timeline(TimelineWord::Row)}>
-            { switch(page, filter.messages, Action::Messages, Html::default(),
-                page.language.timeline(TimelineWord::Messages)) }
-            <Groups page={page.clone()} {filter} {groups} />
+            <View page={page.clone()} filter={timeline.filter} {groups} />
             <p class="picked" role="status">{ pointed_at(timeline, run, page.language) }</p>
-            { zoom(page, TimelineWord::ZoomOut, paths::MINUS, 2.0) }
-            { zoom(page, TimelineWord::ZoomIn, paths::PLUS, 0.5) }
+            if timeline.window.is_some() {
+                <button class="chip" onclick={page.on::<MouseEvent>(Action::Whole)}>
+                    { page.language.timeline(TimelineWord::Whole) }
+                </button>
+            }
             { more }
-            <button
-                class="chip"
-                aria-disabled={timeline.window.is_none().to_string()}
-                onclick={page.on::<MouseEvent>(Action::Whole)}
-            >
-                { page.language.timeline(TimelineWord::Whole) }
-            </button>
         </div>
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
-struct GroupsProps {
+struct ViewProps {
     page: Page<Action>,
     filter: Filter,
     groups: Vec<Named>,
 }
 
-/// A switch for each group of messages.
+/// Draws the menu of zoom and message filters, and the legend of the messages that are shown.
 #[component]
-fn Groups(props: &GroupsProps) -> Html {
-    let GroupsProps { page, filter, groups } = props;
+fn View(props: &ViewProps) -> Html {
+    let ViewProps { page, filter, groups } = props;
+    let language = page.language;
+    let is_shown = |group: Group| filter.messages && filter.has(group);
     let group = |(group, word, kind): &Named| {
-        let shown = filter.messages && filter.has(*group);
-        switch(page, shown, Action::Group(*group), message_icon(*kind, 1), word)
+        switch(page, is_shown(*group), Action::Group(*group), message_icon(*kind, 1), word)
     };
-    html! { <div class="groups">{ for groups.iter().map(group) }</div> }
+    let key = |(_, word, kind): &Named| {
+        html! { <li key={*word}>{ message_icon(*kind, 1) }{ *word }</li> }
+    };
+    let all = language.timeline(TimelineWord::Messages);
+    html! {
+        <>
+            <Dropdown class="view upwards" stays_open=true label={language.timeline(TimelineWord::View)}>
+                <div class="zoom">
+                    { zoom(page, TimelineWord::ZoomOut, paths::MINUS, 2.0) }
+                    { zoom(page, TimelineWord::ZoomIn, paths::PLUS, 0.5) }
+                </div>
+                <div>{ switch(page, filter.messages, Action::Messages, Html::default(), all) }</div>
+                <div class="groups">{ for groups.iter().map(group) }</div>
+            </Dropdown>
+            <ul class="message-keys">
+                { for groups.iter().filter(|(group, ..)| is_shown(*group)).map(key) }
+            </ul>
+        </>
+    }
 }
 
 fn switch(page: &Page<Action>, on: bool, action: Action, mark: Html, word: &'static str) -> Html {

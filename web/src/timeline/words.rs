@@ -11,6 +11,8 @@ use crate::words::{Language, choose, say};
 pub enum TimelineWord {
     /// The row of controls.
     Row,
+    /// The menu of zoom and filters.
+    View,
     /// A switch: whether messages are drawn.
     Messages,
     /// A button.
@@ -41,6 +43,7 @@ impl Language {
             TimelineWord::Row => {
                 choose!(self, "What the timeline shows", "Yang ditampilkan lini masa")
             }
+            TimelineWord::View => choose!(self, "Zoom and filter", "Zoom dan filter"),
             TimelineWord::Messages => choose!(self, "Messages", "Pesan"),
             TimelineWord::ZoomIn => choose!(self, "Zoom in", "Perbesar"),
             TimelineWord::ZoomOut => choose!(self, "Zoom out", "Perkecil"),

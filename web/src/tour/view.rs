@@ -9,15 +9,24 @@ use crate::tour::{Action, Tour};
 use crate::ui::Page;
 use crate::words::Language;
 
-/// On the first page: opens the first part, or the one at which the person was.
-pub(crate) fn entry(tour: &Tour, language: Language, open: &Callback<Story>) -> Html {
+/// The way into the tour from the first page.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Entry {
+    pub(crate) title: String,
+    /// The first part, or the part that the user saw last.
+    pub(crate) story: Story,
+}
+
+/// Returns the way into the tour.
+pub(crate) fn entry(tour: &Tour, language: Language) -> Entry {
     let last = TourPart::of_number(&tour.last);
     let story = Story::of_tour(last.unwrap_or(TourPart::Introduction));
-    html! {
-        <button class="button tour" onclick={open.reform(move |_| story)}>
-            { language.tour_entry(last) }
-        </button>
-    }
+    Entry { title: language.tour_entry(last), story }
+}
+
+/// Draws the way into the tour as a button.
+pub(crate) fn button(Entry { title, story }: Entry, open: &Callback<Story>) -> Html {
+    html! { <button class="button tour" onclick={open.reform(move |_| story)}>{ title }</button> }
 }
 
 /// Below the picture: opens what this part is about in the laboratory.

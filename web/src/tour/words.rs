@@ -17,7 +17,7 @@ impl Language {
     pub(super) fn tour_entry(self, last: Option<TourPart>) -> String {
         match last.map(|part| self.tour_part(part)) {
             Some(part) => say!(self, "Continue the tour: {part}", "Lanjutkan tur: {part}"),
-            None => choose!(self, "Tour: the whole system", "Tur: seluruh sistem").to_owned(),
+            None => choose!(self, "Take the tour", "Ikuti tur").to_owned(),
         }
     }
 

@@ -1,5 +1,6 @@
 //! What a view needs of the page around it.
 
+pub(crate) mod dropdown;
 pub(crate) mod file;
 pub mod form;
 pub(crate) mod icons;

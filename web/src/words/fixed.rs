@@ -32,15 +32,14 @@ macro_rules! words {
 
 words! {
     // The header.
-    Tagline: "A simulator of distributed systems",
-        "Simulator sistem terdistribusi";
-    Labs: "Laboratory", "Laboratorium";
+    Tagline: "A simulator of distributed systems: watch them run, make them fail.",
+        "Simulator sistem terdistribusi: amati, lalu buat gagal.";
+    Labs: "Labs", "Lab";
     Scenario: "Scenario", "Skenario";
     FromLink: "From a link", "Dari tautan";
     FromFile: "From a file", "Dari berkas";
     OwnRun: "Your own run", "Simulasi Anda sendiri";
     NewRun: "New run", "Simulasi baru";
-    Language: "Language", "Bahasa";
     Theme: "Theme", "Tema";
     ThemeLight: "Light theme", "Tema terang";
     ThemeDark: "Dark theme", "Tema gelap";

@@ -112,7 +112,7 @@ pub(crate) use say;
 
 /// One of two texts, by language.
 macro_rules! choose {
-    ($language:expr, $english:literal, $indonesian:literal $(,)?) => {
+    ($language:expr, $english:expr, $indonesian:expr $(,)?) => {
         match $language {
             $crate::words::Language::English => $english,
             $crate::words::Language::Indonesian => $indonesian,

@@ -79,6 +79,11 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Make(choice) => make(model, choice),
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),
         Request::Select(selection) => select(model, Some(selection)),
+        Request::OpenNodeMenu(node) => {
+            let effects = select(model, Some(Selection::Node(node)));
+            model.interventions.node_menu = Some(node);
+            effects
+        }
         Request::OpenMenu(message) => {
             let effects = select(model, Some(Selection::Message(message)));
             model.interventions.menu = Some(message);

@@ -48,12 +48,14 @@ pub struct Before {
     branch: (u64, usize),
     /// The step of the story that was told.
     step: Option<usize>,
+    playing: bool,
 }
 
 impl Before {
     fn of(model: &Model, frame_ms: Option<f64>) -> Self {
         let step = model.story.as_ref().and_then(|telling| telling.step(&model.run));
-        Self { frame_ms, branch: (model.run.session.seed(), model.run.scene.branch), step }
+        let branch = (model.run.session.seed(), model.run.scene.branch);
+        Self { frame_ms, branch, step, playing: model.run.player.playing }
     }
 }
 
@@ -121,6 +123,10 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     }
     if before.branch != (model.run.session.seed(), model.run.scene.branch) {
         model.speech.forget();
+    }
+    if model.run.player.playing && !before.playing {
+        // The menu would hide part of what the user wants to watch.
+        model.interventions.node_menu = None;
     }
     speak(model, before.frame_ms);
     effects.extend(features::history::ask(model));
@@ -281,7 +287,7 @@ pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
 }
 
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) -> Vec<Effect> {
-    model.interventions.menu = None;
+    (model.interventions.menu, model.interventions.node_menu) = (None, None);
     model.run.selection = selection;
     if selection.is_some() {
         model.tab = Tab::Inspect;

@@ -18,7 +18,7 @@ use crate::film::Film;
 use crate::find::{self, Shown};
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
-use crate::labs::first_story;
+use crate::labs::first_run;
 use crate::labs::sweep::Sweep;
 use crate::playback::update as playback;
 use crate::quiz::Quiz;
@@ -63,8 +63,8 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             install(model, &scenario, model.run.origin)
         }
         Open::Lab(lab) => {
-            let story = first_story(lab);
-            install(model, &story.scenario(), Origin::Gallery(story))
+            let (scenario, origin) = first_run(lab);
+            install(model, &scenario, origin)
         }
         Open::Link(link) => {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))

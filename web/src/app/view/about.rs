@@ -12,7 +12,6 @@ use crate::quiz;
 use crate::run::Origin;
 use crate::ui::file::read;
 use crate::ui::form::as_set;
-use crate::ui::licenses;
 use crate::words::number::digest;
 use crate::words::{Word, words};
 
@@ -46,7 +45,6 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
                 { words(config.lab()).hint(page.language) }
             </p>
             <dl class="facts words">{ for facts.into_iter().skip(first).map(fact) }</dl>
-            <div class="about-tools">{ files(page) }{ licenses::link(page.language) }</div>
         </div>
     }
 }
@@ -73,7 +71,7 @@ pub(crate) fn files(page: &Context) -> Html {
     html! {
         <>
             { save_file(page) }
-            { open_file(page) }
+            { open_file(page, page.word(Word::OpenFile)) }
         </>
     }
 }
@@ -98,7 +96,7 @@ pub(crate) fn film(page: &Context) -> Html {
 }
 
 /// Opens a scenario file from this machine.
-fn open_file(page: &Context) -> Html {
+pub(crate) fn open_file(page: &Context, label: &'static str) -> Html {
     let open = page.dispatch.reform(|bytes| Action::Open(Open::File(bytes)));
     let onchange = Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
@@ -108,7 +106,7 @@ fn open_file(page: &Context) -> Html {
     });
     html! {
         <label class="button file-button">
-            { page.word(Word::OpenFile) }
+            { label }
             <input type="file" accept=".json,.json5,.jsonc,.txt,application/json" {onchange} />
         </label>
     }

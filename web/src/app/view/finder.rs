@@ -14,7 +14,7 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
     let play = own.dispatch.reform(find::Action::Play);
     let added = Additions {
-        tour: tour::view::entry(&model.tour, page.language, &play),
+        tour: tour::view::button(tour::view::entry(&model.tour, page.language), &play),
         picture: model.preview.as_ref().map(|preview| stage_card::picture(&preview.shown(), page)),
         notice: notice::shown(model, page),
         address: model.saved.address.clone(),

@@ -1,40 +1,44 @@
-//! The bar at the top.
+//! The bar at the top of the laboratory, and the controls that it shares with a story's bar.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
-use crate::app::action::{Action, Open, Page};
+use crate::app::action::{Action, Page};
 use crate::app::model::{Dialog, Theme};
-use crate::app::view::{Context, picker, use_page};
+use crate::app::view::{Context, about, doors, picker, use_page};
 use crate::run::Origin;
 use crate::saved;
 use crate::saved::SavedWord;
 use crate::story;
 use crate::story::words::TellWord;
+use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
-use crate::words::{Language, Word};
+use crate::ui::licenses;
+use crate::words::{Language, Word, choose};
 
-/// What the bar shows.
+/// Three dots.
+const MORE: &str = "M2 8.5h3v3H2zM8.5 8.5h3v3h-3zM15 8.5h3v3h-3z";
+
+/// The state that the bar shows.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: Lab,
     pub(crate) origin: Origin,
     pub(crate) theme: Theme,
-    /// Whether a planted bug is to be found.
+    /// Whether the user is to find a planted bug.
     pub(crate) quiz: bool,
+    /// The planted bugs that may be named.
+    pub(crate) bugs: Vec<AnyBug>,
 }
 
-/// The bar: name, lab, scenario, and what concerns the page itself.
+/// Draws the bar: name, lab, scenario, files and the page's own settings.
 #[component]
 pub(crate) fn Header(props: &Props) -> Html {
     let page = use_page();
-    let theme = match props.theme.other() {
-        Theme::Light => Word::ThemeLight,
-        Theme::Dark => Word::ThemeDark,
-    };
-    let show = |dialog| page.on::<MouseEvent>(Action::Page(Page::Dialog(dialog)));
+    let new_run = Action::Page(Page::Dialog(Dialog::NewRun));
     html! {
-        <header class="bar">
+        <header class="bar laboratory-bar">
             { logo() }
             <h1 class="brand">{ "Lockstep" }</h1>
             <button
@@ -43,13 +47,14 @@ pub(crate) fn Header(props: &Props) -> Html {
             >
                 { page.language.telling(TellWord::Story) }
             </button>
-            { labs(&page, props.lab) }
+            { doors::chooser(&page, props.lab) }
             <div class="picker-box">
                 { picker::list(&page, props.lab, props.origin, props.quiz) }
             </div>
-            <button class="button new-run" onclick={show(Dialog::NewRun)}>
+            <button class="button new-run" onclick={page.on::<MouseEvent>(new_run)}>
                 { page.word(Word::NewRun) }
             </button>
+            { about::open_file(&page, choose!(page.language, "Open…", "Buka…")) }
             <button
                 class="button new-run"
                 title={page.word(Word::KeepTitle)}
@@ -58,45 +63,24 @@ pub(crate) fn Header(props: &Props) -> Html {
                 { page.language.saved(SavedWord::Button) }
             </button>
             <div class="page-tools">
-                { languages(&page) }
-                <button
-                    class="icon-button projector-button"
-                    aria-label={page.word(theme)}
-                    title={page.word(theme)}
-                    onclick={page.on::<MouseEvent>(Action::Page(Page::OtherTheme))}
-                >
-                    { icon(paths::THEME) }
-                </button>
-                <button
-                    class="icon-button keys-button"
-                    aria-label={page.word(Word::Projector)}
-                    title={page.word(Word::Projector)}
-                    onclick={page.on::<MouseEvent>(Action::Page(Page::ToggleProjector))}
-                >
-                    { icon(paths::PROJECTOR) }
-                </button>
-                <button
-                    class="icon-button keys-button"
-                    aria-label={page.word(Word::Keys)}
-                    title={page.word(Word::Keys)}
-                    onclick={show(Dialog::Keys)}
-                >
-                    { "?" }
-                </button>
+                { language(&page) }
+                { more(&page, props.theme) }
                 <button
                     class="primary"
                     aria-label={page.word(Word::ShareMoment)}
                     onclick={page.on::<MouseEvent>(Action::Share)}
                 >
-                    <span class="long">{ page.word(Word::ShareMoment) }</span>
-                    <span class="short">{ page.word(Word::Share) }</span>
+                    { page.word(Word::Share) }
                 </button>
             </div>
+            if !props.bugs.is_empty() {
+                { planted(page.language, &props.bugs) }
+            }
         </header>
     }
 }
 
-/// Three nodes, one of which leads.
+/// Draws the logo: three nodes, one of which leads.
 pub(crate) fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 28 28" aria-hidden="true">
@@ -108,44 +92,58 @@ pub(crate) fn logo() -> Html {
     }
 }
 
-/// The switch of labs.
-fn labs(page: &Context, current: Lab) -> Html {
-    let button = |lab: Lab| {
-        let text = page.language.lab(lab);
-        let open = page.on::<MouseEvent>(Action::Open(Open::Lab(lab)));
-        let pressed = (lab == current).to_string();
-        html! {
-            <button key={text} class="lab" aria-pressed={pressed} onclick={open}>{ text }</button>
-        }
+/// Draws the button that switches to the other language. A narrow bar shows a globe and the
+/// language's tag in place of its name.
+pub(crate) fn language(page: &Context) -> Html {
+    let other = match page.language {
+        Language::English => Language::Indonesian,
+        Language::Indonesian => Language::English,
     };
     html! {
-        <div class="labs" role="group" aria-label={page.word(Word::Labs)}>
-            { for Lab::ALL.into_iter().map(button) }
-        </div>
+        <button
+            class="language"
+            lang={other.tag()}
+            title={other.own_name()}
+            onclick={page.click(|| Action::Page(Page::NextLanguage))}
+        >
+            <span>{ other.own_name() }</span>
+        </button>
     }
 }
 
-/// The switch of languages.
-fn languages(page: &Context) -> Html {
-    let buttons = Language::ALL.iter().map(|language| {
-        let tag = language.tag();
-        let pressed = (page.language == *language).to_string();
+/// Draws the menu of the page's own settings.
+fn more(page: &Context, theme: Theme) -> Html {
+    let theme = match theme.other() {
+        Theme::Light => Word::ThemeLight,
+        Theme::Dark => Word::ThemeDark,
+    };
+    let item = |class: Option<&'static str>, word, picture, action| {
+        let onclick = page.on::<MouseEvent>(Action::Page(action));
         html! {
-            <button
-                key={tag}
-                class="language"
-                lang={tag}
-                aria-pressed={pressed}
-                title={language.own_name()}
-                onclick={page.on::<MouseEvent>(Action::Page(Page::Language(*language)))}
-            >
-                { tag.to_ascii_uppercase() }
+            <button class={classes!("button", class)} {onclick}>
+                { page.word(word) }
+                { picture }
             </button>
         }
-    });
+    };
+    let wide_only = Some("wide-only");
     html! {
-        <div class="languages" role="group" aria-label={page.word(Word::Language)}>
-            { for buttons }
-        </div>
+        <Dropdown class="more" name={choose!(page.language, "More", "Lainnya")} label={icon(MORE)}>
+            { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
+            { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
+            { item(wide_only, Word::Keys, html! { <kbd>{ "?" }</kbd> }, Page::Dialog(Dialog::Keys)) }
+            { licenses::link(page.language) }
+        </Dropdown>
     }
+}
+
+/// Names the planted bugs, so that a failure is not taken for the protocol's own.
+fn planted(language: Language, bugs: &[AnyBug]) -> Html {
+    let rules: Vec<&str> = bugs.iter().map(|bug| language.any_bug_rule(*bug)).collect();
+    let label = match bugs.len() {
+        1 => choose!(language, "Planted bug: ", "Bug yang ditanam: "),
+        _ => choose!(language, "Planted bugs: ", "Bug yang ditanam: "),
+    };
+    let rules = rules.join(" · ");
+    html! { <p class="planted" title={rules.clone()}><b>{ label }</b>{ rules }</p> }
 }

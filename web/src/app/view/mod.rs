@@ -7,6 +7,7 @@
 
 pub(crate) mod about;
 pub(crate) mod dialogs;
+pub(crate) mod doors;
 pub(crate) mod finder;
 pub(crate) mod header;
 pub(crate) mod notice;
@@ -18,6 +19,8 @@ pub(crate) mod story;
 pub(crate) mod story_futures;
 pub(crate) mod timeline_card;
 
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::Action;
@@ -25,7 +28,7 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::labs::{LabPage, page as page_of};
 use crate::ui::Page;
-use crate::words::Language;
+use crate::words::{Language, words};
 
 /// What every component may need.
 pub type Context = Page<Action>;
@@ -85,6 +88,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
                 origin={model.run.origin}
                 theme={model.theme()}
                 quiz={model.quiz.is_some()}
+                bugs={named_bugs(model)}
             />
             <main class={classes!("layout", has_tree.then_some("branched"))}>
                 { stage_card::card(model, page) }
@@ -95,6 +99,25 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
             { dialogs::open(model, page) }
         </div>
     }
+}
+
+/// Returns the bugs that are planted now, unless the user is still to guess them.
+fn named_bugs(model: &Model) -> Vec<AnyBug> {
+    if model.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
+        return Vec::new();
+    }
+    let session = &model.run.session;
+    let mut bugs: Vec<AnyBug> = session.config().all_bugs().collect();
+    for (at, choice) in session.choices() {
+        if let Choice::Plant { bug, planted } = choice
+            && *at <= session.moment()
+        {
+            bugs.retain(|other| other.number() != *bug);
+            let is_named = |bug: &AnyBug| *planted && words(bug.lab()).names_bugs();
+            bugs.extend(AnyBug::numbered(*bug).filter(is_named));
+        }
+    }
+    bugs
 }
 
 /// What a screen reader hears of the run: see [`speech`](crate::app::speech).

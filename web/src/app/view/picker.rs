@@ -47,8 +47,7 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
         html! { <optgroup key={title.clone()} label={title}>{ for stories.map(option) }</optgroup> }
     });
     html! {
-        <label class="picker">
-            <span>{ page.word(Word::Scenario) }</span>
+        <div class="picker">
             <select aria-label={page.word(Word::Scenario)} {onchange}>
                 if let Some(other) = other {
                     <option key="other" value="" selected=true>{ page.word(other) }</option>
@@ -58,6 +57,6 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
                     { page.language.quiz(QuizWord::Title) }
                 </option>
             </select>
-        </label>
+        </div>
     }
 }

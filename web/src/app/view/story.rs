@@ -8,7 +8,7 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::lazy_ui::Form;
 use crate::app::model::{Model, Theme};
 use crate::app::parts::lazy_ui;
-use crate::app::view::header::logo;
+use crate::app::view::header::{language, logo};
 use crate::app::view::{Context, notice, stage_card};
 use crate::find::{self, Shown};
 use crate::labs;
@@ -17,7 +17,7 @@ use crate::story;
 use crate::story::course::Drawn;
 use crate::story::strip::Texts;
 use crate::story::words::TellWord;
-use crate::story::{Telling, answers, course, questions, strip};
+use crate::story::{Telling, answers, course, strip};
 use crate::ui::icons::{icon_button, paths};
 use crate::words::{Language, Word};
 
@@ -43,8 +43,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     );
     let (names, language) = (run.session.names(), page.language);
     let say = |choice: &Choice| Some(lazy_ui()?.choice(language, names, choice));
-    let happened = || Some(lazy_ui()?.happened(language, &open));
-    let tour = || lazy_ui().map(|lazy_ui| lazy_ui.tour(model, language, &open)).unwrap_or_default();
+    let doors = || lazy_ui().map(|lazy_ui| lazy_ui.doors(model, page)).unwrap_or_default();
     let claims = || lazy_ui()?.claims(model, language, &open);
     let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
     let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
@@ -67,14 +66,11 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
                 { strip::strip(telling, run, &own, texts) }
                 <div class="picture">{ picture() }</div>
                 if telling.is_home {
-                    { questions::first(language, &open, tour(), list(page)) }
-                    <div class="incidents">
-                        { happened().unwrap_or_default() }
-                    </div>
+                    <nav class="doors" aria-label={page.word(Word::Labs)}>{ doors() }</nav>
                 } else {
                     { instead.foot.unwrap_or_else(|| foot(model, telling, page)) }
+                    { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
                 }
-                { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
                 { notice::shown(model, page) }
             </main>
             { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
@@ -178,11 +174,6 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
         Theme::Light => Word::ThemeLight,
         Theme::Dark => Word::ThemeDark,
     };
-    let other = match page.language {
-        Language::English => Language::Indonesian,
-        Language::Indonesian => Language::English,
-    };
-    let tag = other.tag();
     let of_page = page.of(Action::Page);
     let tool = |label, picture, action: Page| icon_button(&of_page, label, picture, action);
     let projector = page.word(Word::Projector);
@@ -221,14 +212,7 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
                 { page.language.telling(TellWord::Laboratory) }
             </button>
             <div class="page-tools">
-                <button
-                    class="language"
-                    lang={tag}
-                    title={other.own_name()}
-                    onclick={page.click(|| Action::Page(Page::NextLanguage))}
-                >
-                    { tag.to_ascii_uppercase() }
-                </button>
+                { language(page) }
                 if has_tools {
                     { lazy_ui().map(|lazy_ui| lazy_ui.tools(model, page)).unwrap_or_default() }
                 }

@@ -3,8 +3,9 @@
 //! What is of one lab alone is handed on as one of these sums, or asked of the lab by
 //! [`LabPage`](crate::labs::LabPage), [`LabWords`] and [`LabForm`].
 
+pub(crate) mod doors;
+
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{BrokerStory, CacheStory, LockStory, Story};
 
 #[cfg(test)]
 use crate::geometry::STAGES;
@@ -125,38 +126,6 @@ pub(crate) fn come() {
         quiz::LABS.put(lab, QUIZZES[lab as usize]);
         new_run::lab::LABS.put(lab, FORMS[lab as usize]);
     }
-}
-
-/// The questions that the page offers beside its first one, which is Raft's: three classics of
-/// other labs. With more there would be more to press than a newcomer looks through.
-#[must_use]
-pub(crate) fn openings(language: Language) -> [(Story, &'static str); 3] {
-    [
-        (
-            Story::Locks(LockStory::OppositeOrder),
-            choose!(
-                language,
-                "Two clients deadlock. Which one is aborted?",
-                "Dua klien mengalami deadlock. Mana yang dibatalkan?",
-            ),
-        ),
-        (
-            Story::Cache(CacheStory::SilentUpgrade),
-            choose!(
-                language,
-                "How does MESI keep caches coherent?",
-                "Bagaimana MESI menjaga cache tetap koheren?",
-            ),
-        ),
-        (
-            Story::Brokers(BrokerStory::FiftyRuns),
-            choose!(
-                language,
-                "Why were 10 messages processed 50 times?",
-                "Mengapa 10 pesan diproses 50 kali?",
-            ),
-        ),
-    ]
 }
 
 impl Language {

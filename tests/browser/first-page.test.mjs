@@ -1,0 +1,53 @@
+// The first page leads to every lab, the tour and the outages, without scrolling.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { STORIES } from "./legibility.mjs";
+
+const LABS = new Set(STORIES.map((story) => story.lab));
+
+for (const [width, height, language] of [[1280, 720, "en"], [1280, 720, "id"], [390, 844, "id"], [360, 640, "en"]]) {
+  test(`the question and every way in are in sight at ${width} × ${height}: ${language}`, () =>
+    withPage({ width, height, language, fresh: true }, async (page) => {
+      await open(page, { told: true });
+      assert.equal(await page.locator(".lab-door").count(), LABS.size);
+      for (const part of await page.locator(".product h1, .sentence, .next, .server, .lab-door, .door").all()) {
+        const box = await part.boundingBox();
+        const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
+        assert.ok(isInside, await part.textContent());
+      }
+      await assertAccessible(page);
+      await shoot(page, `first-page-${width}-${language}`);
+    }));
+}
+
+test("each lab's button opens a story of its own lab", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { told: true });
+    const opened = new Set();
+    for (let nth = 0; nth < LABS.size; nth += 1) {
+      await page.locator(".lab-door").nth(nth).click();
+      await page.locator(".doors").waitFor({ state: "detached" });
+      const { origin } = await state(page);
+      opened.add(STORIES.find((story) => story.name === origin).lab);
+      await page.locator(".to-start").click();
+    }
+    assert.deepEqual(opened, LABS);
+  }));
+
+test("an outage leads to its run, and to its report in another tab", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { told: true });
+    await page.getByRole("button", { name: "Real outages" }).click();
+    const outages = page.locator('.finder a[href^="#story=incident-"]:visible');
+    await outages.first().waitFor();
+    const listed = new Set(await outages.evaluateAll((links) => links.map((link) => link.hash)));
+    assert.equal(listed.size, STORIES.filter(({ name }) => name.startsWith("incident-")).length);
+    await outages.first().click();
+    await waitFor(page, () => globalThis.lockstep.state().origin.startsWith("incident-"));
+    const link = page.locator(".strip").getByRole("link");
+    assert.match(await link.getAttribute("href"), /^https:/);
+    assert.deepEqual(await Promise.all(["target", "rel"].map((name) => link.getAttribute(name))), ["_blank", "noopener noreferrer"]);
+    await assertAccessible(page);
+  }));

@@ -1,0 +1,124 @@
+//! The ways into the labs: the lower part of the first page, and the laboratory's lab chooser.
+
+use lockstep_core::lab::Lab;
+use yew::prelude::*;
+
+use crate::app::action::{Action, Open};
+use crate::app::model::Model;
+use crate::app::view::Context;
+use crate::find::{self, Shown};
+use crate::labs::register::doors::{Family, emblem, opening, subject};
+use crate::ui::dropdown::Dropdown;
+use crate::ui::icons::icon;
+use crate::words::{Language, choose};
+
+const TOUR: &str = "M3 17a2.5 2.5 0 0 1 4.6-1.8H13a2.2 2.2 0 0 0 0-4.4H7a3.8 3.8 0 0 1 0-7.6h5.6a2.5 2.5 0 1 1 0 1.6H7a2.2 2.2 0 0 0 0 4.4h6a3.8 3.8 0 0 1 0 7.6H7.9A2.5 2.5 0 0 1 3 17z";
+const OUTAGE: &str = "M12 1 4 11.5h5L8 19l8-10.5h-5z";
+const LIST: &str = "M3 4h14v2H3zM3 9h14v2H3zM3 14h9v2H3z";
+
+/// The properties of [`Doors`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct Props {
+    page: Context,
+    tour: crate::tour::view::Entry,
+}
+
+/// Draws the first page's buttons for the labs, the tour, the outages and the list of stories.
+pub(crate) fn first_page(model: &Model, page: &Context) -> Html {
+    html! { <Doors page={page.clone()} tour={crate::tour::view::entry(&model.tour, page.language)} /> }
+}
+
+/// A component, because the cluster above it is redrawn in every frame.
+#[component]
+fn Doors(props: &Props) -> Html {
+    let Props { page, tour } = props;
+    let language = page.language;
+    let lab = |lab: Lab| {
+        let open = page.on::<MouseEvent>(Action::Open(Open::Story(opening(lab))));
+        html! {
+            <button class="lab-door" onclick={open}>
+                { emblem(lab) }
+                <b>{ language.lab(lab) }</b>
+                <small>{ subject(lab, language)[0] }</small>
+            </button>
+        }
+    };
+    let door = |picture, title: String, hint: &'static str, action: Action| {
+        html! {
+            <button class="door" onclick={page.on::<MouseEvent>(action)}>
+                { icon(picture) }
+                <b>{ title }</b>
+                <small>{ hint }</small>
+            </button>
+        }
+    };
+    let show = |shown| Action::Find(find::Action::Show(shown));
+    let outages = find::outages(language);
+    html! {
+        <>
+            { families(language, lab) }
+            <div class="other-doors">
+                { door(
+                    TOUR,
+                    tour.title.clone(),
+                    choose!(language, "The whole system, step by step", "Seluruh sistem, tahap demi tahap"),
+                    Action::Open(Open::Story(tour.story)),
+                ) }
+                { door(
+                    OUTAGE,
+                    outages.to_owned(),
+                    choose!(language, "Replay GitHub, AWS and others", "Putar ulang GitHub, AWS, dan lainnya"),
+                    show(Shown::search(outages)),
+                ) }
+                { door(
+                    LIST,
+                    choose!(language, "All stories", "Semua cerita").to_owned(),
+                    choose!(language, "Search, or follow the course", "Cari, atau ikuti silabus"),
+                    show(Shown::Overview),
+                ) }
+            </div>
+        </>
+    }
+}
+
+/// Draws the laboratory's lab chooser.
+pub(crate) fn chooser(page: &Context, current: Lab) -> Html {
+    let language = page.language;
+    let lab = |lab: Lab| {
+        html! {
+            <button
+                class="lab-choice"
+                aria-current={(lab == current).then_some("true")}
+                onclick={page.on::<MouseEvent>(Action::Open(Open::Lab(lab)))}
+            >
+                { emblem(lab) }
+                <b>{ language.lab(lab) }</b>
+                <small>{ subject(lab, language)[1] }</small>
+            </button>
+        }
+    };
+    let name = language.lab(current);
+    html! {
+        <Dropdown
+            class="chooser"
+            name={format!("Lab: {name}")}
+            label={html! { <>{ emblem(current) }{ name }</> }}
+        >
+            { families(language, lab) }
+        </Dropdown>
+    }
+}
+
+/// Draws all labs under the headings of their families.
+fn families(language: Language, button: impl Fn(Lab) -> Html) -> Html {
+    let family = |family: Family| {
+        let item = |lab: Lab| html! { <li key={lab.name()}>{ button(lab) }</li> };
+        html! {
+            <div key={family as u8} class="family">
+                <h2>{ family.name(language) }</h2>
+                <ul>{ for family.labs().map(item) }</ul>
+            </div>
+        }
+    };
+    html! { <div class="families">{ for Family::ALL.into_iter().map(family) }</div> }
+}

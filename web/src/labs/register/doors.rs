@@ -1,0 +1,163 @@
+//! How each lab is presented on the first page and in the lab chooser.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, Story, SystemStory};
+use yew::prelude::*;
+
+use crate::labs::first_story;
+use crate::words::{Language, choose};
+
+/// A group of labs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Family {
+    /// Protocols by which nodes agree.
+    Agreement,
+    /// Services, and the system that is made of them.
+    Systems,
+}
+
+impl Family {
+    pub(crate) const ALL: [Self; 2] = [Self::Agreement, Self::Systems];
+
+    const fn of(lab: Lab) -> Self {
+        match lab {
+            Lab::Locks | Lab::Cache | Lab::Brokers | Lab::Detectors | Lab::System => Self::Systems,
+            _ => Self::Agreement,
+        }
+    }
+
+    /// Returns the labs of this family.
+    pub(crate) fn labs(self) -> impl Iterator<Item = Lab> {
+        Lab::ALL.into_iter().filter(move |lab| Self::of(*lab) == self)
+    }
+
+    /// Returns the heading above its labs.
+    pub(crate) const fn name(self, language: Language) -> &'static str {
+        match self {
+            Self::Agreement => choose!(language, "Reaching agreement", "Mencapai kesepakatan"),
+            Self::Systems => choose!(language, "Building systems", "Membangun sistem"),
+        }
+    }
+}
+
+/// Returns the story that a lab's button on the first page opens.
+pub(crate) fn opening(lab: Lab) -> Story {
+    match lab {
+        // The first page itself shows Raft's first story.
+        Lab::Raft => Story::SplitVote,
+        Lab::Locks => Story::Locks(LockStory::OppositeOrder),
+        Lab::Brokers => Story::Brokers(BrokerStory::FiftyRuns),
+        Lab::Detectors => Story::Detectors(DetectorStory::DeadSlowCut),
+        Lab::System => Story::System(SystemStory::MachineCrash),
+        _ => first_story(lab),
+    }
+}
+
+/// Returns a lab's subject in a word or two, and as a question. A declared lab without a line here
+/// shows the subject from its dictionary for both.
+pub(crate) const fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
+    match lab {
+        Lab::Raft => choose!(
+            language,
+            ["Consensus", "How do servers elect a leader and keep one log?"],
+            ["Konsensus", "Bagaimana server memilih leader dan menjaga satu log?"],
+        ),
+        Lab::Generals => choose!(
+            language,
+            ["Lost messages", "Can two sides agree when messages get lost?"],
+            ["Pesan hilang", "Bisakah dua pihak sepakat jika pesan bisa hilang?"],
+        ),
+        Lab::Locks => choose!(
+            language,
+            ["Deadlocks", "Two clients wait for each other. Which one gives way?"],
+            ["Deadlock", "Dua klien saling menunggu. Siapa yang mengalah?"],
+        ),
+        Lab::Cache => choose!(
+            language,
+            ["Stale copies", "How do cached copies stay up to date?"],
+            ["Salinan usang", "Bagaimana salinan di cache tetap mutakhir?"],
+        ),
+        Lab::Brokers => choose!(
+            language,
+            ["Duplicates", "Why is a message processed twice?"],
+            ["Duplikat", "Mengapa sebuah pesan diproses dua kali?"],
+        ),
+        Lab::Detectors => choose!(
+            language,
+            ["Heartbeats", "Is a silent server dead, or just slow?"],
+            ["Heartbeat", "Server yang diam itu mati, atau hanya lambat?"],
+        ),
+        Lab::System => choose!(
+            language,
+            ["All together", "What happens when it all runs on one cluster?"],
+            ["Semua bersama", "Apa yang terjadi jika semuanya berjalan di satu klaster?"],
+        ),
+        #[allow(unreachable_patterns, reason = "there may be no declared lab")]
+        _ => [language.lab_subject(lab); 2],
+    }
+}
+
+/// Draws a lab's emblem. `web/style/doors.css` paints the classes.
+pub(crate) fn emblem(lab: Lab) -> Html {
+    let shapes: &[(&str, &str)] = match lab {
+        Lab::Raft => &[
+            ("line", "M24 9 10 31h28z"),
+            ("green", "M16 9a8 8 0 1 0 16 0 8 8 0 1 0-16 0"),
+            ("blue", "M3 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0M31 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
+        ],
+        Lab::Generals => &[
+            ("line", "M4 3v35M44 3v35"),
+            ("blue", "M4 3l15 6-15 6zM44 3 29 9l15 6z"),
+            ("line red", "M14 22h20v14H14zM14 22l10 8 10-8"),
+        ],
+        Lab::Locks => &[
+            ("ink", "M14 17v-5a10 10 0 0 1 20 0v5h4v22H10V17zm4 0h12v-5a6 6 0 0 0-12 0z"),
+            ("paper", "M22 23h4v10h-4z"),
+        ],
+        Lab::Cache => &[
+            ("red", "M6 2h17v17H6z"),
+            ("amber", "M25 2h17v17H25z"),
+            ("blue", "M6 21h17v17H6z"),
+            ("grey", "M25 21h17v17H25z"),
+            (
+                "line paper",
+                "M11 15V6l3.5 6L18 6v9M37 6h-6v9h6m-6-4.5h5M18 25h-6v4.5h5V34h-6M33.5 25v9",
+            ),
+        ],
+        Lab::Brokers => &[
+            ("green", "M1 10h9v20H1zM12 10h9v20h-9zM23 10h9v20h-9z"),
+            ("line", "M35 20h11m-5-5 5 5-5 5"),
+        ],
+        Lab::Detectors => &[
+            ("line green", "M1 22h6l4-15 6 27 4-12h8"),
+            ("line red", "M34 14a6 6 0 1 1 8 5.6Q40 21 40 25M40 30v2"),
+        ],
+        Lab::System => {
+            &[("amber", "M5 3h38v9H5z"), ("blue", "M5 15h38v9H5z"), ("green", "M5 27h38v9H5z")]
+        }
+        #[allow(unreachable_patterns, reason = "there may be no declared lab")]
+        _ => &[("line", "M14 20h20"), ("blue", "M2 13h14v14H2zM32 13h14v14H32z")],
+    };
+    let path = |(class, shape): &(&'static str, &'static str)| {
+        html! { <path key={*shape} class={*class} d={*shape} /> }
+    };
+    html! {
+        <svg class="emblem" viewBox="0 0 48 40" aria-hidden="true">
+            { for shapes.iter().map(path) }
+        </svg>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_lab_is_listed_once_and_opens_one_of_its_own_stories() {
+        let listed: Vec<Lab> = Family::ALL.into_iter().flat_map(Family::labs).collect();
+        for lab in Lab::ALL {
+            assert_eq!(listed.iter().filter(|other| **other == lab).count(), 1, "{lab:?}");
+            assert_eq!(opening(lab).scenario().config.lab(), lab);
+        }
+    }
+}
