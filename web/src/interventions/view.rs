@@ -44,7 +44,10 @@ pub(crate) fn bar(
         Tool::None => {
             let of_message = Command::OF_MESSAGES.into_iter().filter(|_| is_message(run));
             let offers = Command::OF_RUN.into_iter().chain(of_message).map(&offer);
-            let is_offered = |it: &Offer| it.command != Command::Heal || it.reason.is_none();
+            let is_offered = |it: &Offer| match it.command {
+                Command::Heal => it.reason.is_none(),
+                _ => it.reason != Some(Reason::NoClients),
+            };
             let offers: Vec<Offer> = offers.filter(is_offered).collect();
             let faults = Command::FAULTS.map(&offer);
             html! { <Commands {faults} {offers} resumes={is_held(run)} page={page.clone()} /> }
@@ -104,13 +107,9 @@ fn Commands(props: &CommandsProps) -> Html {
     };
     html! {
         <div class="tools" role="toolbar" aria-label={page.word(Word::Actions)}>
-            <Dropdown class="faults upwards" label={choose!(language, "Inject fault", "Beri gangguan")}>
+            <Dropdown class="faults upwards" label={language.inject_fault()}>
                 <ul>{ for faults.iter().map(fault) }</ul>
-                <p>{ choose!(
-                    language,
-                    "Select a node to crash it, pause it or cut its links. Select a message to drop it.",
-                    "Pilih node untuk mematikan, menjeda, atau memutus jalurnya. Pilih pesan untuk menghilangkannya.",
-                ) }</p>
+                <p>{ language.other_faults() }</p>
             </Dropdown>
             <div class="commands">
                 { for offers.iter().map(|offer| offered(page, *offer, *resumes)) }

@@ -38,6 +38,21 @@ impl Language {
         })
     }
 
+    /// Returns the label of the menu of faults.
+    pub(crate) const fn inject_fault(self) -> &'static str {
+        choose!(self, "Inject fault", "Beri gangguan")
+    }
+
+    /// Returns the hint at the faults that are not in that menu.
+    pub(crate) const fn other_faults(self) -> &'static str {
+        choose!(
+            self,
+            "Select a node to crash it, pause it or cut its links. Select a message to drop it.",
+            "Pilih node untuk mematikan, menjeda, atau memutus jalurnya. Pilih pesan untuk \
+             menghilangkannya.",
+        )
+    }
+
     /// What an intervention does, in a few words.
     #[must_use]
     pub const fn command_meaning(self, command: Command) -> &'static str {

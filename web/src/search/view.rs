@@ -39,11 +39,12 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
         let target = value.parse::<usize>().ok().and_then(|place| Target::all().nth(place));
         target.map(Action::Target)
     });
+    let label = page.language.search(SearchWord::StepTo);
     html! {
-        <Dropdown class="skip upwards" stays_open=true label={page.language.search(SearchWord::StepTo)}>
+        <Dropdown class="skip upwards" stays_open=true {label}>
             <div class="step-to">
                 { button(SearchWord::Previous, paths::BACK_TO, true) }
-                <select class="field" aria-label={page.language.search(SearchWord::StepTo)} {onchange}>
+                <select class="field" aria-label={label} {onchange}>
                     { for Target::all().enumerate().filter(is_here).map(item) }
                 </select>
                 { button(SearchWord::Next, paths::FORWARD_TO, false) }

@@ -17,7 +17,7 @@
 //! - `marks`: what in the picture is an answer;
 //! - `what_if`: what can be done to what is selected;
 //! - `course`: the timeline, thin, with what it comes to in words;
-//! - `questions`: other stories, on the first page;
+//! - `reports`: the reports of real outages;
 //! - `source`: the report of what has happened.
 
 pub(crate) mod answers;
@@ -25,7 +25,7 @@ pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod marks;
 pub mod pace;
-pub(crate) mod questions;
+pub(crate) mod reports;
 pub(crate) mod source;
 pub(crate) mod strip;
 #[cfg(test)]
@@ -60,7 +60,7 @@ pub struct Telling {
     pub branch: usize,
     /// The branch and the step from which one has come to a branch that is told, too.
     pub came_from: Option<(usize, usize)>,
-    /// Whether the page has just been opened: other questions stand beside the first one.
+    /// Whether this is the first page, which has the ways into the labs below the story.
     pub is_home: bool,
     /// Whether the timeline is pulled up.
     pub is_tall: bool,

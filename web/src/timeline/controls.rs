@@ -58,10 +58,11 @@ fn View(props: &ViewProps) -> Html {
     let key = |(_, word, kind): &Named| {
         html! { <li key={*word}>{ message_icon(*kind, 1) }{ *word }</li> }
     };
+    let label = language.timeline(TimelineWord::View);
     let all = language.timeline(TimelineWord::Messages);
     html! {
         <>
-            <Dropdown class="view upwards" stays_open=true label={language.timeline(TimelineWord::View)}>
+            <Dropdown class="view upwards" stays_open=true {label}>
                 <div class="zoom">
                     { zoom(page, TimelineWord::ZoomOut, paths::MINUS, 2.0) }
                     { zoom(page, TimelineWord::ZoomIn, paths::PLUS, 0.5) }

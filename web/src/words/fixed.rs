@@ -40,7 +40,6 @@ words! {
     FromFile: "From a file", "Dari berkas";
     OwnRun: "Your own run", "Simulasi Anda sendiri";
     NewRun: "New run", "Simulasi baru";
-    Theme: "Theme", "Tema";
     ThemeLight: "Light theme", "Tema terang";
     ThemeDark: "Dark theme", "Tema gelap";
     Projector: "Projector mode", "Mode proyektor";

@@ -8,11 +8,14 @@ use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
+use crate::tour::view::{Entry, entry};
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::icon;
 use crate::words::{Language, choose};
 
-const TOUR: &str = "M3 17a2.5 2.5 0 0 1 4.6-1.8H13a2.2 2.2 0 0 0 0-4.4H7a3.8 3.8 0 0 1 0-7.6h5.6a2.5 2.5 0 1 1 0 1.6H7a2.2 2.2 0 0 0 0 4.4h6a3.8 3.8 0 0 1 0 7.6H7.9A2.5 2.5 0 0 1 3 17z";
+const TOUR: &str = "M3 17a2.5 2.5 0 0 1 4.6-1.8H13a2.2 2.2 0 0 0 0-4.4H7\
+                    a3.8 3.8 0 0 1 0-7.6h5.6a2.5 2.5 0 1 1 0 1.6H7a2.2 2.2 0 0 0 0 4.4h6\
+                    a3.8 3.8 0 0 1 0 7.6H7.9A2.5 2.5 0 0 1 3 17z";
 const OUTAGE: &str = "M12 1 4 11.5h5L8 19l8-10.5h-5z";
 const LIST: &str = "M3 4h14v2H3zM3 9h14v2H3zM3 14h9v2H3z";
 
@@ -20,15 +23,15 @@ const LIST: &str = "M3 4h14v2H3zM3 9h14v2H3zM3 14h9v2H3z";
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct Props {
     page: Context,
-    tour: crate::tour::view::Entry,
+    tour: Entry,
 }
 
 /// Draws the first page's buttons for the labs, the tour, the outages and the list of stories.
 pub(crate) fn first_page(model: &Model, page: &Context) -> Html {
-    html! { <Doors page={page.clone()} tour={crate::tour::view::entry(&model.tour, page.language)} /> }
+    html! { <Doors page={page.clone()} tour={entry(&model.tour, page.language)} /> }
 }
 
-/// A component, because the cluster above it is redrawn in every frame.
+/// Draws the buttons. As a component, it is skipped in the frames that move the cluster above it.
 #[component]
 fn Doors(props: &Props) -> Html {
     let Props { page, tour } = props;
@@ -43,7 +46,7 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
-    let door = |picture, title: String, hint: &'static str, action: Action| {
+    let door = |picture, title: &str, hint: &'static str, action: Action| {
         html! {
             <button class="door" onclick={page.on::<MouseEvent>(action)}>
                 { icon(picture) }
@@ -52,30 +55,30 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
+    let [about_tour, about_outages, stories, about_stories] = choose!(
+        language,
+        [
+            "The whole system, step by step",
+            "Replay GitHub, AWS and others",
+            "All stories",
+            "Search, or follow the course",
+        ],
+        [
+            "Seluruh sistem, tahap demi tahap",
+            "Putar ulang GitHub, AWS, dan lainnya",
+            "Semua cerita",
+            "Cari, atau ikuti silabus",
+        ],
+    );
     let show = |shown| Action::Find(find::Action::Show(shown));
     let outages = find::outages(language);
     html! {
         <>
             { families(language, lab) }
             <div class="other-doors">
-                { door(
-                    TOUR,
-                    tour.title.clone(),
-                    choose!(language, "The whole system, step by step", "Seluruh sistem, tahap demi tahap"),
-                    Action::Open(Open::Story(tour.story)),
-                ) }
-                { door(
-                    OUTAGE,
-                    outages.to_owned(),
-                    choose!(language, "Replay GitHub, AWS and others", "Putar ulang GitHub, AWS, dan lainnya"),
-                    show(Shown::search(outages)),
-                ) }
-                { door(
-                    LIST,
-                    choose!(language, "All stories", "Semua cerita").to_owned(),
-                    choose!(language, "Search, or follow the course", "Cari, atau ikuti silabus"),
-                    show(Shown::Overview),
-                ) }
+                { door(TOUR, &tour.title, about_tour, Action::Open(Open::Story(tour.story))) }
+                { door(OUTAGE, outages, about_outages, show(Shown::search(outages))) }
+                { door(LIST, stories, about_stories, show(Shown::Overview)) }
             </div>
         </>
     }

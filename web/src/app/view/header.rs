@@ -126,12 +126,12 @@ fn more(page: &Context, theme: Theme) -> Html {
             </button>
         }
     };
-    let wide_only = Some("wide-only");
+    let (wide_only, key) = (Some("wide-only"), html! { <kbd>{ "?" }</kbd> });
     html! {
         <Dropdown class="more" name={choose!(page.language, "More", "Lainnya")} label={icon(MORE)}>
             { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
             { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
-            { item(wide_only, Word::Keys, html! { <kbd>{ "?" }</kbd> }, Page::Dialog(Dialog::Keys)) }
+            { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }
             { licenses::link(page.language) }
         </Dropdown>
     }

@@ -8,7 +8,7 @@ use crate::find::register::SHELVES;
 use crate::find::view::{address, item, to_search, to_story, to_view};
 use crate::find::words::FindWord;
 use crate::find::{Action, Shown};
-use crate::story::questions::report;
+use crate::story::reports::report;
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
 use crate::ui::licenses;
