@@ -67,7 +67,7 @@ fn Doors(props: &Props) -> Html {
             "Seluruh sistem, tahap demi tahap",
             "Putar ulang GitHub, AWS, dan lainnya",
             "Semua cerita",
-            "Cari, atau ikuti silabus",
+            "Cari, atau ikuti urutan kuliah",
         ],
     );
     let show = |shown| Action::Find(find::Action::Show(shown));
