@@ -264,11 +264,12 @@ fn phases(
     all
 }
 
-/// A question that does not begin a sentence.
+/// Lowers the first letter of a question, for use inside a sentence. Only ASCII letters change,
+/// because Unicode's case table would add 5 KB to the first chunk.
 fn lowered(question: &str) -> String {
     let mut letters = question.chars();
-    let first = letters.next().into_iter().flat_map(char::to_lowercase);
-    first.chain(letters).collect()
+    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
+    first.into_iter().chain(letters).collect()
 }
 
 /// What somebody has done.
