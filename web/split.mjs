@@ -11,6 +11,8 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { minified } from "./minify.mjs";
+import { CODE, sections } from "./sections.mjs";
+import { fromStreams, toStreams } from "./streams.js";
 
 const PROGRAM = "lockstep-web";
 
@@ -34,6 +36,24 @@ const withNumbers = (script, program) => {
   const known = [...new Set(script.match(hashes))];
   const number = (hash) => (known.includes(hash) ? `${known.indexOf(hash)}`.padStart(16, "0") : hash);
   return [script, program].map((text) => text.replace(hashes, number));
+};
+
+// Rearranges the first chunk's file for compression (web/streams.js).
+const rearrange = (file) => {
+  const module = readFileSync(file);
+  const code = sections(module).find(({ kind }) => kind === CODE).content;
+  const codeStart = code.byteOffset - module.byteOffset;
+  const streams = toStreams(module, codeStart, codeStart + code.length);
+  if (!module.equals(fromStreams(streams.buffer))) throw new Error("the first chunk cannot be restored from its streams");
+  writeFileSync(file, streams);
+};
+
+// Makes wasm-bindgen's script restore the first chunk before it compiles it.
+const withRestoring = (script) => {
+  const load = "__wbg_load(await module_or_path, imports)";
+  if (!script.includes(load)) throw new Error(`the script of wasm-bindgen no longer calls ${load}`);
+  const streams = readFileSync(new URL("streams.js", import.meta.url), "utf8").replace(/^export /gm, "");
+  return script.replace(load, "WebAssembly.instantiate(await readProgram(await module_or_path), imports)") + streams;
 };
 
 // The largest first, so that no worker is left with it when the others are done.
@@ -71,11 +91,12 @@ try {
   ];
   if (isReleased) await shrink(files);
   else for (const { from, to } of files) copyFileSync(from, to);
+  rearrange(files[0].to);
 
   // The program asks for its loader by a fixed name. Only where a script imports from is renamed: the name is also a key.
   const loader = `${stem}_parts.js`;
   const renamed = glue.replaceAll('from "./__wasm_split.js"', `from "./${loader}"`);
-  writeFileSync(join(staged, script), minified(renamed, { format: "esm" }));
+  writeFileSync(join(staged, script), minified(withRestoring(renamed), { format: "esm", treeShaking: true }));
 
   let parted = readFileSync(join(parts, "__wasm_split.js")).toString();
   const replace = (old, by) => {

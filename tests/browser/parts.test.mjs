@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { fromStreams, toStreams } from "../../web/streams.js";
 import { open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
 
@@ -114,3 +116,34 @@ test("an address of the tour asks for its labs before the lazy UI has come, and 
     const parts = asked.filter((address) => address.endsWith(".wasm"));
     assert.deepEqual(parts, [...new Set(parts)]);
   }));
+
+test("the first chunk is served as streams, which compress better than the module that they restore", async () => {
+  const [name] = /lockstep-web-[0-9a-f]+_bg\.wasm/.exec(await (await fetch(site.url)).text());
+  const file = await (await fetch(site.url + name)).arrayBuffer();
+  const module = fromStreams(file);
+  assert.ok(WebAssembly.validate(module));
+  assert.ok(gzipSync(file).length < 0.92 * gzipSync(module).length);
+});
+
+test("streams restore any pair of bytes in the code, even if an operand reaches past its end", () => {
+  const pairs = Array.from({ length: 2 ** 16 }, (_, pair) => [pair >> 8, pair & 0xff]).flat();
+  const module = Uint8Array.from([1, 2, ...pairs, 0, 0, 0, 0x41, 0x80, 0x01, 3]);
+  assert.deepEqual(fromStreams(toStreams(module, 2, module.length - 3).buffer), module);
+});
+
+const damages = {
+  "is cut short": async (route) => route.fulfill({ body: (await (await route.fetch()).body()).subarray(0, -1) }),
+  "is empty": (route) => route.fulfill({ body: "" }),
+  "is a web page": (route) => route.fulfill({ body: "<!doctype html><title>Sign in to this network</title>" }),
+  "is missing": (route) => route.fulfill({ status: 404 }),
+};
+for (const [damage, answer] of Object.entries(damages)) {
+  test(`if the first chunk ${damage}, the shell says that the page could not start`, () =>
+    withPage({ serviceWorkers: "block" }, async (page, complaints) => {
+      await page.route(/lockstep-web-.*_bg\.wasm/, answer);
+      const [error] = await Promise.all([page.waitForEvent("pageerror"), page.goto(site.url)]);
+      assert.match(error.message, /is damaged|status 404/);
+      await page.locator("#shell-failed").waitFor({ state: "visible" });
+      complaints.length = 0;
+    }));
+}

@@ -1,0 +1,94 @@
+// Rearranges the first chunk so that it compresses better, and restores it in the browser.
+//
+// WebAssembly code alternates between opcodes and their operands. With each kind of operand in a stream of its own, gzip and
+// Brotli find longer repeats and better codes: docs/figures.md says how much. The rearranged file holds the length of each
+// stream (four bytes, little endian), then the streams.
+//
+// The code is not parsed, which keeps restoring fast. A byte that only looks like an opcode, as in a function's header, sends
+// the next bytes to the wrong stream. That costs a little compression, and they are restored all the same.
+//
+// web/split.mjs calls `toStreams`, and appends this file to the program's script, which calls `readProgram`.
+
+const [OPCODES, LOCALS, CALLS, INTEGERS, OFFSETS, LABELS, WIDE_INTEGERS, BEFORE_CODE, AFTER_CODE] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+const STREAM_COUNT = 9;
+const LENGTH_BYTES = 4;
+// An operand is a number of variable size (LEB128), in which this bit marks each byte but the last.
+const CONTINUES = 0x80;
+
+// The stream of each opcode's operand. Any other operand stays among the opcodes.
+const OPERAND_STREAMS = new Uint8Array(256)
+  .fill(LABELS, 0x0c, 0x0f) // br, br_if, br_table
+  .fill(CALLS, 0x10, 0x11) // call
+  .fill(LOCALS, 0x20, 0x23) // local.get, local.set, local.tee
+  .fill(OFFSETS, 0x28, 0x3f) // loads and stores
+  .fill(INTEGERS, 0x41, 0x42) // i32.const
+  .fill(WIDE_INTEGERS, 0x42, 0x43); // i64.const
+
+/**
+ * Rearranges a WebAssembly module, whose code lies between `codeStart` and `codeEnd`, into streams.
+ * @param {Uint8Array} module
+ * @param {number} codeStart
+ * @param {number} codeEnd
+ * @returns {Uint8Array}
+ */
+export const toStreams = (module, codeStart, codeEnd) => {
+  const streams = Array.from({ length: STREAM_COUNT }, () => []);
+  let at = 0;
+  const take = (stream) => {
+    streams[stream].push(module[at]);
+    return module[at++];
+  };
+  while (at < codeStart) take(BEFORE_CODE);
+  while (at < codeEnd) {
+    const stream = OPERAND_STREAMS[take(OPCODES)];
+    // The alignment of a load or store nearly follows from its opcode.
+    if (stream === OFFSETS) take(OPCODES);
+    if (stream !== OPCODES) while (take(stream) & CONTINUES);
+  }
+  while (at < module.length) take(AFTER_CODE);
+  const file = new Uint8Array(STREAM_COUNT * LENGTH_BYTES + at);
+  streams.forEach(({ length }, stream) => new DataView(file.buffer).setUint32(stream * LENGTH_BYTES, length, true));
+  file.set(streams.flat(), STREAM_COUNT * LENGTH_BYTES);
+  return file;
+};
+
+// Writes the code into `module` from position `at` on. Advances `positions`, which says where each stream is in `file`.
+const restoreCode = (file, positions, module, at) => {
+  const opcodesEnd = positions[OPCODES + 1];
+  for (let next = positions[OPCODES]; next < opcodesEnd; ) {
+    const stream = OPERAND_STREAMS[(module[at++] = file[next++])];
+    if (stream === OFFSETS) module[at++] = file[next++];
+    if (stream !== OPCODES) while ((module[at++] = file[positions[stream]++]) & CONTINUES);
+  }
+};
+
+/**
+ * Restores the module that `toStreams` was given. Throws if the file is cut short or of another kind.
+ * @param {ArrayBuffer} buffer
+ * @returns {Uint8Array}
+ */
+export const fromStreams = (buffer) => {
+  const [file, starts] = [new Uint8Array(buffer), new Int32Array(STREAM_COUNT)];
+  let end = STREAM_COUNT * LENGTH_BYTES;
+  for (let stream = 0; stream < STREAM_COUNT && end <= file.length; stream++) {
+    starts[stream] = end;
+    end += new DataView(buffer).getUint32(stream * LENGTH_BYTES, true);
+  }
+  if (end !== file.length) throw new Error("The program is damaged.");
+  const module = new Uint8Array(end - starts[OPCODES]);
+  const [before, after] = [file.subarray(starts[BEFORE_CODE], starts[AFTER_CODE]), file.subarray(starts[AFTER_CODE])];
+  module.set(before);
+  restoreCode(file, starts, module, before.length);
+  module.set(after, module.length - after.length);
+  return module;
+};
+
+/**
+ * Reads the first chunk from the host's response.
+ * @param {Response} response
+ * @returns {Promise<Uint8Array>}
+ */
+export const readProgram = async (response) => {
+  if (!response.ok) throw new Error(`${response.url}: status ${response.status}`);
+  return fromStreams(await response.arrayBuffer());
+};
