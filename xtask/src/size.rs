@@ -2,7 +2,8 @@
 //!
 //! Every file of `dist/` is compressed by itself, in two ways: with Brotli at the highest quality,
 //! as by a host that compresses ahead of time, and with gzip, which is all that GitHub Pages has.
-//! The budgets are for Brotli. HTTP's own headers are not counted.
+//! The first visit's budget is for gzip, and the labs' budgets are for Brotli. HTTP's own headers
+//! are not counted.
 //!
 //! Two loads have a budget. A first visit loads index.html and the files that it names, which is
 //! enough to play the first run. Opening a lab loads its part of the program, and the code that it
@@ -17,14 +18,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What a first visit should cost, in bytes after compression.
-const TARGET_BYTES: usize = 245_000;
-/// The budget for a first visit, which keeps the gap to the target from growing. Lower it whenever
-/// the page gets lighter, and never raise it without a reason in the commit.
-const BUDGET_BYTES: usize = 264_800;
-/// What a lab should cost when it is opened. The lock lab does not reach it.
+/// The budget for a first visit, with gzip.
+const BUDGET_BYTES: usize = 300_000;
+/// The target for opening a lab, with Brotli. The lock lab does not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
-/// What a lab may cost then.
+/// The budget for opening a lab, with Brotli.
 const LAB_BUDGET_BYTES: usize = 150_000;
 
 /// The parts of the program that everybody is sent, if not at first.
@@ -49,11 +47,35 @@ struct Weight {
     first: bool,
 }
 
+/// The compression that a budget is counted in.
+#[derive(Clone, Copy)]
+enum Compression {
+    Gzip,
+    Brotli,
+}
+
+impl Compression {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Gzip => "gzip",
+            Self::Brotli => "Brotli",
+        }
+    }
+
+    fn size_bytes(self, weight: &Weight) -> usize {
+        match self {
+            Self::Gzip => weight.gzip_bytes,
+            Self::Brotli => weight.brotli_bytes,
+        }
+    }
+}
+
 /// Some files that are fetched together, and what they may weigh.
 struct Load {
     what: String,
     files: Vec<String>,
     budget_bytes: usize,
+    compression: Compression,
 }
 
 /// Why the budgets say nothing on this machine, if they do not.
@@ -78,22 +100,30 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
         weights.push(Weight { name, raw_bytes: bytes.len(), gzip_bytes, brotli_bytes, first });
     }
     weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.brotli_bytes)));
-    let first = weights.iter().filter(|weight| weight.first);
-    let mut loads = vec![Load {
-        what: format!("a first visit, target {TARGET_BYTES}"),
-        files: first.map(|weight| weight.name.clone()).collect(),
-        budget_bytes: BUDGET_BYTES,
-    }];
-    loads.extend(labs(&loader).into_iter().map(|(lab, files)| Load {
-        what: format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
-        files,
-        budget_bytes: LAB_BUDGET_BYTES,
-    }));
+    let loads = loads(&weights, &loader);
     if loads.len() == 1 {
         bail!("there are no labs in what loads the parts of the program");
     }
     println!("{}", table(&weights, &loads));
     judge(&weights, &loads)
+}
+
+/// Lists the loads that have a budget: the first visit, then each lab that `loader` names.
+fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
+    let first = weights.iter().filter(|weight| weight.first);
+    let mut loads = vec![Load {
+        what: "a first visit".to_string(),
+        files: first.map(|weight| weight.name.clone()).collect(),
+        budget_bytes: BUDGET_BYTES,
+        compression: Compression::Gzip,
+    }];
+    loads.extend(labs(loader).into_iter().map(|(lab, files)| Load {
+        what: format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
+        files,
+        budget_bytes: LAB_BUDGET_BYTES,
+        compression: Compression::Brotli,
+    }));
+    loads
 }
 
 /// The files that each lab brings along, by what loads the parts of the program: it names each file
@@ -120,16 +150,17 @@ fn labs(loader: &str) -> BTreeMap<String, Vec<String>> {
 }
 
 /// Adds up one of the sizes of a load's files.
-fn sum(weights: &[Weight], load: &Load, size: fn(&Weight) -> usize) -> usize {
+fn sum(weights: &[Weight], load: &Load, size: impl Fn(&Weight) -> usize) -> usize {
     weights.iter().filter(|weight| load.files.contains(&weight.name)).map(size).sum()
 }
 
 fn judge(weights: &[Weight], loads: &[Load]) -> Result<()> {
     for load in loads {
-        let total = sum(weights, load, |weight| weight.brotli_bytes);
+        let total = sum(weights, load, |weight| load.compression.size_bytes(weight));
         if total > load.budget_bytes {
             let over = total - load.budget_bytes;
-            bail!("{} is {total} bytes over the wire, {over} too many", load.what);
+            let compression = load.compression.name();
+            bail!("{} is {total} bytes with {compression}, {over} too many", load.what);
         }
     }
     Ok(())
@@ -145,8 +176,9 @@ fn table(weights: &[Weight], loads: &[Load]) -> String {
         let raw = sum(weights, load, |weight| weight.raw_bytes);
         let gzip = sum(weights, load, |weight| weight.gzip_bytes);
         let brotli = sum(weights, load, |weight| weight.brotli_bytes);
-        let Load { what, budget_bytes, .. } = load;
-        lines.push(format!("{raw:>10} {gzip:>10} {brotli:>10}  {what}, budget {budget_bytes}"));
+        let Load { what, budget_bytes, compression, .. } = load;
+        let budget = format!("budget {budget_bytes} with {}", compression.name());
+        lines.push(format!("{raw:>10} {gzip:>10} {brotli:>10}  {what}, {budget}"));
     }
     lines.join("\n")
 }
@@ -185,16 +217,33 @@ mod tests {
         Weight { name: name.to_string(), raw_bytes: 0, gzip_bytes: 0, brotli_bytes, first: true }
     }
 
+    fn load_of_a_and_b(budget_bytes: usize) -> Load {
+        let files = vec!["a".to_string(), "b".to_string()];
+        Load { what: "this".to_string(), files, budget_bytes, compression: Compression::Brotli }
+    }
+
+    #[test]
+    fn the_first_visit_counts_with_gzip_and_a_lab_with_brotli() {
+        let lab = "web_split_locks.wasm";
+        let verdict = |first_gzip_bytes, lab_brotli_bytes| {
+            let weights = [
+                Weight { gzip_bytes: first_gzip_bytes, ..weight("index.html", 1) },
+                Weight { gzip_bytes: 999_999, first: false, ..weight(lab, lab_brotli_bytes) },
+            ];
+            let loads = loads(&weights, &format!("fetch(new URL(\"./{lab}\"))"));
+            judge(&weights, &loads).map_err(|error| error.to_string())
+        };
+        assert_eq!(verdict(300_000, 150_000), Ok(()));
+        assert!(verdict(300_001, 1).unwrap_err().contains("visit is 300001 bytes with gzip"));
+        assert!(verdict(1, 150_001).unwrap_err().contains("is 150001 bytes with Brotli"));
+    }
+
     #[test]
     fn a_load_is_held_to_its_budget_all_files_together() {
-        let files = vec!["a".to_string(), "b".to_string()];
-        let load = [Load { what: "this".to_string(), files, budget_bytes: 100 }];
+        let load = [load_of_a_and_b(100)];
         judge(&[weight("a", 60), weight("b", 40), weight("later", 1_000)], &load).unwrap();
         let error = judge(&[weight("a", 60), weight("b", 41)], &load).unwrap_err();
-        assert!(
-            error.to_string().contains("this is 101 bytes over the wire, 1 too many"),
-            "{error}"
-        );
+        assert!(error.to_string().contains("this is 101 bytes with Brotli, 1 too many"), "{error}");
     }
 
     #[test]
@@ -223,8 +272,7 @@ export const __wasm_split_load_locks = wrapAsyncCb(makeLoad(() => {
     fn the_table_sums_a_load_for_each_kind_of_host() {
         let weights =
             ["a", "b"].map(|name| Weight { raw_bytes: 9, gzip_bytes: 4, ..weight(name, 3) });
-        let files = vec!["a".to_string(), "b".to_string()];
-        let table = table(&weights, &[Load { what: "this".to_string(), files, budget_bytes: 7 }]);
+        let table = table(&weights, &[load_of_a_and_b(7)]);
         let sums: Vec<&str> = table.lines().last().unwrap().split_whitespace().take(3).collect();
         assert_eq!(sums, ["18", "8", "6"]);
         assert_eq!(gzip_size(b""), 20, "as `gzip < /dev/null`");
