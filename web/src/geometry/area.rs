@@ -37,6 +37,14 @@ impl Area {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
 
+    /// Returns whether two areas have a part in common.
+    pub(crate) fn overlaps(self, other: Self) -> bool {
+        self.left < other.left + other.width
+            && other.left < self.left + self.width
+            && self.top < other.bottom()
+            && other.top < self.bottom()
+    }
+
     pub(crate) fn card(self) -> Body {
         let centre = Point::new(self.middle(), f64::midpoint(self.top, self.bottom()));
         Body::Card { centre, half_width: self.width / 2.0, half_height: self.height / 2.0 }

@@ -29,10 +29,11 @@ impl Lane {
         }
     }
 
-    /// The line as far as its middle.
+    /// Returns the line up to a fraction of its way. A fraction above 1 extends it.
     #[must_use]
-    pub fn first_half(self) -> Self {
-        Self { to: self.at(0.5), via: self.via.map(|via| self.from.towards(via, 0.5)), ..self }
+    pub fn until(self, fraction: f64) -> Self {
+        let via = self.via.map(|via| self.from.towards(via, fraction));
+        Self { to: self.at(fraction), via, ..self }
     }
 
     /// The share of the way at which the line comes nearest to a place: 0 to 1.

@@ -6,10 +6,12 @@
 //! and a message's place follows from when it was sent, when it is due and what time it is.
 
 pub(crate) mod area;
+mod clearance;
 pub(crate) mod directions;
 pub mod flight;
 pub(crate) mod lab;
 pub(crate) mod lane;
+pub(crate) mod log_table;
 pub(crate) mod room;
 pub(crate) mod rows;
 

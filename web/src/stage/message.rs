@@ -113,12 +113,16 @@ fn label_width(says: &str) -> f64 {
     real(says.chars().count() as u64) * 7.5 + 32.0
 }
 
-/// How far a message that says this has to be moved to the right to stay within the drawing.
+/// Returns how far a message's label is moved to the right to stay within the drawing and, in a
+/// story, to keep clear of nodes.
 pub(crate) fn shift(says: Option<&str>, at: Point, layout: &Layout) -> f64 {
-    says.map_or(0.0, |says| within(label_width(says) / 2.0 + 2.0, at, layout))
+    says.map_or(0.0, |says| match layout.told {
+        true => layout.label_shift(at, (label_width(says) + 4.0, 20.0)),
+        false => within(label_width(says) / 2.0 + 2.0, at, layout),
+    })
 }
 
-/// The same for anything that reaches so far to either side of a place.
+/// Returns how far something of this half width is moved to the right to stay within the drawing.
 pub(crate) fn within(half: f64, at: Point, layout: &Layout) -> f64 {
     // Rounded, as its trail is.
     ((half - at.x).max(0.0) - (at.x + half - layout.width).max(0.0)).round()

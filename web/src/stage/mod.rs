@@ -5,9 +5,13 @@
 
 pub(crate) mod client;
 pub mod crowd;
+pub(crate) mod details;
 pub(crate) mod divide;
 pub(crate) mod drawn;
+mod faults;
+mod labels;
 pub(crate) mod links;
+pub(crate) mod log_table;
 pub(crate) mod message;
 pub(crate) mod server;
 pub(crate) mod view;

@@ -2,7 +2,7 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::LabView;
-use lockstep_core::lab::view::{EntryContent, RoleView, ServerView, Standing};
+use lockstep_core::lab::view::{EntryContent, EntryView, RoleView, ServerView, Standing};
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -40,22 +40,28 @@ pub(crate) struct Cell {
     pub(crate) sign: Option<Sign>,
 }
 
-/// What an entry says, where there is room for it.
-fn said(language: Language, server: &ServerView, index: u64) -> Option<String> {
-    if let Some(sign) = cell(server, index).sign {
-        return Some(sign.name(language).to_owned());
-    }
-    let entry = server.log.iter().find(|entry| entry.index == index)?;
-    let term = || format!("{} {}", language.word(Word::Term), entry.term);
-    let said = match &entry.operation {
+/// Returns an entry's command in short, or the kind of an entry that has none.
+pub(crate) fn command(language: Language, entry: &EntryView) -> Option<String> {
+    Some(match &entry.operation {
         EntryContent::Operation(Operation::Put(key, value)) => format!("{key}={value}"),
         EntryContent::Operation(Operation::Append(key, value)) => format!("{key}…{value}"),
         EntryContent::Operation(Operation::Add(key, amount)) => format!("{key}+{amount}"),
         EntryContent::Operation(Operation::Get(key)) => format!("get {key}"),
         EntryContent::Operation(Operation::CompareAndSet(key, _, new)) => format!("{key}→{new}"),
-        EntryContent::Blank | EntryContent::Configuration(_) | EntryContent::Own(_) => term(),
-    };
-    Some(if said.chars().count() > LONGEST_SAYING { term() } else { said })
+        EntryContent::Blank => Sign::Blank.name(language).to_owned(),
+        EntryContent::Configuration(_) => Sign::Members.name(language).to_owned(),
+        EntryContent::Own(_) => return None,
+    })
+}
+
+/// Returns the text of an entry below a server: its command if that fits, otherwise its term.
+fn said(language: Language, server: &ServerView, index: u64) -> Option<String> {
+    if index < server.first_index {
+        return Some(Sign::Snapshot.name(language).to_owned());
+    }
+    let entry = server.log.iter().find(|entry| entry.index == index)?;
+    let command = command(language, entry).filter(|text| text.chars().count() <= LONGEST_SAYING);
+    Some(command.unwrap_or_else(|| format!("{} {}", language.word(Word::Term), entry.term)))
 }
 
 /// What is longer does not fit into an entry.
@@ -70,9 +76,13 @@ pub(crate) fn entries_key(language: Language, view: &LabView, layout: &Layout) -
     if !layout.has_wide_entries() {
         return Some(language.entry_terms().to_owned());
     }
-    let hidden = view.last_index.saturating_sub(layout.entries as u64);
+    preset_key(language, view, view.last_index.saturating_sub(layout.entries as u64) + 1)
+}
+
+/// Returns the explanation of the first value like `2@3` from `first_index` on, if there is one.
+pub(crate) fn preset_key(language: Language, view: &LabView, first_index: u64) -> Option<String> {
     let entries = view.servers.iter().flat_map(|server| &server.log);
-    entries.filter(|entry| entry.index > hidden).find_map(|entry| {
+    entries.filter(|entry| entry.index >= first_index).find_map(|entry| {
         let EntryContent::Operation(Operation::Put(_, value)) = &entry.operation else {
             return None;
         };
@@ -145,21 +155,55 @@ pub(crate) fn cell(server: &ServerView, index: u64) -> Cell {
     Cell { index, entry: entry.map(|entry| (entry.term, entry.committed)), sign }
 }
 
-/// What a server is in the cluster, by the leader's latest configuration or, where nobody leads, by
-/// its own.
+/// Returns a server's membership status. It is a member if any leader counts it as one, and the
+/// newest such leader decides. If there is no leader, the most up-to-date log decides.
 pub(crate) fn standing(view: &LabView, server: &ServerView) -> Standing {
-    // Of two clusters, each has its own.
-    let own = view.own.as_ref().and_then(|own| own.leader_of(server.name));
-    let leads = own.unwrap_or(view.situation.leader);
-    let leader = view.servers.iter().find(|other| leads == Some(other.name));
-    leader.unwrap_or(server).members.standing(server.name)
+    let by = |other: &ServerView| other.members.standing(server.name);
+    // Of two clusters, each has its own leader.
+    if let Some(leads) = view.own.as_ref().and_then(|own| own.leader_of(server.name)) {
+        return by(view.servers.iter().find(|other| leads == Some(other.name)).unwrap_or(server));
+    }
+    let rank = |other: &&ServerView| match other.up && other.role == RoleView::Leader {
+        true => (true, u64::from(by(other) != Standing::Outside), other.current_term),
+        false => (false, other.last_term, other.last_index),
+    };
+    by(view.servers.iter().max_by_key(rank).unwrap_or(server))
 }
 
-/// What stands below a server: its role, and what else matters of it.
+/// The label below a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Label {
+    pub(crate) text: String,
+    /// Whether the server is drawn as not being a member.
+    pub(crate) is_outside: bool,
+}
+
+/// Returns the plain label of a server with this membership status.
+pub(crate) fn label_as(
+    language: Language,
+    layout: &Layout,
+    server: &ServerView,
+    standing: Standing,
+) -> Label {
+    let mut text = role_word_as(language, server, standing);
+    // Where there is room, the pips of a candidate are said in words too.
+    if let Some((votes, _)) =
+        votes(server).filter(|_| layout.has_wide_entries() && layout.entries > 0)
+    {
+        text = format!("{text} · {}", language.votes(votes));
+    }
+    Label { text, is_outside: standing == Standing::Outside }
+}
+
+/// Returns a server's role, with its membership status, its transfer or its pending reads.
 pub(crate) fn role_word(language: Language, view: &LabView, server: &ServerView) -> String {
+    role_word_as(language, server, standing(view, server))
+}
+
+fn role_word_as(language: Language, server: &ServerView, standing: Standing) -> String {
     let state = state(server);
     let role = language.lane_state(state);
-    let standing = match standing(view, server) {
+    let standing = match standing {
         Standing::Voter => None,
         Standing::Joining => Some(Word::Joining),
         Standing::Leaving => Some(Word::Leaving),
@@ -266,10 +310,10 @@ const SMALL_RADIUS: f64 = 25.0;
 /// From this radius on it is large.
 const LARGE_RADIUS: f64 = 34.0;
 
-/// Whether terms are written in servers. They fill a small one, which will do for nine servers in
-/// the laboratory on a phone.
+/// Whether terms are written in servers. They fill a small one, which will do for Raft's own
+/// lab, where terms matter most.
 pub(crate) fn shows_terms(layout: &Layout) -> bool {
-    layout.radius >= SMALL_RADIUS || layout.lab == Lab::Raft && !layout.told
+    layout.radius >= SMALL_RADIUS || layout.lab == Lab::Raft
 }
 
 /// A server.

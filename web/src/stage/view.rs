@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::Names;
-use lockstep_core::lab::view::{ClientView, MessageView, ServerView, Standing};
+use lockstep_core::lab::view::{ClientView, MessageView, ServerView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ use crate::interventions::drag::{Aim, Grip};
 use crate::interventions::{Action, Interventions};
 use crate::run::{Run, Selection};
 use crate::stage::client::ClientCard;
-use crate::stage::drawn::{width, word};
+use crate::stage::drawn::width;
 use crate::stage::links::{Links, line, pairs};
 use crate::stage::message::{
     Chip, MessageMark, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate, under,
@@ -24,10 +24,23 @@ use crate::ui::Page;
 use crate::words::Word;
 use crate::words::number::{fraction, tenths};
 
+/// The parts of the stage that the lazy UI chunk draws. They are empty until it has loaded.
+#[derive(Clone, Debug, Default)]
+pub struct Details {
+    /// The line between the two sides of a partition.
+    pub(crate) divide: Option<Lane>,
+    /// The marks of faulty links and of a partition.
+    pub(crate) faults: Html,
+    /// The log table, which replaces the lab's backdrop.
+    pub(crate) log_table: Option<Html>,
+    /// The servers' labels, which replace the plain ones.
+    pub(crate) labels: Vec<server::Label>,
+}
+
 /// What is on the stage besides the cluster, and what only its lab can say of messages.
 pub(crate) struct Additions<'a> {
-    /// The line that parts those who hear nothing of each other.
-    pub(crate) divide: Option<Lane>,
+    /// The parts that the lazy UI chunk draws.
+    pub(crate) details: Details,
     /// What lies below servers and messages.
     pub(crate) backdrop: Html,
     /// Who else is on the stage.
@@ -70,7 +83,7 @@ pub(crate) fn drawing(
     // While a tool asks for nodes, a finger draws on the stage instead of scrolling it away.
     let asks = interventions.tool.asks_for_nodes();
     let long = (layout.height > 1.5 * layout.width).then_some("long");
-    let class = classes!("stage", form, asks.then_some("asks"), own.divide.map(|_| "parted"), long);
+    let class = classes!("stage", form, asks.then_some("asks"), long);
     let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
     let label = page.word(Word::Stage);
     let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
@@ -93,18 +106,10 @@ pub(crate) fn drawing(
             onpointerup={page.on::<PointerEvent>(Action::Drop)}
             onpointercancel={page.on::<PointerEvent>(Action::Lost)}
         >
-            <g>{ own.backdrop.clone() }</g>
-            <Links
-                layout={Rc::clone(&scene.layout)}
-                {names}
-                page={page.clone()}
-                cuts={pairs(&view.cuts, names, layout)}
-                clogged={pairs(&view.clogged, names, layout)}
-                broken={pairs(&view.broken, names, layout)}
-                opening={pairs(&view.opening, names, layout)}
-            />
+            <g>{ own.details.log_table.as_ref().unwrap_or(&own.backdrop).clone() }</g>
+            <Links layout={Rc::clone(&scene.layout)} cuts={pairs(&view.cuts, names, layout)} />
             <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
-            <g class="divide">{ for own.divide.map(|lane| stage.divide(lane)) }</g>
+            <g>{ own.details.faults.clone() }</g>
             <g>{ for servers.map(|server| stage.server(server)) }</g>
             <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
@@ -132,11 +137,10 @@ impl Stage<'_> {
             .map(|countdown| 1.0 - fraction(countdown.set_us, countdown.due_us, view.time_us));
         // A leader has no election timer: its ring is its lease.
         let lease = server.lease_left_us.map(|left_us| fraction(0, server.lease_us, left_us));
-        let mut word = server::role_word(page.language, view, server);
-        // Where there is room, the pips of a candidate are said in words too.
-        if let Some((votes, _)) = server::votes(server).filter(|_| layout.has_wide_entries()) {
-            word = format!("{word} · {}", page.language.votes(votes));
-        }
+        let detailed = self.own.details.labels.get(server.node.index()).cloned();
+        let server::Label { text: word, is_outside } = detailed.unwrap_or_else(|| {
+            server::label_as(page.language, layout, server, server::standing(view, server))
+        });
         let strip = server::strip(view, layout, server);
         html! {
             <ServerMark
@@ -148,7 +152,7 @@ impl Stage<'_> {
                 state={server::state(server)}
                 shift={within(width(&word) * 0.56, layout.place(server.node.index()), layout)}
                 {word}
-                outside={server::standing(view, server) == Standing::Outside}
+                outside={is_outside}
                 term={server.current_term}
                 ring={ring.or(lease).map(server::Share::of)}
                 votes={server::votes(server)}
@@ -186,11 +190,11 @@ impl Stage<'_> {
         let Self { run, page, own, .. } = *self;
         let scene = &run.scene;
         let lane = self.way(message);
-        let share = flight::share(message, scene.view.time_us);
+        let says = (own.says)(message);
+        let share = self.share(message, lane, says.as_deref());
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
         // Rounded: else it would differ, by nothing that can be seen, in every frame.
         let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
-        let says = (own.says)(message);
         html! {
             <g key={message.name.to_string()} transform={translate(at)}>
                 <MessageMark
@@ -214,39 +218,47 @@ impl Stage<'_> {
         }
     }
 
-    /// Where a message flies. One that will break at a cut flies as far as the dividing line.
+    /// Returns the lane of a message. One that will be lost on its way flies as far as the line of
+    /// a partition, or else as far as the place where a cut of its link is marked.
     fn way(&self, message: &MessageView) -> Lane {
-        let lane = self.run.scene.layout.way(message);
-        let (Some(divide), Some(breaks_us)) = (self.own.divide, message.breaks_us) else {
-            return lane;
-        };
-        let (before, beyond) = (divide.side(lane.from), divide.side(lane.to));
-        if before * beyond >= 0.0 {
+        let layout = &self.run.scene.layout;
+        let lane = layout.way(message);
+        let Some(breaks_us) = message.breaks_us else { return lane };
+        let breaks = fraction(message.sent_us, message.due_us, breaks_us).max(0.01);
+        if let Some(divide) = self.own.details.divide {
+            let (before, beyond) = (divide.side(lane.from), divide.side(lane.to));
+            if before * beyond < 0.0 {
+                let straight = Lane::straight(lane.from, lane.to);
+                return straight.until(before / (before - beyond) / breaks);
+            }
+        }
+        // The kernel drops a message halfway, unless it was already further when its link was cut.
+        if (breaks - 0.5).abs() > 0.05 {
             return lane;
         }
-        let breaks = fraction(message.sent_us, message.due_us, breaks_us).max(0.01);
-        Lane::straight(lane.from, lane.from.towards(lane.to, before / (before - beyond) / breaks))
+        let (from, to) = (message.id.from.index(), message.id.to.index());
+        lane.until(layout.cut_fraction(lane, from, to) / breaks)
+    }
+
+    /// Returns the fraction of its lane at which a message is drawn. In a story, its label keeps
+    /// clear of its sender and its receiver. In the laboratory it stays where it can be dragged.
+    fn share(&self, message: &MessageView, lane: Lane, says: Option<&str>) -> f64 {
+        let scene = &self.run.scene;
+        let flown = flight::share(message, scene.view.time_us);
+        let Some(says) = says.filter(|_| scene.layout.told) else { return flown };
+        let ends = [message.id.from.index(), message.id.to.index()];
+        scene.layout.label_fraction(lane, ends, (2.0 * half_width(says), 20.0), flown)
     }
 
     /// A message as far as what it says may cover another.
     fn chip(&self, message: &MessageView) -> Chip {
         let (scene, says) = (&self.run.scene, (self.own.says)(message));
         let (from, to) = (message.id.from.index(), message.id.to.index());
-        let at = self.way(message).at(flight::share(message, scene.view.time_us));
+        let lane = self.way(message);
+        let at = lane.at(self.share(message, lane, says.as_deref()));
         let aside = shift(says.as_deref(), at, &scene.layout);
         let half = says.map_or(0.0, |says| half_width(&says));
         ((from.min(to), from.max(to)), Point::new(at.x + aside, at.y), half)
-    }
-
-    /// The dividing line, with its word near the end where it begins.
-    fn divide(&self, lane: Lane) -> Html {
-        let near = lane.at(40.0 / lane.from.distance(lane.to).max(40.0));
-        html! {
-            <g>
-                { line("divide-line", lane, String::new()) }
-                { word("beside-mark bad", near, self.page.language.cut_off()) }
-            </g>
-        }
     }
 
     /// The line that is being drawn: to another node, or across the ring; for a message, along its

@@ -1,14 +1,93 @@
 //! What is said on the stage.
 
 use lockstep_core::lab::NodeName;
+use lockstep_core::lab::view::EntryView;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Word, choose, say};
 
 impl Language {
     /// Nothing passes between two parts of the cluster, or between a client and most servers.
     #[must_use]
     pub const fn cut_off(self) -> &'static str {
         choose!(self, "cut off", "terputus")
+    }
+
+    /// Returns the label of a partition between servers that clients can still cross.
+    #[must_use]
+    pub const fn servers_cut_off(self) -> &'static str {
+        choose!(self, "servers cut off", "server terputus")
+    }
+
+    /// Returns the label of a leader that has been replaced and does not know it.
+    #[must_use]
+    pub const fn stale_leader(self) -> &'static str {
+        choose!(self, "stale leader", "leader usang")
+    }
+
+    /// Returns the note on a leader that reaches no majority.
+    #[must_use]
+    pub const fn no_majority(self) -> &'static str {
+        choose!(self, "no majority", "minoritas")
+    }
+
+    /// Returns the note on a server whose clock runs fast or slow.
+    #[must_use]
+    pub fn clock_rate(self, rate_ppm: u64) -> String {
+        let rate = self.tenths((rate_ppm + 50_000) / 100_000);
+        let rate = rate.trim_end_matches('0').trim_end_matches(['.', ',']);
+        say!(self, "clock ×{rate}", "jam ×{rate}")
+    }
+
+    /// Returns the note on a server's vote in its current term.
+    #[must_use]
+    pub fn voted_for(self, candidate: Option<NodeName>) -> String {
+        match candidate {
+            Some(candidate) => say!(self, "voted {candidate}", "pilih {candidate}"),
+            None => choose!(self, "no vote", "tanpa pilihan").to_owned(),
+        }
+    }
+
+    /// Returns the name of the log table.
+    #[must_use]
+    pub const fn log_table(self) -> &'static str {
+        choose!(self, "Log table", "Tabel log")
+    }
+
+    /// Returns the key to an entry that its server does not know to be committed.
+    #[must_use]
+    pub const fn only_stored(self) -> &'static str {
+        choose!(self, "stored", "tersimpan")
+    }
+
+    /// Returns the title of the log table's line of indexes.
+    #[must_use]
+    pub const fn log_index(self) -> &'static str {
+        choose!(self, "index", "indeks")
+    }
+
+    /// Returns the title of the column with the members in each server's configuration.
+    #[must_use]
+    pub const fn known_members(self) -> &'static str {
+        choose!(self, "member list", "daftar anggota")
+    }
+
+    /// Returns the title of the column with the values that each server has applied.
+    #[must_use]
+    pub const fn applied_values(self) -> &'static str {
+        choose!(self, "applied", "diterapkan")
+    }
+
+    /// Returns the note on a log that ends before the table's first column.
+    #[must_use]
+    pub fn log_ends_at(self, index: u64) -> String {
+        say!(self, "← ends at index {index}", "← berakhir di indeks {index}")
+    }
+
+    /// Describes an entry for a screen reader.
+    #[must_use]
+    pub fn log_entry(self, entry: &EntryView) -> String {
+        let state = self.word(if entry.committed { Word::Committed } else { Word::NotCommitted });
+        format!("{} {}, term {}, {state}", self.log_index(), entry.index, entry.term)
     }
 
     /// Returns the label beside the icon of a cut link.

@@ -1,0 +1,42 @@
+//! The parts of the stage that the lazy UI chunk draws: faults of links, partitions, the log table
+//! and detailed labels.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::interventions::Action;
+use crate::run::Run;
+use crate::stage::divide::{Partition, partition};
+use crate::stage::faults::Faults;
+use crate::stage::links::pairs;
+use crate::stage::view::Details;
+use crate::stage::{labels, log_table};
+use crate::ui::Page;
+
+/// Draws the details of a run. `is_asking` is true at a step of a story that asks a question.
+pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Details {
+    let (view, layout, names) = (&*run.scene.view, &run.scene.layout, run.session.names());
+    let partition = partition(view, names, layout);
+    let faults = html! {
+        <>
+            <Faults
+                layout={Rc::clone(layout)}
+                {names}
+                page={page.clone()}
+                cuts={pairs(&view.cuts, names, layout)}
+                clogged={pairs(&view.clogged, names, layout)}
+                broken={pairs(&view.broken, names, layout)}
+                opening={pairs(&view.opening, names, layout)}
+                is_parted={partition.is_some()}
+            />
+            <g>{ for partition.iter().map(|partition| partition.draw(layout, page.language)) }</g>
+        </>
+    };
+    Details {
+        divide: partition.as_ref().and_then(Partition::line),
+        faults,
+        log_table: log_table::view::table(run, page.language),
+        labels: labels::labels(run, page.language, is_asking),
+    }
+}

@@ -1,0 +1,195 @@
+//! The marks of faulty links: cut, slow or disconnected.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::Names;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::geometry::{Area, Form, Lane, Layout, Point};
+use crate::interventions::Action;
+use crate::stage::drawn::{width, word};
+use crate::stage::links::{CutLink, line};
+use crate::stage::message::{translate, within};
+use crate::ui::Page;
+use crate::words::number::tenths;
+
+/// The positions of icons along a link, as fractions.
+const CLOG: f64 = 0.36;
+const JOINT: f64 = 0.22;
+
+impl CutLink {
+    /// The line between the two, or the lane of its one direction.
+    fn lane(self, layout: &Layout) -> Lane {
+        if self.both_ways {
+            layout.link(self.from, self.to)
+        } else {
+            layout.lane(self.from, self.to)
+        }
+    }
+
+    /// Returns the position of the cut's icon along the link, as a fraction.
+    fn cut_fraction(self, layout: &Layout) -> f64 {
+        layout.cut_fraction(self.lane(layout), self.from, self.to)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) layout: Rc<Layout>,
+    pub(crate) names: Names,
+    pub(crate) cuts: Vec<CutLink>,
+    pub(crate) clogged: Vec<CutLink>,
+    /// Whose connection is broken, and whose is being opened anew.
+    pub(crate) broken: Vec<CutLink>,
+    pub(crate) opening: Vec<CutLink>,
+    /// Whether the cuts are drawn together as a partition, and so need no icons of their own.
+    pub(crate) is_parted: bool,
+    pub(crate) page: Page<Action>,
+}
+
+/// Draws the faulty links.
+#[component]
+pub(crate) fn Faults(props: &Props) -> Html {
+    let Props { layout, names, cuts, clogged, broken, opening, is_parted, page } = props;
+    let marks = cuts.iter().map(|cut| cut_icon(page, layout, *names, *cut));
+    let clogs = clogged.iter().map(|link| clog_icon(page, layout, *names, *link));
+    let joint = |link: &CutLink, opens: bool| joint_icon(page, layout, *names, *link, opens);
+    // In a story or a partition it goes without saying that a cut link carries no connection.
+    let is_news = |link: &&CutLink| !(layout.told || *is_parted) || !cuts.contains(link);
+    let joints = broken.iter().filter(is_news).map(|link| joint(link, false));
+    let joints = joints.chain(opening.iter().filter(is_news).map(|link| joint(link, true)));
+    let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));
+    // In a story, the first icon of each kind gets a label that explains it.
+    let beside = |class, link: &CutLink, fraction, text: &str| {
+        beside(layout, class, link.lane(layout).at(fraction), false, text)
+    };
+    let language = page.language;
+    let words = layout.told.then(|| {
+        let cut = cuts.first().filter(|_| !is_parted).map(|cut| {
+            let text = language.cut_link(name(cut.from), name(cut.to), cut.both_ways);
+            beside("beside-mark bad", cut, cut.cut_fraction(layout), &text)
+        });
+        let clog = clogged.first();
+        let clog = clog.map(|link| beside("beside-mark", link, CLOG, language.bad_link()));
+        let joint = broken.iter().chain(opening).find(is_news);
+        [cut, clog, joint.map(|link| beside("beside-mark", link, JOINT, language.no_connection()))]
+    });
+    html! {
+        <g class={classes!("links", is_parted.then_some("parted"))}>
+            <g>{ for clogs }</g>
+            <g>{ for joints }</g>
+            <g>{ for marks }</g>
+            <g aria-hidden="true">{ for words.into_iter().flatten().flatten() }</g>
+        </g>
+    }
+}
+
+/// Draws a label next to a mark, on the first side where it covers no node. It tries above and
+/// below first, unless the mark is upright.
+pub(super) fn beside(
+    layout: &Layout,
+    class: &'static str,
+    icon: Point,
+    is_upright: bool,
+    text: &str,
+) -> Html {
+    let half = width(text) / 2.0 + 2.0;
+    let mut offsets = [(0.0, -18.0), (0.0, 20.0), (half + 12.0, 0.0), (-half - 12.0, 0.0)];
+    if is_upright {
+        offsets.rotate_left(2);
+    }
+    let places = offsets.map(|(x, y)| {
+        let at = Point::new(icon.x + x, (icon.y + y).clamp(8.0, layout.height - 6.0));
+        Point::new(at.x + within(half, at, layout), at.y)
+    });
+    let is_clear = |at: &&Point| {
+        (0..layout.bodies())
+            .all(|node| !layout.covers(node, Area::around(**at, (2.0 * half, 13.0))))
+    };
+    let at = places.iter().find(is_clear).unwrap_or(&places[0]);
+    word(class, Point::new(at.x, at.y + 4.5), text)
+}
+
+/// A thick line with an hourglass on it.
+fn clog_icon(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) -> Html {
+    let CutLink { from, to, both_ways } = link;
+    let lane = link.lane(layout);
+    let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));
+    let label = page.language.clogged_link(name(from), name(to), both_ways);
+    html! {
+        <g key={label.clone()} class="clog" role="img" aria-label={label.clone()}>
+            <title>{ label }</title>
+            { line("clog-line", lane, "line".to_owned()) }
+            <path d="M-4-6h8l-8 12h8z" transform={translate(lane.at(CLOG))} />
+        </g>
+    }
+}
+
+/// A connection that is broken: a ring, struck out; one that is being opened anew: a dotted ring.
+/// Where the link is cut, too, it is beside that sign.
+fn joint_icon(
+    page: &Page<Action>,
+    layout: &Layout,
+    names: Names,
+    link: CutLink,
+    opens: bool,
+) -> Html {
+    let CutLink { from, to, .. } = link;
+    let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));
+    let label = page.language.broken_connection(name(from), name(to), opens);
+    let lane = layout.link(from, to);
+    let class = classes!("joint", opens.then_some("opens"));
+    html! {
+        <g key={label.clone()} {class} role="img" aria-label={label.clone()}>
+            <title>{ label }</title>
+            { line("link", lane, "line".to_owned()) }
+            <g transform={translate(lane.at(JOINT))}>
+                <circle r="5.5" />
+                if !opens {
+                    <path d="M-7 7 7-7" />
+                }
+            </g>
+        </g>
+    }
+}
+
+/// A dotted line, broken by two strokes across it. One that is cut one way only ends at its
+/// strokes: nothing goes on from there. A click heals it.
+fn cut_icon(page: &Page<Action>, layout: &Layout, names: Names, cut: CutLink) -> Html {
+    let CutLink { from, to, both_ways } = cut;
+    let lane = cut.lane(layout);
+    let fraction = cut.cut_fraction(layout);
+    let middle = lane.at(fraction);
+    let dotted = if both_ways { lane } else { lane.until(fraction) };
+    let stroke = |nth: u8, ahead: f64| {
+        let [start, end] = lane.across(fraction, ahead, if layout.told { 10.0 } else { 6.0 });
+        line("stroke", Lane::straight(start, end), nth.to_string())
+    };
+    let node = |number: usize| NodeId(u8::try_from(number).unwrap_or(u8::MAX));
+    let (from, to) = (node(from), node(to));
+    let label = page.language.heal_link(names.name(from), names.name(to), both_ways);
+    let heal = Action::Heal { from, to, both_ways };
+    html! {
+        <g
+            key={label.clone()}
+            class={classes!("cut", (!both_ways).then_some("one-way"))}
+            role="button"
+            tabindex="0"
+            aria-label={label.clone()}
+            onclick={page.on::<MouseEvent>(heal.clone())}
+            onkeydown={page.on_key(heal)}
+        >
+            <title>{ label }</title>
+            { line("cut-line", dotted, "line".to_owned()) }
+            <circle
+                class="hit"
+                cx={tenths(middle.x)}
+                cy={tenths(middle.y)}
+                r={if layout.form == Form::Wide { "14" } else { "22" }}
+            />
+            { stroke(1, -2.5) }
+            { stroke(2, 2.5) }
+        </g>
+    }
+}

@@ -1,0 +1,157 @@
+//! The label below a server, with the detail that matters in this run: a leader's lack of a
+//! majority, a lease, a wrong clock or a vote. The first chunk draws the plain role.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::lab::view::{RoleView, ServerView, Standing};
+use lockstep_core::lab::{Lab, LabView, NodeName};
+use lockstep_core::raft::bug::Bug;
+
+use crate::run::Run;
+use crate::stage::log_table::{Summary, summary};
+use crate::stage::server::{Label, label_as, standing, state};
+use crate::words::Language;
+
+/// The rate of a correct clock, in parts per million.
+const TRUE_RATE_PPM: u64 = 1_000_000;
+/// The planted bugs whose stories are about who voted for whom.
+const VOTE_BUGS: [Bug; 5] = [
+    Bug::VoteTwice,
+    Bug::VoteNotPersisted,
+    Bug::AnswerBeforeSync,
+    Bug::VoteDespiteLeader,
+    Bug::NoStepDown,
+];
+
+/// Returns the label of each server. While a question is open (`is_asking`), no label says "no
+/// majority", because that is often the answer.
+pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Label> {
+    let view = &*run.scene.view;
+    let lists_members = summary(run) == Some(Summary::Members);
+    let is_raft_story = run.scene.lab == Lab::Raft && run.is_told() && !run.captions.is_empty();
+    let shows_votes =
+        is_raft_story && run.session.config().bugs.iter().any(|bug| VOTE_BUGS.contains(bug));
+    let label = |server: &ServerView| {
+        // Where the table shows that servers disagree on the members, the label takes no side.
+        let is_disputed = lists_members && server.members.standing(server.name) == Standing::Voter;
+        let standing = match standing(view, server) {
+            Standing::Outside if is_disputed => Standing::Voter,
+            standing => standing,
+        };
+        let plain = label_as(language, &run.scene.layout, server, standing);
+        let role = language.lane_state(state(server));
+        let detail = detail(language, server, shows_votes).filter(|_| run.scene.lab == Lab::Raft);
+        let weakness = weakness(view, server).filter(|it| !is_asking || *it == Weakness::Stale);
+        let text = match (weakness, detail) {
+            (Some(Weakness::Stale), None) => language.stale_leader().to_owned(),
+            (Some(Weakness::Stale), Some(detail)) => {
+                format!("{} · {detail}", language.stale_leader())
+            }
+            // The plain label already has a detail.
+            _ if plain.text != role => return plain,
+            (_, Some(detail)) => format!("{role} · {detail}"),
+            (Some(Weakness::NoMajority), None) => format!("{role} · {}", language.no_majority()),
+            (None, None) => return plain,
+        };
+        Label { text, ..plain }
+    };
+    view.servers.iter().map(label).collect()
+}
+
+/// Returns a running server's lease, wrong clock or vote.
+fn detail(language: Language, server: &ServerView, shows_votes: bool) -> Option<String> {
+    if !server.up {
+        None
+    } else if server.lease_left_us.is_some_and(|left_us| left_us > 0) {
+        Some("lease".to_owned())
+    } else if server.clock_rate_ppm.abs_diff(TRUE_RATE_PPM) >= TRUE_RATE_PPM / 10 {
+        Some(language.clock_rate(server.clock_rate_ppm))
+    } else if shows_votes && server.voted_for != Some(server.name) && server.current_term > 0 {
+        Some(language.voted_for(server.voted_for))
+    } else {
+        None
+    }
+}
+
+/// The reason why a server that considers itself the leader cannot commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Weakness {
+    /// It reaches no majority of its members.
+    NoMajority,
+    /// It reaches no majority, and one of its members leads a newer term.
+    Stale,
+}
+
+fn weakness(view: &LabView, server: &ServerView) -> Option<Weakness> {
+    if state(server) != LaneState::Leader {
+        return None;
+    }
+    let running = || view.servers.iter().filter(|other| other.up);
+    let reaches = |name: &&NodeName| {
+        let is_cut =
+            [(server.name, **name), (**name, server.name)].map(|it| view.cuts.contains(&it));
+        is_cut == [false; 2] && running().any(|other| other.name == **name)
+    };
+    let has_majority = |voters: &[NodeName]| {
+        voters.is_empty() || 2 * voters.iter().filter(reaches).count() > voters.len()
+    };
+    if has_majority(&server.members.voters) && has_majority(&server.members.outgoing) {
+        return None;
+    }
+    let is_replaced = running().any(|other| {
+        other.role == RoleView::Leader
+            && other.current_term > server.current_term
+            && server.members.standing(other.name) != Standing::Outside
+    });
+    Some(if is_replaced { Weakness::Stale } else { Weakness::NoMajority })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::sim::run::Goal;
+
+    use super::*;
+
+    fn at_step(name: &str, step: usize) -> LabView {
+        let story = Story::ALL.into_iter().find(|story| story.name() == name);
+        let scenario = story.expect("the story exists").scenario();
+        let mut session = scenario.open();
+        session.go(Goal::Moment(scenario.captions[step - 1].at));
+        session.view(16)
+    }
+
+    #[test]
+    fn a_leader_without_a_majority_is_stale_once_it_is_replaced() {
+        let weaknesses = |step| {
+            let view = at_step("minority-leader", step);
+            [2, 3].map(|server| weakness(&view, &view.servers[server]))
+        };
+        assert_eq!(weaknesses(2), [None, Some(Weakness::NoMajority)]);
+        assert_eq!(weaknesses(3), [None, Some(Weakness::Stale)]);
+        assert_eq!(weaknesses(5), [None, None]);
+    }
+
+    #[test]
+    fn a_member_of_either_leader_is_not_outside() {
+        let view = at_step("bug-two-changes-at-once", 5);
+        assert!(view.servers.iter().all(|server| standing(&view, server) == Standing::Voter));
+        assert_eq!(weakness(&view, &view.servers[0]), None, "n1 has three of its five members");
+    }
+
+    #[test]
+    fn a_removed_server_stays_outside_while_there_is_no_leader() {
+        let view = at_step("removed-server", 4);
+        assert_eq!(standing(&view, &view.servers[3]), Standing::Outside);
+    }
+
+    #[test]
+    fn a_lease_a_fast_clock_and_a_forgotten_vote_are_named() {
+        let said = |name, step, server: usize| {
+            detail(Language::English, &at_step(name, step).servers[server], true)
+        };
+        assert_eq!(said("stale-lease", 2, 0).as_deref(), Some("lease"));
+        assert_eq!(said("stale-lease", 2, 1).as_deref(), Some("clock ×10"));
+        assert_eq!(said("bug-vote-not-persisted", 1, 2).as_deref(), Some("voted n1"));
+        assert_eq!(said("bug-vote-not-persisted", 2, 2).as_deref(), Some("no vote"));
+    }
+}
