@@ -21,13 +21,14 @@ use crate::app::view::Context;
 use crate::app::{features, update, view};
 use crate::author;
 use crate::futures::words::FutureWord;
-use crate::geometry::Lane;
 use crate::interventions;
+use crate::labs::Shown;
 use crate::new_run;
 use crate::run::{Origin, Run};
 use crate::saved;
 use crate::saved::trail::Held;
 use crate::search::{Finding, Search};
+use crate::stage::view::Details;
 use crate::story::Telling;
 use crate::tour;
 use crate::words::{Language, Word};
@@ -83,8 +84,11 @@ pub trait LazyUi: Debug + Sync {
     /// What can happen from here, in the nodes.
     fn shares(&self, model: &Model) -> Option<Html>;
 
-    /// The line across the stage between those who hear nothing of each other.
-    fn divide(&self, run: &Run) -> Option<Lane>;
+    /// Draws the stage's faults, log table and detailed labels.
+    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
+
+    /// Draws the button that shows and hides the log table, where there is one.
+    fn log_switch(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// A story as it is printed, if it has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
@@ -257,8 +261,14 @@ impl LazyUi for WholeLazyUi {
         asked.query().map(|_| crate::futures::shares::in_nodes(asked, is_revealed, &model.run))
     }
 
-    fn divide(&self, run: &Run) -> Option<Lane> {
-        crate::stage::divide::divide(&run.scene.view, run.session.names(), &run.scene.layout)
+    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
+        let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+        crate::stage::details::details(shown.run, &page.of(Action::Interventions), is_asking)
+    }
+
+    fn log_switch(&self, model: &Model, page: &Context) -> Option<Html> {
+        let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
+        crate::labs::raft::log_switch(&model.run, &page.of(Action::from)).filter(|_| !is_home)
     }
 
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {

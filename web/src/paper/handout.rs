@@ -59,6 +59,7 @@ pub(crate) fn steps<P>(
     hands: &Hands<'_, P>,
 ) -> Vec<Step<P>> {
     let mut run = shown.copy(Form::Wide);
+    crate::stage::log_table::arrange(&mut run);
     let others = (0..shown.scene.branches.len()).filter(|branch| *branch != told_branch);
     let mut steps = Vec::new();
     for branch in [told_branch].into_iter().chain(others) {

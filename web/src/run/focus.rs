@@ -24,6 +24,8 @@ pub struct Focus {
     pub pointed: Option<Transaction>,
     /// Whether the second table is shown, where a lab has two, and not the first.
     pub second_table: bool,
+    /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
+    pub log_table: Option<bool>,
     /// What is looked at in a table.
     pub mark: Option<OwnLandmark>,
 }

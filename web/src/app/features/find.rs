@@ -72,5 +72,6 @@ fn preview(model: &Model, story: Story) -> Model {
     while preview.run.session.is_travelling() {
         playback::travel(&mut preview.run);
     }
+    crate::stage::log_table::arrange(&mut preview.run);
     preview
 }

@@ -78,6 +78,7 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
             <div class="pane">
                 { drawn(&model.shown(), page, [marked(model, page), menu], width) }
             </div>
+            { lazy_ui().and_then(|lazy_ui| lazy_ui.log_switch(model, page)).unwrap_or_default() }
         </div>
     }
 }
@@ -109,7 +110,7 @@ fn drawn(
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let own = Additions {
-        divide: lazy_ui().and_then(|lazy_ui| lazy_ui.divide(shown.run)),
+        details: lazy_ui().map(|lazy_ui| lazy_ui.details(shown, page)).unwrap_or_default(),
         backdrop: lab.backdrop(shown, &of_lab),
         cast: lab.cast(shown, &of_lab),
         marks,
