@@ -82,6 +82,32 @@ test("a cut has all who hear each other on one side, and an answer is given in f
     assert.ok(answers.some((answer) => /^→ \S+ $/.test(answer)) && !answers.some((answer) => answer.endsWith("… ")), answers.join());
   }));
 
+test("on a phone, a story about logs shows them as aligned rows, and the reader can switch them off", () =>
+  inStories({ width: 390, height: 844 }, async (page) => {
+    await openStory(page, "conflicting-log");
+    const rows = await page.locator(".log-row").evaluateAll((rows) =>
+      rows.map((row) => [...row.querySelectorAll(".entry-term")].map((term) => [term.textContent.trim(), term.getAttribute("x")])),
+    );
+    const terms = rows.map((row) => row.map(([term]) => term).join(""));
+    assert.deepEqual(terms, ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"]);
+    assert.ok(rows.every((row) => row.every(([, x], index) => x === rows[4][index][1])), "each index is one column");
+    assert.ok((await measure(page)).smallest.px >= 10);
+    await page.getByRole("button", { name: "Log table" }).click();
+    await page.locator(".log-table").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".server .entry").count(), 7 * 7);
+  }));
+
+test("the laboratory shows the log table on request", () =>
+  inStories(projector, async (page) => {
+    await openStory(page, "leader-crash");
+    await eachMoment(page, [0.9], async () => {
+      assert.equal(await page.locator(".log-table").count(), 0);
+      await page.getByRole("button", { name: "Log table" }).click();
+      await page.locator(".log-row .committed").first().waitFor();
+      assert.equal(await page.locator(".log-row").count(), 5);
+    });
+  }));
+
 test("heartbeats stop, and φ climbs past its threshold by one rule after the other", () =>
   inStories(projector, async (page) => {
     const read = () => {
