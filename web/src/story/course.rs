@@ -144,11 +144,11 @@ pub(crate) fn line(
     let lane = |(nth, lane): (u64, &Lane<'_>)| {
         let y = tenths(WORDS + pitch * real(nth));
         let bands = drawn_bands(lane.bands, extent).into_iter();
-        let band = |(band, to_us): (&Band, u64)| {
+        let band = |(nth, (band, to_us)): (usize, (&Band, u64))| {
             let (from, to) = (place(band.from_us), place(to_us));
             html! {
                 <rect
-                    key={band.from_us}
+                    key={nth}
                     class={classes!("band", state_class(Lane::state(band)))}
                     x={percent(from)}
                     width={percent(to - from)}
@@ -157,7 +157,7 @@ pub(crate) fn line(
                 />
             }
         };
-        html! { <g key={lane.name.to_string()}>{ for bands.map(band) }</g> }
+        html! { <g key={lane.name.to_string()}>{ for bands.enumerate().map(band) }</g> }
     };
     let word = |phase: Phase| {
         let Phase { at_us, text, class, .. } = phase;
