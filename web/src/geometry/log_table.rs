@@ -11,13 +11,15 @@ const LINE_HEIGHT: f64 = 16.0;
 /// The least height of a row with two lines of text.
 pub(crate) const TWO_LINES_HEIGHT: f64 = 29.0;
 /// The least height of a row with one line of text.
-const ONE_LINE_HEIGHT: f64 = 21.0;
+const ONE_LINE_HEIGHT: f64 = 18.0;
 /// The most servers whose rows have two lines where space is short.
 const MAX_TWO_LINE_ROWS: u8 = 6;
 /// The least width of a drawing in which the table stands beside the servers.
 const SIDE_BY_SIDE_WIDTH: f64 = 800.0;
 /// The height of the ring of servers below a table.
 const RING_HEIGHT: f64 = 186.0;
+/// The same on a phone for more than five servers, which stand in two straight rows.
+const FLAT_RING_HEIGHT: f64 = 168.0;
 
 /// The place of the table.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -60,7 +62,8 @@ impl Layout {
                 Form::Wide => room.filled_by_few(500.0, least_height + RING_HEIGHT),
                 Form::Narrow => {
                     let cards = if clients > 0 { layout.card_height + 6.0 } else { 0.0 };
-                    (layout.width, (least_height + RING_HEIGHT + cards).max(400.0))
+                    let ring = if servers > 5 { FLAT_RING_HEIGHT } else { RING_HEIGHT };
+                    (layout.width, (least_height + ring + cards).max(400.0))
                 }
             };
             let area = Area::new(2.0, 0.0, width - 4.0, table_height(least_row));

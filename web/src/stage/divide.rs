@@ -20,7 +20,7 @@ const DIRECTIONS: u8 = 16;
 /// How far the two sides may reach into each other: a line may graze the corner of a card.
 const GRAZE: f64 = 26.0;
 /// How far a line reaches beyond the nodes that it separates.
-const OVERHANG: f64 = 10.0;
+const OVERHANG: f64 = 2.0;
 /// The distance between a fence and the nodes inside it.
 const FENCE_GAP: f64 = 3.0;
 
@@ -54,7 +54,7 @@ impl Partition {
 
     /// Draws the border with its label.
     pub(crate) fn draw(&self, layout: &Layout, language: Language) -> Html {
-        let is_upright = self.line().is_some_and(|Lane { from, to, .. }| {
+        let is_upright = self.line().is_none_or(|Lane { from, to, .. }| {
             2.0 * (to.y - from.y).abs() > (to.x - from.x).abs()
         });
         let (border, near) = match &self.border {
@@ -69,7 +69,7 @@ impl Partition {
                     format!("M{x} {y}h{width}v{height}h-{width}z")
                 };
                 let path: String = areas.iter().map(outline).collect();
-                let near = Point::new(areas[0].middle(), areas[0].top + 8.0);
+                let near = Point::new(areas[0].left + areas[0].width - 6.0, areas[0].top + 12.0);
                 (html! { <path class="divide-line" d={path} /> }, near)
             }
         };

@@ -46,6 +46,8 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
             (Some(Weakness::Stale), Some(detail)) => {
                 format!("{} · {detail}", language.stale_leader())
             }
+            // Raft gives up the lease during a transfer, so one that is kept is worth seeing.
+            (_, Some(detail)) if server.transfer.is_some() => format!("{} · {detail}", plain.text),
             // The plain label already has a detail.
             _ if plain.text != role => return plain,
             (_, Some(detail)) => format!("{role} · {detail}"),
