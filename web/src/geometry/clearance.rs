@@ -33,8 +33,8 @@ impl Layout {
             + below(LOG_DROP, self.strip_width(), self.entry_height)
     }
 
-    /// Returns how far a label is moved to the right to hide the least of all nodes. It stays within
-    /// the drawing, and one of its ends still touches its place.
+    /// Returns how far a label is moved to the right to hide the least of all nodes. It stays
+    /// within the drawing, and one of its ends still touches its place.
     pub(crate) fn label_shift(&self, at: Point, size: (f64, f64)) -> f64 {
         let half = size.0 / 2.0;
         let inside = |share: f64| (at.x + half * share).max(half).min(self.width - half) - at.x;

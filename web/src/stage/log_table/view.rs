@@ -64,7 +64,8 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Html> {
     let head_y = area.top + HEAD_HEIGHT - 5.0;
     let index = |(place, index): (usize, u64)| {
         let at = Point::new(columns.left_of(index) + columns.width / 2.0, head_y);
-        html! { <g key={place}>{ fitted("index", at, &index.to_string(), columns.width - 3.0) }</g> }
+        let text = fitted("index", at, &index.to_string(), columns.width - 3.0);
+        html! { <g key={place}>{ text }</g> }
     };
     let summary_title = columns.summary.map(|summary| {
         let title = match summary {
