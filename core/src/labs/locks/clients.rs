@@ -6,7 +6,7 @@ use serde::{Serialize, Serializer};
 use super::view::LabNode;
 use crate::lab::machine::Machine;
 use crate::lab::{Names, NodeName};
-use crate::labs::locks::protocol::client::transaction::{Mishap, Transaction, Why};
+use crate::labs::locks::protocol::client::transaction::{Mishap, Phase, Transaction, Why};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{Owner, Token};
@@ -39,6 +39,9 @@ pub struct LockerView {
     pub holds: Vec<BeliefView>,
     /// What it waits for, if it waits.
     pub waits: Option<WaitView>,
+    /// The resource and the value of its pending write to the store.
+    #[serde(skip)]
+    pub writes: Option<(String, u64)>,
     /// How many scripts wait for the one that is under way.
     pub queued: u64,
     /// What went wrong last.
@@ -97,6 +100,9 @@ pub struct MishapView {
     pub step: u64,
     /// When, in microseconds.
     pub at_us: u64,
+    /// Whether the client has since begun another attempt or transaction.
+    #[serde(skip)]
+    pub superseded: bool,
 }
 
 /// What there is to see of a client, beside what the tables say.
@@ -121,7 +127,15 @@ pub(super) fn locker_view(
         token: held.token,
         valid: valid(resource, held.token),
     });
+    let writes = current.and_then(|current| {
+        let Phase::Accessing(pending) = current.phase() else { return None };
+        Some((pending.access.resource.to_string(), pending.access.writes?))
+    });
+    let latest = current
+        .map(|current| (current.number(), current.attempt()))
+        .or_else(|| client.record().last().map(|last| (last.transaction, last.attempt)));
     LockerView {
+        writes,
         node,
         name,
         up: seat.up,
@@ -139,7 +153,7 @@ pub(super) fn locker_view(
             ahead: awaited.ahead,
         }),
         queued: client.waiting().count() as u64,
-        mishap: client.last_mishap().map(mishap_view),
+        mishap: client.last_mishap().map(|mishap| mishap_view(mishap, latest)),
         ended: client.tally().ended,
         given_up: client.tally().given_up,
         aborted: client.tally().aborted,
@@ -153,7 +167,9 @@ fn by_name<S: Serializer>(why: &Why, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(why.name())
 }
 
-fn mishap_view(mishap: Mishap) -> MishapView {
+/// Makes the view of a mishap. `latest` is the client's latest transaction and attempt.
+fn mishap_view(mishap: Mishap, latest: Option<(u64, u64)>) -> MishapView {
     let Mishap { transaction, attempt, place, why, at_us } = mishap;
-    MishapView { why, transaction, attempt, step: place.into(), at_us }
+    let superseded = latest > Some((transaction, attempt));
+    MishapView { why, transaction, attempt, step: place.into(), at_us, superseded }
 }

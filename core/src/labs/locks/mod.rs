@@ -23,6 +23,7 @@ pub mod operation_outcome;
 mod part;
 pub mod protocol;
 pub mod situation;
+mod standing;
 pub mod stories;
 pub mod view;
 

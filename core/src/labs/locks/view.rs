@@ -9,6 +9,8 @@ use super::clients::locker_view;
 pub use super::clients::{BeliefView, LockerView, MishapView, WaitView};
 use super::metrics::{Metrics, metrics};
 use super::situation::{LockSituation, situation};
+use super::standing::standing;
+pub use super::standing::{LeaseView, StandingView};
 use crate::lab::cluster::server::ServerView;
 use crate::lab::cluster::situation::{Situation, situation as raft_situation};
 use crate::lab::machine::{Command, Machine};
@@ -18,6 +20,7 @@ use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::collector::cycle_in;
 use crate::labs::locks::protocol::command::{Action, Cause, Edge};
 use crate::labs::locks::protocol::journal::What;
+use crate::labs::locks::protocol::payload::Verdict;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
 use crate::labs::locks::protocol::{Owner, Token};
@@ -29,6 +32,8 @@ use crate::sim::world::{Node, World};
 
 /// How many lines of a table's journal are looked at for who was aborted last.
 const LATEST_LINES: usize = 64;
+/// How many of the store's latest accesses are searched for a refusal.
+const LATEST_ACCESSES: usize = 16;
 
 /// The lock manager.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -45,6 +50,9 @@ pub struct LocksView {
     pub cycle: Vec<NodeName>,
     /// The clients, in order.
     pub clients: Vec<LockerView>,
+    /// The servers' record of each client, in the same order.
+    #[serde(skip)]
+    pub standings: Vec<StandingView>,
     /// What the locks protect.
     pub vault: VaultView,
     /// Who joins the graphs of several tables.
@@ -76,6 +84,9 @@ pub struct TableView {
     pub raft: Situation,
     /// The servers of the cluster.
     pub servers: Vec<NodeName>,
+    /// A server whose table has diverged, and a resource that is held here but free there.
+    #[serde(skip)]
+    pub diverged: Option<(NodeName, String)>,
 }
 
 /// Who was aborted.
@@ -181,6 +192,20 @@ pub struct VaultView {
     pub accepted: u64,
     /// How many it has refused.
     pub refused: u64,
+    /// The latest refusal, until that resource is written again.
+    #[serde(skip)]
+    pub refusal: Option<RefusalView>,
+}
+
+/// An access that the store refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RefusalView {
+    /// The client that sent it.
+    pub client: NodeName,
+    /// The token that it carried.
+    pub token: Token,
+    /// The store's reason.
+    pub verdict: Verdict,
 }
 
 /// One thing in the vault.
@@ -265,9 +290,10 @@ pub fn locks_view(
         resources: resources(&tables, vault, &clients, names),
         edges: edges.iter().map(edge_view).collect(),
         cycle: cycle.iter().map(|(_, edge)| owner(edge.from)).collect(),
+        standings: clients.iter().map(|client| standing(world, &tables, client)).collect(),
         clients,
         collector: collector_view(world, names),
-        vault: vault_view((vault_id, world.node(vault_id)), vault),
+        vault: vault_view((vault_id, world.node(vault_id)), vault, names),
         metrics: metrics(world, names, monitor),
         tables: tables
             .iter()
@@ -339,17 +365,43 @@ fn table_view(
         condemned_by_claim: condemned.is_some_and(|(_, claimed)| claimed),
         raft: raft_situation(&cluster, cuts, 0),
         servers: cluster.iter().map(|server| server.name).collect(),
+        diverged: cluster.iter().filter(|other| other.up).find_map(|other| {
+            let resource = freed_alone(world.node(other.node).process.server()?, applied, table)?;
+            Some((other.name, resource))
+        }),
     }
+}
+
+/// Finds a resource that is held in `table`, at index `applied`, but that `other` has freed.
+fn freed_alone(other: &Server<Machine>, applied: Index, table: &LockTable) -> Option<String> {
+    let own = other.machine().locks()?;
+    let is_freed = |owner: Owner| {
+        // A server that only lags behind has not ended a session that is still open here.
+        let session = table.session(owner).map(|session| session.number);
+        other.last_applied() == applied || session == Some(own.last_ended_session(owner))
+    };
+    table.resources().iter().find_map(|name| {
+        let place = table.place(name)?;
+        let (holder, _) = table.lock(place)?.holders().next()?;
+        (own.lock(place)?.holders().next().is_none() && is_freed(holder)).then(|| name.to_string())
+    })
+}
+
+/// Lists the actions in the server's log that it has not applied yet.
+pub(super) fn pending(server: &Server<Machine>) -> impl Iterator<Item = &Action> {
+    let log = server.log();
+    (server.last_applied() + 1..=log.last_index()).filter_map(|index| {
+        let Payload::Command(command) = &log.entry(index)?.proposal.payload else { return None };
+        let Command::Lock(command) = command.as_ref() else { return None };
+        Some(&command.action)
+    })
 }
 
 /// Whom an entry that the server has not applied yet is to abort, and whether the collector wants
 /// it.
 fn condemned(server: &Server<Machine>, names: Names) -> Option<(NodeName, bool)> {
-    let log = server.log();
-    (server.last_applied() + 1..=log.last_index()).find_map(|index| {
-        let Payload::Command(command) = &log.entry(index)?.proposal.payload else { return None };
-        let Command::Lock(command) = command.as_ref() else { return None };
-        let Action::Abort { owner, claimed, .. } = command.action else { return None };
+    pending(server).find_map(|action| {
+        let Action::Abort { owner, claimed, .. } = *action else { return None };
         owner.node().map(|node| (names.name(node), claimed))
     })
 }
@@ -415,7 +467,7 @@ fn collector_view(world: &World<Participant<Machine>>, names: Names) -> Option<C
     })
 }
 
-fn vault_view((node, seat): (NodeId, &LabNode), vault: &Vault) -> VaultView {
+fn vault_view((node, seat): (NodeId, &LabNode), vault: &Vault, names: Names) -> VaultView {
     let shelves = vault.shelves().map(|(resource, shelf)| ShelfView {
         resource: resource.to_string(),
         value: shelf.value,
@@ -436,5 +488,21 @@ fn vault_view((node, seat): (NodeId, &LabNode), vault: &Vault) -> VaultView {
         shelves: shelves.collect(),
         accepted: accepted as u64,
         refused: (record.len() - accepted) as u64,
+        refusal: refusal(vault, names),
     }
+}
+
+fn refusal(vault: &Vault, names: Names) -> Option<RefusalView> {
+    let record = vault.record();
+    let mut latest = None;
+    for one in record.iter_from(record.len().saturating_sub(LATEST_ACCESSES)) {
+        if !one.verdict.is_accepted() {
+            latest = Some(one);
+        } else if one.verdict == Verdict::Wrote {
+            latest = latest.filter(|refused| refused.access.resource != one.access.resource);
+        }
+    }
+    let one = latest?;
+    let client = names.name(one.owner.node()?);
+    Some(RefusalView { client, token: one.access.token, verdict: one.verdict })
 }

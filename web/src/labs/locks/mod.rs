@@ -3,6 +3,7 @@
 pub mod form;
 pub mod geometry;
 pub(crate) mod new_run;
+mod route;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;

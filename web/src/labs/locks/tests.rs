@@ -14,6 +14,7 @@ use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::raft::note::Note as RaftNote;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page};
@@ -24,12 +25,14 @@ use crate::branches;
 use crate::interventions::{Action as Act, Command, Deed, Tool};
 use crate::labs::locks::form::{LockForm, ScriptForm};
 use crate::labs::locks::update::Ordered;
+use crate::labs::locks::view::{badge, card, graph, table, vault};
 use crate::new_run;
 use crate::new_run::NewRun;
 use crate::new_run::lab::form;
 use crate::run::speed::Speed;
 use crate::run::{Play, Reason, Selection};
 use crate::search;
+use crate::words::Language::English;
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -198,4 +201,75 @@ fn every_node_is_reached_by_the_key_for_clients() {
         seen.push(model.run.session.names().name(node).to_string());
     }
     assert_eq!(seen, ["c1", "c2", "c3", "vault", "c1"]);
+}
+
+/// Returns the view of a story at a time.
+fn story_at(name: &str, time_ms: u64) -> LocksView {
+    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Story(story))]);
+    settle(&mut model);
+    seek(&mut model, time_ms * 1_000);
+    view(&model).clone()
+}
+
+#[test]
+fn a_failure_leaves_the_card_once_a_retry_has_succeeded() {
+    let step = |name, time_ms| card::step(English, &story_at(name, time_ms).clients[1], 30);
+    assert_eq!(step("lock-prevention", 234), "✕ died (wait-die)");
+    assert_eq!(step("lock-prevention", 715), "✓ done, aborted 3×");
+    assert_eq!(step("lock-bug-limit-outlives-wait", 600), "✕ timed out", "it gave up");
+}
+
+#[test]
+fn the_table_says_why_a_holder_does_not_believe_in_its_lock() {
+    let doubt = |name, time_ms| {
+        let locks = story_at(name, time_ms);
+        let lock = &locks.resources[0];
+        assert!(!lock.holders[0].believed);
+        table::doubt(English, &locks, lock.holders[0].client, &lock.name)
+    };
+    assert_eq!(doubt("lock-opposite-order", 249), "releasing");
+    assert_eq!(doubt("lock-bug-grant-twice", 130), "not told");
+    assert_eq!(doubt("lock-bug-office-without-leases", 210), "down");
+}
+
+#[test]
+fn a_badge_shows_a_lease_or_an_age_only_where_it_matters() {
+    let text = |name, time_ms, nth| {
+        badge::of(English, &story_at(name, time_ms), nth).map(|it| it.text).unwrap_or_default()
+    };
+    assert!(text("lock-paused-client", 190, 0).ends_with(" ms left"));
+    assert_eq!(text("lock-paused-client", 669, 0), "lease expired");
+    assert_eq!(text("lock-bug-office-without-leases", 700, 0), "lease: no timer");
+    assert_eq!(text("lock-opposite-order", 140, 1), "");
+    assert_eq!(text("lock-opposite-order", 219, 1), "started 2nd");
+    assert_eq!(text("lock-prevention", 160, 0), "started 1st");
+}
+
+#[test]
+fn the_store_shows_a_refusal_until_the_next_write() {
+    let refusal = |time_ms| {
+        story_at("lock-paused-client", time_ms).vault.refusal.map(|it| vault::refused(English, it))
+    };
+    assert_eq!(refusal(1_001), None);
+    assert_eq!(refusal(1_004).as_deref(), Some("✕ refused c1: token 1 < 2"));
+    assert_eq!(refusal(1_165), None);
+}
+
+#[test]
+fn a_request_for_a_held_lock_is_an_arrow_until_the_table_has_answered() {
+    let count = |time_ms| graph::requests(&story_at("lock-prevention", time_ms)).len();
+    assert_eq!([160, 218, 234, 452].map(count), [0, 1, 0, 0]);
+}
+
+#[test]
+fn a_table_that_has_diverged_is_named_but_one_that_lags_is_not() {
+    let diverged = |name, time_ms| {
+        let diverged = story_at(name, time_ms).tables[0].diverged.clone();
+        diverged.map(|(server, resource)| format!("{server} {resource}"))
+    };
+    assert_eq!(diverged("lock-bug-lease-by-own-clock", 215), None);
+    assert_eq!(diverged("lock-bug-lease-by-own-clock", 446).as_deref(), Some("n3 stock"));
+    assert_eq!(diverged("lock-free", 415), None);
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
-use crate::labs::locks::view::graph;
+use crate::labs::locks::view::card;
 use crate::labs::locks::view::inspect::th;
 use crate::labs::locks::words::LockWord;
 use crate::run;
@@ -43,7 +43,7 @@ fn transactions(page: &Page<Action>, locks: &LocksView) -> Html {
                 <th scope="row">
                     <button class="plain" onclick={show}>{ client.name.to_string() }</button>
                 </th>
-                <td class="word">{ graph::doing(page.language, client) }</td>
+                <td class="word">{ card::doing(page.language, client) }</td>
                 <td>{ ended }</td>
                 <td>{ aborted }</td>
                 <td>{ lost }</td>

@@ -12,7 +12,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;
-use crate::labs::locks::view::{graph, mode_name};
+use crate::labs::locks::view::{card, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown, timers};
 use crate::run;
@@ -115,7 +115,7 @@ fn of_client(
                 page,
                 state_icon(state),
                 client.name.to_string(),
-                graph::doing(page.language, client),
+                card::doing(page.language, client),
             ) }
             { script(page, client) }
             { held(page, client) }

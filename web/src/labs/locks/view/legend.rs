@@ -25,6 +25,7 @@ pub(crate) fn legend(page: &Page<Action>) -> Html {
         (LockWord::Waits, pill("waits")),
         (LockWord::HardEdge, line("hard")),
         (LockWord::SoftEdge, line("soft")),
+        (LockWord::Requested, line("requested")),
         (LockWord::Cycle, line("hard lit")),
     ];
     html! {

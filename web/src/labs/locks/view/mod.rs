@@ -3,10 +3,13 @@
 //!
 //! - `table`: what is locked, who holds it and who waits, in order;
 //! - `graph`: who waits for whom, with the clients as its nodes;
+//! - `card`, `badge`: a client's card, and the label on its edge;
 //! - `vault`: what the locks protect, and the collector;
 //! - `inspect`: a client, the vault, the collector or a table from the inside;
 //! - `figures`: what became of transactions, and how long things take.
 
+pub(crate) mod badge;
+pub(crate) mod card;
 pub(crate) mod figures;
 pub(crate) mod graph;
 pub(crate) mod inspect;
@@ -18,6 +21,7 @@ pub(crate) mod vault;
 use std::rc::Rc;
 
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::view::LockerView;
 use yew::prelude::*;
 
 pub(crate) use crate::labs::locks::view::figures::panel;
@@ -47,14 +51,13 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) ->
         let selected = shown.run.selection == Some(Selection::Node(node));
         (selected, shown.interventions.concerns(shown.run, node))
     };
-    let locker = |client| {
-        let (selected, armed) = flags(graph::node(client));
-        graph::card(page, locks, client, Rc::clone(layout), selected, armed)
+    let locker = |(nth, client): (usize, &LockerView)| {
+        card::card(page, locks, nth, Rc::clone(layout), flags(client.node))
     };
     let collector = locks.collector.as_ref();
     html! {
         <>
-            <g>{ for locks.clients.iter().map(locker) }</g>
+            <g>{ for locks.clients.iter().enumerate().map(locker) }</g>
             <g>{ vault::card(page, &locks.vault, Rc::clone(layout), flags(locks.vault.node)) }</g>
             <g>
                 { for collector.map(|one| {

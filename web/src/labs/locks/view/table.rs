@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{HolderView, ResourceView, TableView, WaiterView};
 use yew::prelude::*;
 
@@ -15,6 +16,7 @@ use crate::stage::drawn::{fitted, letters, shortened, word};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, Word, choose, say};
 
 /// The height of a pill, and of a line of pills.
 const PILL: f64 = 21.0;
@@ -55,9 +57,11 @@ pub(crate) fn table(
         Row { page, locks, names, resource, places, top }.draw()
     };
     let servers = Point::new(area.left, places.servers.top - 4.0);
+    let has_diverged = locks.tables.iter().any(|table| table.diverged.is_some());
+    let whose = if has_diverged { "whose diverged" } else { "whose" };
     html! {
         <g class="lock-table">
-            { fitted("whose", Point::new(area.left, 11.0), &captions.join(" · "), area.width) }
+            { fitted(whose, Point::new(area.left, 11.0), &captions.join(" · "), area.width) }
             { word("column-head", servers, page.language.lock(LockWord::Servers)) }
             <g>{ for heads.into_iter().zip(places.columns).map(head) }</g>
             <g>{ for (0..).zip(&locks.resources).map(row) }</g>
@@ -68,10 +72,32 @@ pub(crate) fn table(
 /// Whose table is shown; shortly where there are two.
 fn caption(page: &Page<Action>, table: &TableView, alone: bool) -> String {
     let TableView { server, applied, agree, servers, .. } = table;
-    if alone {
+    if let Some((other, resource)) = &table.diverged {
+        say!(
+            page.language,
+            "{server}'s table · but {resource} is free in {other}'s table",
+            "Tabel {server} · tetapi di tabel {other}, {resource} bebas",
+        )
+    } else if alone {
         page.language.table_of(*server, *applied, *agree, servers.len())
     } else {
         page.language.table_shortly(*server, *applied, *agree, servers.len())
+    }
+}
+
+/// Explains why a client does not believe that it holds `resource`, although the table says so.
+pub(crate) fn doubt(
+    language: Language,
+    locks: &LocksView,
+    holder: NodeName,
+    resource: &str,
+) -> &'static str {
+    let Some(client) = locks.clients.iter().find(|client| client.name == holder) else { return "" };
+    match (&client.waits, client.doing) {
+        _ if !client.up => language.word(Word::Down),
+        (Some(wait), _) if wait.resource == resource => choose!(language, "not told", "belum tahu"),
+        (None, Doing::LettingGo | Doing::Asking) => choose!(language, "releasing", "melepas"),
+        _ => choose!(language, "unaware", "tak tahu"),
     }
 }
 
@@ -153,9 +179,10 @@ impl Row<'_> {
             edge.on_cycle && edge.to == *client && !edge.soft && self.is_awaited_by(edge.from)
         });
         let unaware = (!believed).then_some("unaware");
-        let title = unaware.map_or("", |_| self.page.language.lock(LockWord::Unaware));
+        let doubt = |_| doubt(self.page.language, self.locks, *client, &self.resource.name);
+        let title = unaware.map_or("", doubt);
         let brief = match unaware {
-            Some(_) => format!("{client} {title}"),
+            Some(_) => format!("{client} #{token} {title}"),
             None if is_first => format!("{client} {} #{token}", mode_name(mode)),
             None => format!("{client} #{token}"),
         };
@@ -164,7 +191,11 @@ impl Row<'_> {
             texts: [
                 format!("{client} {}, token {token}{}", mode_name(mode), remark(title)),
                 brief,
-                if is_first { format!("{client} {}", mode_name(mode)) } else { client.to_string() },
+                match unaware {
+                    Some(_) => format!("{client} {title}"),
+                    None if is_first => format!("{client} {}", mode_name(mode)),
+                    None => client.to_string(),
+                },
                 client.to_string(),
             ],
             class: classes!("pill", "holds", mode_name(mode), on_cycle.then_some("lit"), unaware),

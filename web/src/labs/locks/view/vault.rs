@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::labs::locks::view::{CollectorView, ShelfView, VaultView};
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::protocol::payload::Verdict;
+use lockstep_core::labs::locks::view::{CollectorView, RefusalView, ShelfView, VaultView};
 use yew::prelude::*;
 
 use crate::geometry::{Layout, Point};
@@ -13,8 +15,8 @@ use crate::run;
 use crate::stage::drawn::{fitted, letters, shortened};
 use crate::stage::message::translate;
 use crate::ui::Page;
-use crate::words::Word;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, Word, choose, say};
 
 /// The vault, selected or not, part of an intervention or not.
 pub(crate) fn card(
@@ -50,10 +52,15 @@ fn VaultCard(props: &Props) -> Html {
         (_, true) => Some(("paused", page.word(Word::Paused))),
         _ => None,
     };
-    let title = state.map_or(fencing, |(_, state)| state);
+    let refusal = vault.refusal.filter(|_| vault.fencing && state.is_none());
+    let (status_class, status) = match refusal {
+        Some(refusal) => ("fencing refusal", refused(page.language, refusal)),
+        None => ("fencing", state.map_or(fencing, |(_, state)| state).to_owned()),
+    };
+    let status_at = Point::new(area.left + area.width - 12.0, area.top + 18.0);
     let unfenced = (!vault.fencing).then_some("unfenced");
     let lost: u64 = vault.shelves.iter().map(|shelf| shelf.lost).sum();
-    let loses = (lost > 0).then_some("loses");
+    let loses = (lost > 0 || refusal.is_some()).then_some("alarming");
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"), loses);
     let class = classes!("client", "vault", state.map(|(class, _)| class), unfenced, flags);
     let width = (area.width - 16.0) / real(vault.shelves.len().max(1) as u64);
@@ -80,41 +87,44 @@ fn VaultCard(props: &Props) -> Html {
                 rx="8"
             />
             <text class="name" x={tenths(area.left + 12.0)} y={tenths(area.top + 18.0)}>
-                { format!("{} ", word(LockWord::Vault)) }
+                { format!("{} ", choose!(page.language, "Store", "Penyimpanan")) }
             </text>
-            <text
-                class="fencing"
-                x={tenths(area.left + area.width - 12.0)}
-                y={tenths(area.top + 18.0)}
-            >
-                { format!("{title} ") }
-            </text>
+            { fitted(status_class, status_at, &status, area.width - 130.0) }
             <g>{ for (0..).zip(&vault.shelves).map(shelf) }</g>
         </g>
     }
 }
 
-/// What is kept of one thing: its value, what was lost of it, and the tokens.
-fn shelf(page: &Page<Action>, one: &ShelfView, [left, top, width]: [f64; 3]) -> Html {
-    let [seen, told] = [LockWord::Seen, LockWord::Told].map(|word| page.language.lock(word));
-    let room = width - 8.0;
-    let mut tokens = format!("token {} {seen}", one.seen);
-    if one.told > one.seen {
-        tokens = format!("token {} {seen}, {told} {}", one.seen, one.told);
-    }
-    if tokens.chars().count() > letters(room * 1.1) {
-        tokens = format!("token {}", one.seen.max(one.told));
-    }
-    let name = shortened(&one.resource, letters(room).saturating_sub(2));
-    let value = match one.lost {
-        0 => format!("{name} = {}", one.value),
-        lost => format!("{name} = {} ✕ {lost} {}", one.value, page.language.lock(LockWord::Lost)),
+/// Says whose access the store refused, and why.
+pub(crate) fn refused(language: Language, refusal: RefusalView) -> String {
+    let RefusalView { client, token, verdict } = refusal;
+    let why = match verdict {
+        Verdict::Stale { seen } if token < seen => format!("token {token} < {seen}"),
+        _ => language.mishap(Why::Judged(verdict)).to_owned(),
     };
-    let class = if one.lost > 0 { "value lost" } else { "value" };
+    say!(language, "✕ refused {client}: {why}", "✕ {client} ditolak: {why}")
+}
+
+/// Draws one resource: its value, and its lost updates or else the highest token seen.
+fn shelf(page: &Page<Action>, one: &ShelfView, [left, top, width]: [f64; 3]) -> Html {
+    let (language, room, ShelfView { seen, lost, .. }) = (page.language, width - 8.0, one);
+    let (full, short) = match (lost, seen) {
+        (0, 0) => {
+            (choose!(language, "no token seen", "belum ada token").to_owned(), "–".to_owned())
+        }
+        (0, _) => (
+            say!(language, "highest token seen: {seen}", "token tertinggi: {seen}"),
+            format!("token {seen}"),
+        ),
+        _ => (language.updates_lost(*lost), format!("{lost} {}", language.lock(LockWord::Lost))),
+    };
+    let remark = if full.chars().count() > letters(room * 1.15) { short } else { full };
+    let name = shortened(&one.resource, letters(room).saturating_sub(2));
+    let class = if *lost > 0 { "tokens lost" } else { "tokens" };
     html! {
         <g key={one.resource.clone()} class="shelf">
-            { fitted(class, Point::new(left, top + 36.0), &value, room) }
-            { fitted("tokens", Point::new(left, top + 52.0), &tokens, room) }
+            { fitted("value", Point::new(left, top + 36.0), &format!("{name} = {}", one.value), room) }
+            { fitted(class, Point::new(left, top + 52.0), &remark, room) }
         </g>
     }
 }

@@ -19,8 +19,6 @@ pub enum LockWord {
     FencingOn,
     /// Whether the vault looks at tokens.
     FencingOff,
-    /// Who was chosen to give way.
-    Victim,
     /// Who waits holds a shared lock meanwhile.
     Upgrade,
     /// Nobody holds it.
@@ -105,8 +103,10 @@ pub enum LockWord {
     Value,
     /// What the collector knows of a table.
     GraphOf,
-    /// A client that has not heard of what the table says, or has forgotten it.
-    Unaware,
+    /// In the legend: a request for a held lock is in flight.
+    Requested,
+    /// On the card of a client that holds no lock.
+    NoLocks,
     /// Nothing.
     Nothing,
     /// After how many wait before somebody.
@@ -127,7 +127,6 @@ impl Language {
             LockWord::Vault => choose!(self, "Fenced store", "Penyimpanan ber-fencing"),
             LockWord::FencingOn => choose!(self, "fencing on", "fencing aktif"),
             LockWord::FencingOff => choose!(self, "fencing off", "fencing mati"),
-            LockWord::Victim => choose!(self, "victim ✕", "korban ✕"),
             LockWord::Upgrade => choose!(self, "upgrade", "upgrade"),
             LockWord::Servers => choose!(self, "Servers", "Server"),
             LockWord::Free => choose!(self, "free", "bebas"),
@@ -170,7 +169,8 @@ impl Language {
             LockWord::Refused => choose!(self, "refused", "ditolak"),
             LockWord::Value => choose!(self, "value", "nilai"),
             LockWord::GraphOf => choose!(self, "graph of", "graf dari"),
-            LockWord::Unaware => choose!(self, "in table only", "hanya di tabel"),
+            LockWord::Requested => choose!(self, "requests", "meminta"),
+            LockWord::NoLocks => choose!(self, "no locks", "tanpa lock"),
             LockWord::Nothing => choose!(self, "nothing", "tidak ada"),
             LockWord::Ahead => choose!(self, "ahead", "di depan"),
             LockWord::Edges => choose!(self, "edges", "sisi"),

@@ -94,7 +94,8 @@ impl Language {
         }
     }
 
-    fn updates_lost(self, lost: u64) -> String {
+    /// Says how many updates are lost.
+    pub(crate) fn updates_lost(self, lost: u64) -> String {
         match lost {
             1 => choose!(self, "An update is lost", "Satu pembaruan hilang").to_owned(),
             _ => say!(self, "{lost} updates are lost", "{lost} pembaruan hilang"),

@@ -1,0 +1,108 @@
+//! The badge on a client's card: its lease, its age or its attempt, whichever matters in this run.
+
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
+use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::view::{LeaseView, LockerView};
+use yew::prelude::*;
+
+use crate::geometry::Point;
+use crate::stage::drawn::{fitted, width};
+use crate::words::number::{fraction, tenths};
+use crate::words::{Language, choose, say};
+
+const HEIGHT: f64 = 15.0;
+
+/// A short label on the edge of a card.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Badge {
+    pub(crate) class: &'static str,
+    pub(crate) text: String,
+    /// The share of its width that is filled, for a timer.
+    pub(crate) filled: f64,
+}
+
+/// Returns the badge of the `nth` client, if it needs one.
+pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
+    let client = &locks.clients[nth];
+    let plain = |text| Badge { class: "badge-note", text, filled: 0.0 };
+    lease(language, locks, nth).or_else(|| {
+        let rank = rank(locks, nth).map(|rank| {
+            let suffix = ["st", "nd", "rd"].get(rank - 1).unwrap_or(&"th");
+            match language {
+                Language::English => format!("started {rank}{suffix}"),
+                Language::Indonesian => format!("mulai ke-{rank}"),
+            }
+        });
+        rank.or_else(|| attempt(language, client)).map(plain)
+    })
+}
+
+/// Returns the badge of a client that is aborted, or is about to be.
+pub(crate) fn victim(language: Language, client: &LockerView) -> Badge {
+    let victim = choose!(language, "victim", "korban");
+    let text = match attempt(language, client) {
+        Some(attempt) => format!("{victim}, {attempt}"),
+        None => victim.to_owned(),
+    };
+    Badge { class: "victim-word", text, filled: 0.0 }
+}
+
+fn attempt(language: Language, client: &LockerView) -> Option<String> {
+    let attempt = client.attempt;
+    (attempt > 1).then(|| say!(language, "try {attempt}", "upaya {attempt}"))
+}
+
+/// Shows a lease if the run sets its length, or if the client is not renewing it.
+fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
+    let lease_us = locks.situation.features.lease_us;
+    let (text, filled) = match locks.standings[nth].lease? {
+        LeaseView::Left(left_us) => {
+            if lease_us == Features::default().lease_us && left_us > lease_us / 2 {
+                let client = &locks.clients[nth];
+                (!client.up || client.paused).then_some(())?;
+            }
+            let left = language.duration(left_us);
+            let text = say!(language, "lease: {left} left", "sisa lease {left}");
+            return Some(Badge {
+                class: "badge-note",
+                text,
+                filled: fraction(0, lease_us, left_us),
+            });
+        }
+        LeaseView::Expired => (choose!(language, "lease expired", "lease habis"), 0.0),
+        LeaseView::Untimed => (choose!(language, "lease: no timer", "lease tanpa timer"), 0.0),
+    };
+    Some(Badge { class: "badge-note alarming", text: text.to_owned(), filled })
+}
+
+/// Ranks a transaction by age, from 1 for the oldest, among those whose ages the servers compare.
+fn rank(locks: &LocksView, nth: usize) -> Option<usize> {
+    let Features { policy, victim, .. } = locks.situation.features;
+    let age = |nth: usize| {
+        let is_compared = matches!(policy, Policy::WaitDie | Policy::WoundWait)
+            || policy == Policy::Detect
+                && matches!(victim, Victim::Youngest | Victim::Oldest)
+                && locks.cycle.contains(&locks.clients[nth].name);
+        locks.standings[nth].age.filter(|_| is_compared)
+    };
+    let (own, ages) = (age(nth)?, (0..locks.clients.len()).filter_map(age));
+    (ages.clone().count() > 1).then(|| 1 + ages.filter(|other| *other < own).count())
+}
+
+/// Draws a badge whose right end is centred on `end`, at most `room` wide.
+pub(crate) fn draw(badge: &Badge, end: Point, room: f64) -> Html {
+    let whole = (width(&badge.text) + 12.0).min(room);
+    let (left, top) = (end.x - whole, end.y - HEIGHT / 2.0);
+    let rect = |class: &'static str, share: f64| {
+        let (x, y, width) = (tenths(left), tenths(top), tenths(whole * share));
+        html! { <rect {class} {x} {y} {width} height={tenths(HEIGHT)} rx="4" /> }
+    };
+    html! {
+        <g key={badge.class} class={badge.class}>
+            { rect("plate", 1.0) }
+            { rect("time-left", badge.filled.min(1.0)) }
+            { fitted("", Point::new(left + whole / 2.0, end.y + 4.2), &badge.text, whole - 6.0) }
+        </g>
+    }
+}
