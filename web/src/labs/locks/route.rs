@@ -17,8 +17,9 @@ pub(crate) fn route(layout: &Layout, from: Point, to: Point, aside: f64) -> [Poi
     let is_level = |other: &Point| (other.y - from.y).abs() < 1.0;
     let right = (to.x - from.x).signum();
     let straight = |start: Point, end: Point| [start, start.towards(end, 0.5), end];
-    // Both ends move towards the other card, but stay clear of the rounded corners.
-    let lean = ((to.x - from.x) / 4.0).clamp(-half_width / 2.5, half_width / 2.5);
+    // Both ends move towards the other card, but stay clear of a question mark on its corner.
+    let max_lean = (half_width * 0.55 - 20.0).max(0.0);
+    let lean = ((to.x - from.x) / 4.0).clamp(-max_lean, max_lean);
     if !is_level(&to) {
         let down = (to.y - from.y).signum();
         // A flat arrow needs more horizontal distance from its opposite than a steep one.

@@ -216,6 +216,7 @@ fn story_at(name: &str, time_ms: u64) -> LocksView {
 #[test]
 fn a_failure_leaves_the_card_once_a_retry_has_succeeded() {
     let step = |name, time_ms| card::step(English, &story_at(name, time_ms).clients[1], 30);
+    assert_eq!(step("lock-prevention", 160), "▸ next: lock orders x");
     assert_eq!(step("lock-prevention", 234), "✕ died (wait-die)");
     assert_eq!(step("lock-prevention", 715), "✓ done, aborted 3×");
     assert_eq!(step("lock-bug-limit-outlives-wait", 600), "✕ timed out", "it gave up");
@@ -260,7 +261,14 @@ fn the_store_shows_a_refusal_until_the_next_write() {
 #[test]
 fn a_request_for_a_held_lock_is_an_arrow_until_the_table_has_answered() {
     let count = |time_ms| graph::requests(&story_at("lock-prevention", time_ms)).len();
-    assert_eq!([160, 218, 234, 452].map(count), [0, 1, 0, 0]);
+    assert_eq!([160, 218, 234, 452].map(count), [0, 1, 0, 1], "the last would close a cycle");
+}
+
+#[test]
+fn the_tour_shows_the_coming_cycle_and_the_refusal() {
+    let locks = story_at("system-tour-6a", 690);
+    assert_eq!((locks.edges.len(), graph::requests(&locks).len()), (1, 1));
+    assert!(story_at("system-tour-6a", 3_200).vault.refusal.is_some());
 }
 
 #[test]

@@ -40,6 +40,7 @@ pub(crate) fn card(
         }
         _ => false,
     };
+    let mut holders = locks.resources.iter().flat_map(|lock| &lock.holders);
     html! {
         <LockerCard
             key={name.to_string()}
@@ -48,6 +49,7 @@ pub(crate) fn card(
             {layout}
             on_cycle={locks.cycle.contains(&name)}
             badge={badge::of(page.language, locks, nth)}
+            is_listed={holders.any(|holder| holder.client == name)}
             {victim}
             {selected}
             {armed}
@@ -62,6 +64,8 @@ struct Props {
     layout: Rc<Layout>,
     on_cycle: bool,
     badge: Option<Badge>,
+    /// Whether the table lists it as a holder.
+    is_listed: bool,
     victim: bool,
     selected: bool,
     armed: bool,
@@ -71,7 +75,7 @@ struct Props {
 /// Its name for who listens is all that. (Spaces that end texts keep words apart.)
 #[component]
 fn LockerCard(props: &Props) -> Html {
-    let Props { page, client, layout, on_cycle, badge, victim, selected, armed } = props;
+    let Props { page, client, layout, on_cycle, badge, is_listed, victim, selected, armed } = props;
     let at = layout.place(client.node.index());
     let (width, height) = (layout.card_width, layout.card_height);
     let (left, top) = (-width / 2.0 + 9.0, -height / 2.0);
@@ -117,7 +121,7 @@ fn LockerCard(props: &Props) -> Html {
                 { format!("{} ", client.name) }
             </text>
             { fitted("doing", Point::new(-left, top + 17.5), state, room - 30.0) }
-            { beliefs(page, client, Point::new(left, top + 34.0), letters(room)) }
+            { beliefs(page, client, *is_listed, Point::new(left, top + 34.0), letters(room)) }
             { fitted(step_class, Point::new(left, top + 50.0), &step, room) }
             <g>{ for badges }</g>
         </g>
@@ -125,7 +129,13 @@ fn LockerCard(props: &Props) -> Html {
 }
 
 /// What it believes to hold. What the table does not say too is struck out.
-fn beliefs(page: &Page<Action>, client: &LockerView, at: Point, room: usize) -> Html {
+fn beliefs(
+    page: &Page<Action>,
+    client: &LockerView,
+    is_listed: bool,
+    at: Point,
+    room: usize,
+) -> Html {
     // With their tokens where there is room for them all. Their modes are in the table.
     let full = |held: &BeliefView| format!("{} token {}", held.resource, held.token);
     let length: usize = client.holds.iter().map(|held| full(held).chars().count() + 1).sum();
@@ -148,7 +158,7 @@ fn beliefs(page: &Page<Action>, client: &LockerView, at: Point, room: usize) -> 
         let class = if valid { "valid" } else { "void" };
         html! { <tspan key={nth} {class}>{ format!("{text} ") }</tspan> }
     };
-    let none = parts.is_empty().then(|| {
+    let none = (parts.is_empty() && !is_listed).then(|| {
         let text = page.language.lock(LockWord::NoLocks);
         html! { <tspan key="none" class="none">{ format!("{text} ") }</tspan> }
     });
@@ -185,6 +195,12 @@ fn mishap(client: &LockerView) -> Option<&MishapView> {
     client.mishap.as_ref().filter(|mishap| client.up && ends && !mishap.superseded)
 }
 
+/// Returns the arguments of the `lock` step that follows the client's current work, if one does.
+pub(crate) fn next_lock(client: &LockerView) -> Option<&str> {
+    let next = client.script.get(usize::try_from(client.step).ok()? + 1)?;
+    next.strip_prefix("lock ").filter(|_| client.doing == Doing::Working)
+}
+
 /// Describes the client's current step, or how its work ended, in about `room` letters.
 pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> String {
     let LockerView { ended, aborted, .. } = *client;
@@ -198,7 +214,9 @@ pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> Stri
         return if aborted > 0 && full.chars().count() <= room { full } else { done };
     }
     let write = client.writes.as_ref().map(|(name, value)| format!("▸ write {name} = {value}"));
-    write.filter(|text| text.chars().count() <= room).unwrap_or_else(|| {
+    let next =
+        next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}", "▸ lalu lock {lock}"));
+    write.or(next).filter(|text| text.chars().count() <= room).unwrap_or_else(|| {
         let step = usize::try_from(client.step).ok().and_then(|place| client.script.get(place));
         step.map_or_else(String::new, |step| format!("▸ {step}"))
     })

@@ -3,7 +3,7 @@
 //! A line says that somebody waits for somebody: drawn through where the other holds what it wants
 //! (a hard edge), dashed where the other only stands before it in a queue (a soft one), dotted
 //! where only the collector believes so. A thin line with a hollow head is a request for a held
-//! lock that has not reached the table yet.
+//! lock that has not reached the table yet, or a next step that would close a cycle.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use crate::labs::locks::geometry::LockPlaces;
 use crate::labs::locks::route::route;
+use crate::labs::locks::view::card::next_lock;
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::stage::drawn::arrow;
@@ -81,16 +82,15 @@ fn ghosts(locks: &LocksView) -> Vec<&EdgeView> {
     ghosts
 }
 
-/// Lists the waits that pending requests would cause, by the table as it is now.
+/// Lists the waits that are about to begin, by the table as it is now. A deadlock is shown alone.
 pub(crate) fn requests(locks: &LocksView) -> Vec<EdgeView> {
     let mut edges = Vec::new();
-    for client in locks.clients.iter().filter(|client| client.up) {
-        let Some(wait) = client.waits.as_ref().filter(|wait| wait.ahead.is_none()) else {
-            continue;
-        };
-        let Some(lock) = locks.resources.iter().find(|it| it.name == wait.resource) else {
-            continue;
-        };
+    for client in locks.clients.iter().filter(|client| client.up && locks.cycle.is_empty()) {
+        let sent = client.waits.as_ref().filter(|wait| wait.ahead.is_none());
+        let next = || next_lock(client)?.split_once(' ');
+        let wanted = sent.map(|wait| (wait.resource.as_str(), wait.mode)).or_else(next);
+        let Some((name, mode)) = wanted else { continue };
+        let Some(lock) = locks.resources.iter().find(|lock| lock.name == name) else { continue };
         let from = client.name;
         // The table has already queued this request, or has answered it with an abort.
         let is_aborted = locks.tables.iter().filter_map(|table| table.victim.as_ref()).any(|it| {
@@ -100,8 +100,11 @@ pub(crate) fn requests(locks: &LocksView) -> Vec<EdgeView> {
             continue;
         }
         for holder in &lock.holders {
-            if holder.client != from && [holder.mode, wait.mode] != ["s", "s"] {
-                edges.push(EdgeView { from, to: holder.client, soft: false, on_cycle: false });
+            let to = holder.client;
+            let conflicts = to != from && (holder.mode == "x" || mode.starts_with('x'));
+            let closes_cycle = locks.edges.iter().any(|edge| (edge.from, edge.to) == (to, from));
+            if conflicts && (sent.is_some() || closes_cycle) {
+                edges.push(EdgeView { from, to, soft: false, on_cycle: false });
             }
         }
     }
