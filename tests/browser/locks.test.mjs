@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
 const opposite = {
@@ -63,6 +64,8 @@ test("a deadlock is lit, its victim marked, and then it is broken", () =>
     assert.equal(await page.locator(".graph .wait.lit").count(), 2);
     assert.equal(await page.locator(".locker.lit").count(), 2);
     assert.equal(await page.locator(".pill.holds.lit").count(), 2);
+    const badges = await page.locator(".locker .badge-note").allTextContents();
+    assert.deepEqual(badges.map((text) => text.trim()), ["started 1st", "started 2nd"]);
     await shoot(page, "locks-deadlock");
     await until(page, "aborted");
     assert.match(await page.locator("#headline").innerText(), /^Deadlock found, c2 aborted$/);
@@ -73,6 +76,26 @@ test("a deadlock is lit, its victim marked, and then it is broken", () =>
     const ended = seen.locks.clients.map(({ name, ended }) => [name, ended]);
     assert.deepEqual(ended, [["c1", 1], ["c2", 1], ["c3", 1]]);
     assert.ok(seen.locks.resources.every(({ holders, queue }) => holders.length + queue.length === 0));
+    assert.match(await client(page, "c2").locator(".step").textContent(), /^✓ done/);
+  }));
+
+test("an open question shows the ages of a deadlock's clients, but not its victim", () =>
+  withPage({}, async (page) => {
+    await open(page, { fragment: "#story=lock-opposite-order&step=3", told: true });
+    await page.waitForSelector(".told.asking .locker.victim");
+    assert.equal(await page.locator(".victim-word:visible").count(), 0);
+    assert.equal(await page.locator(".badge-note:visible").count(), 2);
+  }));
+
+test("on a phone, the curve of futures marks both requests and leaves the clients in view", () =>
+  withPage({ width: 390, height: 844 }, async (page) => {
+    await open(page, { fragment: "#story=lock-deadlock-decided&step=4", told: true });
+    await page.locator(".tap-time").click();
+    await page.locator(".futures-lanes g.rival").waitFor({ timeout: 90_000 });
+    assert.match(await page.locator(".decisive text").textContent(), /c2 → n1 vs c1 → n1/);
+    await settled(page);
+    const [card, course] = [await client(page, "c2").boundingBox(), await page.locator(".futures-course").boundingBox()];
+    assert.ok(card.y + card.height <= course.y, "the card ends above the timeline");
   }));
 
 test("clients stand still, whatever happens to them", () =>
