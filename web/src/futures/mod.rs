@@ -7,6 +7,7 @@
 //! - `form`: how the three questions are asked, in the side panel;
 //! - `panel`: their answers there;
 //! - `curve`: the curve, under the lanes;
+//! - `rival`: the message that the deciding one raced against;
 //! - `shares`: what can happen, in the nodes;
 //! - `told`: guess and answer in a story;
 //! - `sentences`: what an answer says, in words.
@@ -16,6 +17,7 @@
 pub(crate) mod curve;
 pub(crate) mod form;
 pub(crate) mod panel;
+pub mod rival;
 pub(crate) mod sentences;
 pub(crate) mod shares;
 #[cfg(test)]
@@ -95,6 +97,8 @@ pub struct Asked {
     pub finding: Option<Finding>,
     /// What happened in the step that decided it.
     pub events: Vec<Event>,
+    /// The message that the deciding one raced against.
+    pub rival: Option<rival::Rival>,
     /// The future that was opened last.
     pub shown: Option<Future>,
     /// In a story: when the reader thinks that it was decided, in microseconds.

@@ -65,6 +65,14 @@ fn goal(model: &Model, text: &str) -> Outcome {
 }
 
 #[test]
+fn the_request_that_lost_the_race_is_found() {
+    let model = told("lock-deadlock-decided");
+    let (rival, names) = (asked(&model).rival.expect("a rival"), model.run.session.names());
+    assert_eq!([rival.from, rival.to].map(|node| names.name(node).to_string()), ["c1", "n1"]);
+    assert!((192_400..194_000).contains(&rival.arrived_us), "{rival:?}");
+}
+
+#[test]
 fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
     // The second one is decided before its first step: its other end is a run of another seed.
     for (name, query) in [("lock-deadlock-decided", "victim"), ("write-in-the-minority", "kept c1")]

@@ -46,7 +46,7 @@ impl Lines {
     }
 
     /// A line through all lanes, with its words on the side on which there is room.
-    fn mark(&self, class: &'static str, time_us: u64, text: String, y: &'static str) -> Html {
+    fn mark(&self, class: &'static str, time_us: u64, text: Html, y: &'static str) -> Html {
         let (anchor, dx) = if 2 * time_us > self.end_us { ("end", "-6") } else { ("start", "6") };
         let x = self.x(time_us);
         html! {
@@ -80,7 +80,7 @@ pub(crate) fn timeline(
     let is_free = |at_us: &u64| asked.tapped_us.is_none_or(|it| it.abs_diff(*at_us) > room_us);
     let ticks = (0..lines.end_us.div_ceil(every_us)).map(|nth| nth * every_us).filter(is_free);
     let guess = language.futures(FutureWord::YourTap);
-    let guess = asked.tapped_us.map(|at_us| lines.mark("tapped", at_us, guess.to_owned(), "100%"));
+    let guess = asked.tapped_us.map(|at_us| lines.mark("tapped", at_us, guess.into(), "100%"));
     html! {
         <section class="course futures-course" aria-label={page.word(Word::Timeline)}>
             <div class="futures-lanes">
@@ -105,21 +105,32 @@ pub(crate) fn timeline(
 /// Where it was decided, and the message or the timer on which it hung.
 fn decided(asked: &Asked, lines: &Lines, run: &Run, page: &Page<Action>) -> Option<Html> {
     let decision = asked.decision()?;
-    let drawn = decision.decider.map(|decider| {
-        let (from, to) = match decider.chance {
-            Chance::Message(id) => (id.from, id.to),
-            Chance::Timer(node, _) => (node, node),
-        };
-        let (x, y) = (lines.x(decision.time_us), lines.y(from));
-        let x2 = lines.x(decision.time_us + decider.own_us.unwrap_or(0));
+    let flight = |class: &'static str, (from, to), sent_us, arrived_us| {
+        let (x, y) = (lines.x(sent_us), lines.y(from));
         html! {
-            <g class="decider">
-                <line x1={x.clone()} y1={y.clone()} {x2} y2={lines.y(to)} />
+            <g {class}>
+                <line x1={x.clone()} y1={y.clone()} x2={lines.x(arrived_us)} y2={lines.y(to)} />
                 <circle cx={x} cy={y} r="5" />
             </g>
         }
+    };
+    let drawn = decision.decider.map(|decider| {
+        let ends = match decider.chance {
+            Chance::Message(id) => (id.from, id.to),
+            Chance::Timer(node, _) => (node, node),
+        };
+        let arrived_us = decision.time_us + decider.own_us.unwrap_or(0);
+        let own = flight("decider", ends, decision.time_us, arrived_us);
+        let rival =
+            asked.rival.map(|it| flight("rival", (it.from, it.to), it.sent_us, it.arrived_us));
+        html! { <>{ own }{ rival.unwrap_or_default() }</> }
     });
-    let text = page.language.decided_by(run.session.names(), asked);
+    let names = run.session.names();
+    let rival =
+        asked.rival.map(|it| format!(" vs {} → {}", names.name(it.from), names.name(it.to)));
+    let text = html! {
+        <>{ page.language.decided_by(names, asked) }<tspan class="rival">{ rival }</tspan></>
+    };
     let drawn = drawn.filter(|_| asked.visited(&run.session).is_none());
     Some(html! { <>{ lines.mark("decisive", decision.time_us, text, "0") }{ for drawn }</> })
 }

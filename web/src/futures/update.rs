@@ -139,6 +139,7 @@ fn ask(futures: &mut Futures, run: &mut Run) -> Option<Request> {
         progress: Progress::Over,
         finding: None,
         events: Vec::new(),
+        rival: None,
         shown: None,
         tapped_us: None,
         marked: Vec::new(),
@@ -205,7 +206,11 @@ fn follow_up(asked: &mut Asked, session: &Session, action: Action) -> Option<Req
 /// Stores the web worker's finding, and reads the deciding step.
 fn hear(asked: &mut Asked, session: &Session, finding: Finding) {
     let known = asked.decision().map(|decision| decision.step);
+    let decider = asked.decision().and_then(|decision| decision.decider);
     asked.finding = Some(finding);
+    if asked.decision().and_then(|decision| decision.decider) != decider {
+        asked.rival = super::rival::find(asked, session);
+    }
     if let Some(step) = asked.decision().map(|it| it.step).filter(|step| Some(*step) != known) {
         let read = |branch| session.read(&mut session.reader(branch, step), step, u64::MAX);
         asked.events = asked.branch(session).map(read).unwrap_or_default();
