@@ -25,7 +25,6 @@ pub(crate) fn legend(page: &Page<Action>) -> Html {
         (LockWord::Waits, pill("waits")),
         (LockWord::HardEdge, line("hard")),
         (LockWord::SoftEdge, line("soft")),
-        (LockWord::Requested, line("requested")),
         (LockWord::Cycle, line("hard lit")),
     ];
     html! {

@@ -120,10 +120,11 @@ fn shelf(page: &Page<Action>, one: &ShelfView, [left, top, width]: [f64; 3]) -> 
     };
     let remark = if full.chars().count() > letters(room * 1.15) { short } else { full };
     let name = shortened(&one.resource, letters(room).saturating_sub(2));
+    let value = format!("{name} = {}", one.value);
     let class = if *lost > 0 { "tokens lost" } else { "tokens" };
     html! {
         <g key={one.resource.clone()} class="shelf">
-            { fitted("value", Point::new(left, top + 36.0), &format!("{name} = {}", one.value), room) }
+            { fitted("value", Point::new(left, top + 36.0), &value, room) }
             { fitted(class, Point::new(left, top + 52.0), &remark, room) }
         </g>
     }

@@ -103,8 +103,6 @@ pub enum LockWord {
     Value,
     /// What the collector knows of a table.
     GraphOf,
-    /// In the legend: a request for a held lock is in flight.
-    Requested,
     /// On the card of a client that holds no lock.
     NoLocks,
     /// Nothing.
@@ -169,7 +167,6 @@ impl Language {
             LockWord::Refused => choose!(self, "refused", "ditolak"),
             LockWord::Value => choose!(self, "value", "nilai"),
             LockWord::GraphOf => choose!(self, "graph of", "graf dari"),
-            LockWord::Requested => choose!(self, "requests", "meminta"),
             LockWord::NoLocks => choose!(self, "no locks", "tanpa lock"),
             LockWord::Nothing => choose!(self, "nothing", "tidak ada"),
             LockWord::Ahead => choose!(self, "ahead", "di depan"),
