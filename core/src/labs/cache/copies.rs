@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::fields::outcome_name;
+use super::tally::Tally;
 use crate::lab::machine::Machine;
 use crate::lab::{Names, NodeName};
 use crate::labs::cache::checks::CacheMonitor;
@@ -39,6 +40,12 @@ pub struct CacheNodeView {
     /// For how long it may use what it has from each home, in microseconds of its own clock;
     /// nothing where there are no leases.
     pub leases: Vec<LeaseView>,
+    /// How many of its accesses hit.
+    #[serde(skip)]
+    pub hits: u64,
+    /// How many of its accesses missed.
+    #[serde(skip)]
+    pub misses: u64,
 }
 
 /// A copy of a line.
@@ -100,6 +107,9 @@ pub struct LeaseView {
     pub left_us: u64,
     /// How long it lasts from its beginning, in microseconds.
     pub lease_us: u64,
+    /// The time left as the home counts it, in microseconds. It outlasts a crash of the node.
+    #[serde(skip)]
+    pub left_at_home_us: u64,
 }
 
 /// Which of the words differ from what they should be.
@@ -114,7 +124,7 @@ pub(super) fn cache_node_view(
     names: Names,
     (id, name, node): Named<'_>,
     words: u8,
-    monitor: &CacheMonitor,
+    (monitor, tally): (&CacheMonitor, &Tally),
 ) -> Option<CacheNodeView> {
     let process = node.process.cache_node()?;
     let cache = process.cache()?;
@@ -131,12 +141,19 @@ pub(super) fn cache_node_view(
         let until_us = controller.lease_until_us(home)?;
         Some(until_us.saturating_sub(shown_us))
     };
+    let left_at_home_us = |home| {
+        let host = world.node(process.setup().placement.node_of(home));
+        let heard_us = host.process.home_node()?.home()?.tenancies().get(id.index())?.heard_us?;
+        Some((heard_us + features.lease_us).saturating_sub(host.clock.shows_us(world.now_us())))
+    };
+    let (hits, misses) = tally.hits_and_misses(id);
     let sessions = controller.sessions().filter(|_| controller.setup().variant().leases);
     let leases = sessions.map(|(home, session)| LeaseView {
         home: names.name(home),
         session: session.number,
         left_us: left_us(home).unwrap_or(0),
         lease_us: features.lease_us,
+        left_at_home_us: left_at_home_us(home).unwrap_or(0),
     });
     Some(CacheNodeView {
         node: id,
@@ -149,6 +166,8 @@ pub(super) fn cache_node_view(
         waiting: cache.processor().waiting().count() as u64,
         last: last.map(operation_view),
         leases: leases.collect(),
+        hits,
+        misses,
     })
 }
 

@@ -70,6 +70,9 @@ pub struct LineView {
     /// Whether the home waits for the data of somebody who had the only copy: one of the sharers.
     #[serde(skip)]
     pub awaits_data: bool,
+    /// Whether the home has the data already, and only waits for the requester's `Done`.
+    #[serde(skip)]
+    pub is_supplied: bool,
     /// Who has the only copy, by the directory.
     pub owner: Option<NodeName>,
     /// Who may have copies to read, by the directory.
@@ -149,6 +152,9 @@ pub(super) fn line_view(
         home: directory.map(|(home, _)| names.name(home.setup().node)),
         state: directory.map(|(_, entry)| entry.state.name()),
         awaits_data: directory.is_some_and(|(_, entry)| !entry.state.is_stable()),
+        is_supplied: directory
+            .and_then(|(_, entry)| entry.open)
+            .is_some_and(|grant| grant.is_home || grant.supplier.is_none()),
         owner: owner.map(|owner| names.name(owner)),
         sharers: directory.map_or_else(Vec::new, |(_, entry)| {
             entry.sharers.iter().map(|sharer| names.name(sharer)).collect()

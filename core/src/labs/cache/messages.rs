@@ -56,6 +56,9 @@ pub struct CoherenceView {
     /// The words that it carries, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub words: Option<String>,
+    /// How many acknowledgements it tells the requester to wait for.
+    #[serde(skip)]
+    pub acks: u8,
 }
 
 /// A message of the cache on its way.
@@ -84,6 +87,7 @@ pub(crate) fn coherence_view(packet: &Packet, names: Names) -> Option<CoherenceV
             requester: names.name(transaction.requester),
             number: transaction.number,
             words: what.words().map(words_text),
+            acks: if let What::Data { acks, .. } = what { *acks } else { 0 },
         }),
         Message::Renew { .. } | Message::Renewed { .. } | Message::Assigned { .. } => None,
     }

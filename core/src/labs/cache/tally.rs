@@ -60,12 +60,16 @@ struct Watched {
     done: usize,
     /// The last one.
     last: Option<Operation>,
+    /// How many of its accesses hit.
+    hits: u64,
+    /// How many of its accesses missed.
+    misses: u64,
 }
 
 impl Default for Watched {
     fn default() -> Self {
         let lines = Box::new([Known::default(); MAX_LINES as usize]);
-        Self { lines, sessions: 0, begun: 0, done: 0, last: None }
+        Self { lines, sessions: 0, begun: 0, done: 0, last: None, hits: 0, misses: 0 }
     }
 }
 
@@ -106,6 +110,11 @@ impl Tally {
     #[must_use]
     pub fn new(caches: u8) -> Self {
         Self { nodes: vec![Watched::default(); caches.into()], ..Self::default() }
+    }
+
+    /// Returns the hits and the misses of one cache.
+    pub(super) fn hits_and_misses(&self, node: NodeId) -> (u64, u64) {
+        self.nodes.get(node.index()).map_or((0, 0), |watched| (watched.hits, watched.misses))
     }
 
     /// Looks at what a step has changed.
@@ -156,8 +165,10 @@ impl Tally {
             self.accesses += 1;
             if operated.hit {
                 self.hits += 1;
+                watched.hits += 1;
                 continue;
             }
+            watched.misses += 1;
             match watched.lines[address.line.index()].standing {
                 Standing::Never => self.misses.cold += 1,
                 Standing::GivenUp => self.misses.capacity += 1,

@@ -118,8 +118,9 @@ pub fn cache_view(
     let nodes = || names.nodes().map(|(id, name)| (id, name, world.node(id)));
     let first = world.node(NodeId(0)).process.cache_node()?;
     let (variant, words) = (first.cache()?.controller().setup().variant(), first.cache()?.words());
-    let caches: Vec<CacheNodeView> =
-        nodes().filter_map(|named| cache_node_view(world, names, named, words, monitor)).collect();
+    let caches: Vec<CacheNodeView> = nodes()
+        .filter_map(|named| cache_node_view(world, names, named, words, (monitor, tally)))
+        .collect();
     let store = world.nodes().iter().find_map(|node| node.process.cache_node()?.store());
     let lines = (0..first.lines()).map(Line).filter_map(|line| {
         let node = first.setup().placement.node_of(monitor.home_of(line));

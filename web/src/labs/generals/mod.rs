@@ -1,6 +1,7 @@
 //! The page's part of the two generals lab.
 
 pub mod form;
+mod lost;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod view;
@@ -9,7 +10,7 @@ pub(crate) mod words;
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::registry::messages::OwnMessageView;
@@ -17,11 +18,12 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, LOWEST, LabStage, Layout, Point, Room};
+use crate::geometry::{Area, Form, LOWEST, LabStage, Lane, Layout, Point, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, fire, selected_node};
 use crate::labs::{Action, LabPage, Shown};
 use crate::run::{Reason, Run};
+use crate::table::Own;
 use crate::ui::Page;
 use crate::ui::icons::state_icon;
 use crate::ui::kinds::Group;
@@ -39,6 +41,10 @@ pub static GENERALS: GeneralsPage = GeneralsPage;
 
 /// The width and height of a general's card.
 const CARD: (f64, f64) = (230.0, 100.0);
+/// Half the width of the widest message, with a gap.
+const HALF_MESSAGE: f64 = 72.0;
+/// How many steps are searched for a lost message. A run has about a dozen.
+const STEPS_SEARCHED: u64 = 100;
 
 fn own(view: &LabView) -> &[GeneralView] {
     view.generals().expect("it is a lab of generals")
@@ -52,7 +58,7 @@ impl LabStage for GeneralsPage {
     /// The generals stand left and right; on a phone, one above the other.
     fn layout(&self, _: &Session, room: Room) -> Layout {
         let (width, height) = match room.form {
-            Form::Wide => room.filled_by_few(680.0, LOWEST),
+            Form::Wide => room.filled_by_few(780.0, LOWEST),
             Form::Narrow => (366.0, 380.0),
         };
         let places = match room.form {
@@ -66,6 +72,21 @@ impl LabStage for GeneralsPage {
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
         Layout { told: true, ..self.layout(session, room) }
+    }
+
+    fn lately(&self) -> u64 {
+        STEPS_SEARCHED
+    }
+
+    fn lately_seen(&self, lately: &[Event]) -> Option<Own> {
+        lost::last_in(lately).map(Own::new)
+    }
+
+    /// Shortens a horizontal way, so that a message's label covers neither card.
+    fn way(&self, layout: &Layout, message: &MessageView) -> Option<Lane> {
+        let link = layout.link(message.id.from.index(), message.id.to.index());
+        let share = HALF_MESSAGE / link.from.distance(link.to);
+        (layout.form == Form::Wide).then(|| Lane::straight(link.at(share), link.at(1.0 - share)))
     }
 }
 
@@ -94,7 +115,12 @@ impl LabPage for GeneralsPage {
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         let generals = own(&shown.run.scene.view).iter();
-        html! { <>{ for generals.map(|general| view::card(shown, page, general)) }</> }
+        html! {
+            <>
+                <g>{ for generals.map(|general| view::card(shown, page, general)) }</g>
+                <g>{ for lost::mark(shown.run, page.language) }</g>
+            </>
+        }
     }
 
     fn says(

@@ -5,6 +5,7 @@ use lockstep_core::labs::generals::GeneralView;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;
+use crate::labs::generals::own;
 use crate::labs::{Action, Shown, timers};
 use crate::run;
 use crate::run::Selection;
@@ -24,12 +25,26 @@ const fn state(general: &GeneralView) -> LaneState {
     }
 }
 
-/// When they are to attack: in the middle, above the messages.
+/// Draws the time of the attack. A story has no clock or headline, so below it stands the time now,
+/// or the outcome.
 pub(super) fn hour(shown: &Shown<'_>, language: Language) -> Html {
     let hour_us = shown.run.session.config().generals().map_or(0, |generals| generals.hour_us);
     let x = tenths(shown.run.scene.layout.width / 2.0);
     let hour = language.generals_hour(&language.brief(hour_us));
-    html! { <text class="hour" {x} y="28">{ hour }</text> }
+    let view = &shown.run.scene.view;
+    let remark = shown.run.scene.layout.told.then(|| {
+        if own(view).iter().all(|general| general.attacked.is_some()) {
+            language.generals_situation(own(view)).join(". ")
+        } else {
+            language.generals_now(&language.brief(view.time_us / 10_000 * 10_000))
+        }
+    });
+    html! {
+        <>
+            <text class="hour" x={x.clone()} y="20">{ hour }</text>
+            <text class="hour-remark" {x} y="39">{ remark }</text>
+        </>
+    }
 }
 
 /// A general: what has come, and what must come before he dares to attack.

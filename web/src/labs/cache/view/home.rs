@@ -9,7 +9,7 @@ use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::Layout;
+use crate::geometry::{Form, Layout};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::{COLUMNS_FROM, HOME_HEAD};
 use crate::labs::cache::view::{more, shortened, tile, words};
@@ -30,6 +30,12 @@ pub(crate) fn cards(
     let layout = &shown.run.scene.layout;
     let line = shown.run.focus.line;
     let language = page.language;
+    let items = shown.run.scene.view.system().map_or(&[][..], |system| &system.shop.stock);
+    let label = |line: &LineView| match items.get(usize::from(line.line)) {
+        Some(item) => language.price_of(&item.name),
+        None => language.stage(StageWord::Memory).to_owned(),
+    };
+    let labels: Rc<[String]> = cache.lines.iter().map(label).collect();
     let card = |node: NodeId, name: NodeName, condition, head: [String; 2], lines| {
         let (selected, armed) = flags(node);
         html! {
@@ -42,6 +48,7 @@ pub(crate) fn cards(
                 {condition}
                 {head}
                 {lines}
+                labels={Rc::clone(&labels)}
                 {line}
                 {selected}
                 {armed}
@@ -50,11 +57,15 @@ pub(crate) fn cards(
     };
     let home = |home: &HomeView| {
         let lines = cache.lines.iter().filter(|line| line.home == Some(home.name));
-        let head = [language.stage(StageWord::Directory).to_owned(), lost(language, home)];
+        let role = match layout.colocated {
+            0 => language.stage(StageWord::Directory).to_owned(),
+            _ => language.directory_on(shown.run.session.names().name(home.node)),
+        };
+        let head = [role, lost(language, home)];
         card(home.node, home.name, (home.up, home.paused), head, lines.cloned().collect())
     };
     let bus = |bus: &BusView| {
-        let head = [serving(language, bus), queue(language, bus)];
+        let head = [serving(language, bus), queue(language, bus, layout.form)];
         card(bus.node, NodeName::Bus, (bus.up, bus.paused), head, cache.lines.clone())
     };
     html! { <>{ for cache.homes.iter().map(home).chain(cache.bus.iter().map(bus)) }</> }
@@ -80,16 +91,16 @@ fn serving(language: Language, bus: &BusView) -> String {
         Some((who, what, line)) => {
             format!("{} {who}: {what} {line}", language.stage(StageWord::Serves))
         }
-        None => language.stage(StageWord::Nothing).to_owned(),
+        None => language.stage(StageWord::Idle).to_owned(),
     }
 }
 
 /// Who waits for the bus, and whom it waits for.
-fn queue(language: Language, bus: &BusView) -> String {
+fn queue(language: Language, bus: &BusView, form: Form) -> String {
     let names =
         |names: &[NodeName]| names.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     let mut parts = Vec::new();
-    if !bus.unanswered.is_empty() {
+    if !bus.unanswered.is_empty() && form == Form::Wide {
         let unanswered = language.stage(StageWord::Unanswered);
         parts.push(format!("{unanswered}: {}", names(&bus.unanswered)));
     }
@@ -111,6 +122,8 @@ struct Props {
     /// What stands beside its name, and at the right.
     head: [String; 2],
     lines: Vec<LineView>,
+    /// The label of each line's memory, by line number.
+    labels: Rc<[String]>,
     /// The chosen line.
     line: u8,
     selected: bool,
@@ -207,13 +220,16 @@ fn columns(width: f64) -> [f64; 3] {
 }
 
 /// Who has a copy, by the directory.
-fn holders(language: Language, line: &LineView) -> String {
+pub(crate) fn holders(language: Language, line: &LineView) -> String {
     let sharers = line.sharers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     match line.owner {
         Some(owner) if sharers.is_empty() => {
             format!("{} {owner}", language.stage(StageWord::Owner))
         }
-        Some(owner) => format!("{} {owner} · {sharers}", language.stage(StageWord::Owner)),
+        Some(owner) => {
+            let [owns, share] = [StageWord::Owner, StageWord::Sharers].map(|it| language.stage(it));
+            format!("{owns} {owner}, {share} {sharers}")
+        }
         None if sharers.is_empty() => sharers,
         None => format!("{} {sharers}", language.stage(StageWord::Sharers)),
     }
@@ -258,31 +274,32 @@ fn line_row(
                 { format!("{} ", line.name) }
             </text>
             { for line.state.map(|state| tile(state, "26", &tenths(middle - 10.0))) }
-            <g>{ for texts(page, line, (area.width, middle), is_wide) }</g>
+            <g>{ for texts(props, line, (area.width, middle), is_wide) }</g>
         </g>
     }
 }
 
 /// What stands in a row besides its tile: who has the line, what memory holds, who waits.
-fn texts(
-    page: &Page<Action>,
-    line: &LineView,
-    (width, middle): (f64, f64),
-    is_wide: bool,
-) -> Vec<Html> {
+fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: bool) -> Vec<Html> {
+    let page = &props.page;
     let holders = holders(page.language, line);
     let stalled = line.stalled.iter().map(|(who, what)| format!("{who} {what}"));
     let stalled = stalled.collect::<Vec<_>>().join(", ");
     let waits = page.language.stage(StageWord::Waits);
     let stalled = if stalled.is_empty() { stalled } else { format!("{waits}: {stalled}") };
-    let label = format!("{} ", page.language.stage(StageWord::Memory));
+    let awaits_data = line.awaits_data && !line.is_supplied;
+    let stalled = match stalled.is_empty() && awaits_data {
+        true => page.language.stage(StageWord::AwaitsData).to_owned(),
+        false => stalled,
+    };
+    let label = format!("{} ", props.labels[usize::from(line.line)]);
     let letters = |room: f64| usize::try_from(whole(room / 7.2)).unwrap_or(4);
     let [who_x, memory_x, wait_x] = columns(width);
     let memory = |x: f64, y: f64, room: usize| {
         html! {
             <text key="memory" class="words" x={tenths(x)} y={tenths(y)}>
                 <tspan class="label">{ label.clone() }</tspan>
-                { words(page.language, &line.memory, &line.stale, room.saturating_sub(7)) }
+                { words(page.language, &line.memory, &line.stale, room.saturating_sub(label.len())) }
             </text>
         }
     };
@@ -298,10 +315,16 @@ fn texts(
             text("waits", wait_x, base, shortened(&stalled, letters(width - wait_x - 6.0))),
         ]
     } else {
-        // Who waits matters more than who has it.
-        let (class, first) = if stalled.is_empty() { ("who", holders) } else { ("waits", stalled) };
         let room = letters(width - 58.0);
-        let first = text(class, 52.0, middle - 3.0, shortened(&first, room));
-        vec![first, memory(52.0, middle + 11.0, room)]
+        let (y, used) = (middle - 3.0, holders.len() + 2);
+        let mut all = vec![memory(52.0, middle + 11.0, room)];
+        if stalled.is_empty() || used + stalled.len() <= room {
+            all.insert(0, text("who", 52.0, y, shortened(&holders, room)));
+            all.push(text("waits", 52.0 + real(used as u64) * 7.2, y, stalled));
+        } else {
+            // Who waits matters more than who has it.
+            all.insert(0, text("waits", 52.0, y, shortened(&stalled, room)));
+        }
+        all
     }
 }

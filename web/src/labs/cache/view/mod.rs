@@ -1,6 +1,8 @@
 //! The cache lab: what it has on the stage besides messages, and its pages of the side panel.
 //!
 //! - `node`: a cache, with its lines as lettered tiles;
+//! - `lease`: the bar below a cache;
+//! - `key`: what the transient states in a story's picture mean;
 //! - `home`: a home's directory and memory, or the bus;
 //! - `diagram`: the states of the chosen line, and how it comes from one to another;
 //! - `transactions`: what is under way, and what has lately come to its end;
@@ -14,6 +16,8 @@ pub(crate) mod diagram;
 pub(crate) mod figures;
 pub(crate) mod home;
 pub(crate) mod inspect;
+mod key;
+pub(crate) mod lease;
 pub(crate) mod legend;
 pub(crate) mod node;
 pub(crate) mod table;
@@ -22,10 +26,11 @@ pub(crate) mod transactions;
 
 use std::rc::Rc;
 
-use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Word;
 use lockstep_core::labs::cache::protocol::message::Transaction;
+use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -69,6 +74,9 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
             <g>{ for of_lit.map(way) }</g>
             <g>{ for cache.caches.iter().map(card) }</g>
             <g>{ home::cards(shown, page, cache, flags) }</g>
+            if let Some(places) = layout.cache().filter(|places| places.key.height > 0.0) {
+                { key::key(page.language, cache, places.key) }
+            }
             if layout.cache().is_some_and(|places| places.diagram.height > 0.0) {
                 { diagram::diagram(shown, page, cache, chosen) }
                 { transactions::list(shown, page, cache, Rc::clone(layout)) }
@@ -80,7 +88,9 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
 /// More messages than this say what they say only where their transaction stands out.
 const MAX_SAYING: usize = 14;
 /// The words of a longer line are not written on a message.
-const MAX_WORDS_SAID: usize = 2;
+const MAX_WORDS_SAID: u8 = 2;
+/// The card width from which neighbouring messages have room to name their receivers.
+const ROOMY_CARD: f64 = 200.0;
 
 /// The transaction that a message belongs to.
 pub(crate) fn transaction(run: &Run, message: &MessageView) -> Option<Transaction> {
@@ -95,19 +105,33 @@ pub(crate) fn says(
     message: &MessageView,
     lit: Option<Transaction>,
 ) -> Option<AttrValue> {
-    let about = message.coherence()?;
-    let many = shown.run.scene.view.messages.len() > MAX_SAYING;
+    let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
+    let many = view.messages.len() > MAX_SAYING;
     if many && (lit.is_none() || transaction(shown.run, message) != lit) {
         return None;
     }
-    let text = match &about.words {
+    let Some(about) = message.coherence() else {
+        // With several homes, renewals are too many to label.
+        let is_named = layout.told && shown.run.session.names().homes == 1;
+        let is_named = is_named && message.kind == MessageKind::Lease;
+        return is_named.then(|| shown.language.stage(StageWord::Renewal).into());
+    };
+    let is_roomy = layout.told && layout.card(0).width >= ROOMY_CARD;
+    let is_short = view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
+    let mut text = match &about.words {
         // More would cover the messages beside it; whoever selects it reads them.
-        Some(words) if words.split(' ').count() <= MAX_WORDS_SAID => {
-            format!("{} {}={words}", about.says, about.name)
-        }
+        Some(words) if is_short => format!("{} {}={words}", about.says, about.name),
         _ => format!("{} {}", about.says, about.name),
     };
-    Some(shortened(&text, 22).into())
+    if layout.told && about.acks > 0 {
+        let acks = shown.language.awaited(CacheState::SM_A, Some(about.acks));
+        text = format!("{}, {acks}", if is_roomy { &text } else { about.says });
+    }
+    text = shortened(&text, 22);
+    if is_roomy {
+        text = format!("{text} → {}", message.to);
+    }
+    Some(text.into())
 }
 
 /// The cache whose state of the chosen line the diagram shows: the selected one; else the one in

@@ -12,14 +12,18 @@ use yew::prelude::*;
 use crate::geometry::{Layout, Point};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::SLIM;
-use crate::labs::cache::view::{more, tile, words, words_said};
+use crate::labs::cache::view::{lease, more, tile, words, words_said};
 use crate::labs::cache::words::StageWord;
+use crate::labs::cache::words::transient::ends;
 use crate::labs::{Action, Shown};
 use crate::run;
-use crate::stage::drawn::{fitted, letters, width, word};
+use crate::stage::drawn::{fitted, letters, width};
 use crate::ui::Page;
-use crate::words::number::{fraction, real, tenths};
+use crate::words::number::{real, tenths};
 use crate::words::{Language, Word};
+
+/// The number of accesses from which a card counts hits and misses.
+const MIN_ACCESSES_COUNTED: u64 = 10;
 
 /// The cards of caches, with what the drawing needs to know of each.
 pub(crate) fn card(
@@ -42,6 +46,7 @@ pub(crate) fn card(
             layout={Rc::clone(&shown.run.scene.layout)}
             lines={u8::try_from(cache.lines.len()).unwrap_or(u8::MAX)}
             line={shown.run.focus.line}
+            exclusive={cache.variant.exclusive}
             {selected}
             {armed}
             chosen={one.node == chosen}
@@ -58,6 +63,8 @@ struct Props {
     lines: u8,
     /// The chosen one.
     line: u8,
+    /// Whether the protocol has the state E.
+    exclusive: bool,
     selected: bool,
     armed: bool,
     /// Whether the state diagram is about this cache.
@@ -91,7 +98,8 @@ fn CacheCard(props: &Props) -> Html {
     let area = layout.card(cache.node.index());
     let is_compact = area.width < SLIM;
     let [operation, answer] = operation(page.language, cache);
-    let expired = cache.leases.iter().any(|lease| lease.left_us == 0);
+    let lease_left = lease::share_left(cache);
+    let expired = cache.up && lease_left.is_some_and(|share| share <= 0.0);
     let class = classes!(
         "cache-card",
         is_compact.then_some("compact"),
@@ -99,19 +107,23 @@ fn CacheCard(props: &Props) -> Html {
         cache.paused.then_some("paused"),
         selected.then_some("selected"),
         armed.then_some("armed"),
-        props.chosen.then_some("chosen"),
+        (props.chosen && !layout.told).then_some("chosen"),
         expired.then_some("expired"),
     );
     let row = |(nth, line): (usize, u8)| line_row(page, props, nth, line, is_compact);
     let (room, right) = (area.width - 16.0, area.width - 8.0);
-    let trouble = trouble(page.language, cache, expired);
+    let trouble = trouble(page.language, cache);
     // The answer stands beside the name; on a slim card, below the operation.
+    let usage = usage(page.language, cache, props.lines, room - width(&operation) - 6.0);
+    let rate = hit_rate(cache).filter(|_| is_compact).unwrap_or_default();
+    let usage = if is_compact { None } else { usage };
+    let usage = usage.map(|text| fitted("aside usage", Point::new(right, 35.0), &text, room));
     let (beside, below) = match trouble {
-        _ if is_compact => (trouble.unwrap_or(""), answer.as_str()),
+        _ if is_compact => (trouble.unwrap_or(&rate), answer.as_str()),
         Some(trouble) => (trouble, ""),
         None => (answer.as_str(), ""),
     };
-    let aside = if trouble.is_some() { "aside" } else { "aside was-told" };
+    let aside = if trouble.is_some() || is_compact { "aside" } else { "aside was-told" };
     let shown = props.shown();
     // A line of which there is no copy is not missed.
     let left_out = cache.copies.iter().filter(|copy| !shown.contains(&copy.line)).count();
@@ -137,21 +149,43 @@ fn CacheCard(props: &Props) -> Html {
                 { fitted(aside, Point::new(right, 18.0), beside, room - 22.0) }
                 { fitted("operation", Point::new(8.0, 35.0), &operation, room) }
                 { fitted("was-told", Point::new(8.0, 51.0), below, room) }
-                { for more }
-                { lease(page.language, cache, area.width, area.height) }
+                <g>{ for usage }</g>
+                <g>{ for more }</g>
+                <g>{ for lease_left.map(|share| lease::bar(page.language, share, area)) }</g>
             </g>
             <g>{ for shown.into_iter().enumerate().map(row) }</g>
         </g>
     }
 }
 
-/// That a cache does not run, or may not use its copies.
-fn trouble(language: Language, cache: &CacheNodeView, expired: bool) -> Option<&'static str> {
+/// Says that a cache is down or paused.
+const fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static str> {
     match (cache.up, cache.paused) {
         (false, _) => Some(language.word(Word::Down)),
         (_, true) => Some(language.word(Word::Paused)),
-        _ => expired.then(|| language.stage(StageWord::LeaseOver)),
+        _ => None,
     }
+}
+
+/// Returns the hit rate, once there were enough accesses for it to mean something.
+fn hit_rate(cache: &CacheNodeView) -> Option<String> {
+    let accesses = cache.hits + cache.misses;
+    (accesses >= MIN_ACCESSES_COUNTED).then(|| format!("{}% hit", cache.hits * 100 / accesses))
+}
+
+/// Says how a cache is used, if that fits into `room`: its hits and misses, or before there are
+/// enough of them, that it is full.
+pub(crate) fn usage(
+    language: Language,
+    cache: &CacheNodeView,
+    lines: u8,
+    room: f64,
+) -> Option<String> {
+    let is_full = cache.capacity < lines && taken(cache) >= usize::from(cache.capacity);
+    let rate = hit_rate(cache);
+    let counts = rate.is_some().then(|| language.hits_and_misses(cache.hits, cache.misses));
+    let slots = is_full.then(|| language.slots_used(taken(cache), cache.capacity));
+    [counts, rate, slots].into_iter().flatten().find(|text| width(text) <= room)
 }
 
 /// How many places are taken: what is being given up takes none.
@@ -172,25 +206,17 @@ fn operation(language: Language, cache: &CacheNodeView) -> [String; 2] {
 pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     let outcome = match one.outcome {
         "differed" => Some(language.stage(StageWord::Differed)),
+        "swapped" => Some(language.stage(StageWord::Swapped)),
         "unknown" => Some(language.word(Word::Unknown)),
         _ => None,
     };
     let hit = language.stage(if one.hit { StageWord::Hit } else { StageWord::Miss });
     let said = outcome.unwrap_or(if one.is_access { hit } else { language.word(Word::Done) });
-    one.value.map_or_else(|| said.to_owned(), |value| format!("{said} → {value}"))
-}
-
-/// How much is left of the lease that is over first: a line at the foot of the card, after its
-/// name.
-fn lease(language: Language, cache: &CacheNodeView, width: f64, height: f64) -> Html {
-    let shares = cache.leases.iter().map(|lease| fraction(0, lease.lease_us.max(1), lease.left_us));
-    let Some(share) = shares.min_by(f64::total_cmp) else { return Html::default() };
-    let (name, left) = (language.stage(StageWord::Lease), (width - 58.0) * share);
-    html! {
-        <g>
-            { word("beside-mark", Point::new(10.0, height + 6.0), name) }
-            <path class="lease" d={format!("M48 {}h{}", tenths(height), tenths(left))} />
-        </g>
+    match one.value {
+        Some(value) => format!("{said} → {value}"),
+        // A bare "miss" would read as if the write had failed.
+        None if one.is_access && outcome.is_none() => format!("{said} → ok"),
+        None => said.to_owned(),
     }
 }
 
@@ -239,7 +265,7 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
                 { format!("{name} ") }
             </text>
             { tile(state, &tenths(tile_x), &tenths(middle - 10.0)) }
-            { for copy.map(|copy| texts(page, copy, (text_x, middle), room)) }
+            { for copy.map(|copy| texts(props, copy, (text_x, middle), room)) }
             <g>{ for next_out }</g>
         </g>
     }
@@ -247,16 +273,21 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
 
 /// What stands beside a tile: the words; for a state on its way, its name with where it leads, and
 /// below that what it waits for.
-fn texts(page: &Page<Action>, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> Html {
+fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> Html {
+    let Props { page, layout, .. } = props;
     let held = |y: f64, room: f64| {
         let words = words(page.language, &copy.words, &copy.stale, letters(room * 0.96));
         html! { <text class="words" x={tenths(x)} y={tenths(y)}>{ words }</text> }
     };
-    let Some((way, _)) = copy.state.split_once('_') else { return held(middle + 4.0, room) };
-    let (from, to) = way.split_at(1);
+    if copy.status.is_stable() {
+        return held(middle + 4.0, room);
+    }
+    let (from, to) = ends(copy.status, props.exclusive);
+    let lacks_key = layout.told && layout.cache().is_some_and(|places| places.key.height <= 0.0);
     // Words have what is left beside the name.
     let name = match room {
-        110.0.. => format!("{}: {from} → {to}", copy.state),
+        110.0.. if from != to => format!("{}: {from} → {to}", copy.state),
+        _ if lacks_key && from != to => format!("{from}→{to}"),
         _ => copy.state.to_owned(),
     };
     let wanted = match copy.stale.contains(&true) {
@@ -265,24 +296,32 @@ fn texts(page: &Page<Action>, copy: &CopyView, (x, middle): (f64, f64), room: f6
     };
     let for_words = wanted.min(room - width(&name) - 8.0);
     let for_words = if for_words < 14.0 { 0.0 } else { for_words };
+    let indent = if for_words > 0.0 { for_words + 6.0 } else { 0.0 };
     // A row for a finger has room for a whole line below its tile.
     let (first, below) = match middle > 20.0 {
         true => (middle + 2.0, Point::new(6.0, middle + 21.0)),
         false => (middle - 2.0, Point::new(x, middle + 10.0)),
     };
-    let awaited =
-        page.language.awaited(copy.status, copy.acks, copy.stalled.first().map(AsRef::as_ref));
-    // On a slim card only what it waits for.
-    let is_slim = width(&awaited) > room + x - below.x;
-    let bare = awaited.strip_prefix(page.language.awaits()).filter(|_| is_slim);
-    let awaited = bare.map_or(awaited.as_str(), str::trim_start);
+    let awaited = waiting(page.language, copy, room + x - below.x);
     html! {
         <g>
             <g>{ for (for_words > 0.0).then(|| held(first, for_words)) }</g>
-            { fitted("transient", Point::new(x + for_words, first), &name, room - for_words) }
-            { fitted("transient", below, awaited, room + x - below.x) }
+            { fitted("transient", Point::new(x + indent, first), &name, room - indent) }
+            { fitted("transient", below, &awaited, room + x - below.x) }
         </g>
     }
+}
+
+/// Says what a transient copy waits for and which request it stalls, as fully as `room` allows.
+fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
+    let bare = language.awaited(copy.status, copy.acks);
+    let awaited = format!("{} {bare}", language.awaits());
+    let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
+        Some(stalls) => [format!("{awaited}; {stalls}"), stalls],
+        None => [awaited, bare],
+    };
+    let [long, short] = texts;
+    if width(&long) <= room * 1.1 { long } else { short }
 }
 
 /// Everything about a copy, in words.

@@ -2,8 +2,8 @@
 //!
 //! States, events and messages are called what the primer calls them, in every language.
 
+use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
-use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CacheView;
 
 use crate::ui::kinds::Group;
@@ -48,6 +48,12 @@ pub enum StageWord {
     Miss,
     /// A swap found another value than it expected.
     Differed,
+    /// A swap found the value that it expected.
+    Swapped,
+    /// A message that renews a lease.
+    Renewal,
+    /// A directory entry waits for the former owner's data.
+    AwaitsData,
     /// Who owns the line.
     Owner,
     /// Something has to wait for another state.
@@ -162,6 +168,9 @@ impl Language {
             W::Hit => choose!(self, "hit", "hit"),
             W::Miss => choose!(self, "miss", "miss"),
             W::Differed => choose!(self, "not swapped", "tak ditukar"),
+            W::Swapped => choose!(self, "swapped", "ditukar"),
+            W::Renewal => choose!(self, "renewal", "perpanjang"),
+            W::AwaitsData => choose!(self, "awaits data", "tunggu data"),
             W::Owner => choose!(self, "owner", "pemilik"),
             W::Stalled => choose!(self, "stalled", "ditunda"),
             W::NextOut => choose!(self, "next to evict", "di-evict berikutnya"),
@@ -235,6 +244,32 @@ impl Language {
         }
     }
 
+    /// Says how many accesses of a cache hit and how many missed.
+    #[must_use]
+    pub fn hits_and_misses(self, hits: u64, misses: u64) -> String {
+        let hit = if hits == 1 { "hit" } else { "hits" };
+        let miss = if misses == 1 { "miss" } else { "misses" };
+        say!(self, "{hits} {hit}, {misses} {miss}", "{hits} hit, {misses} miss")
+    }
+
+    /// Says how many lines a cache holds, and how many it has room for.
+    #[must_use]
+    pub fn slots_used(self, used: usize, capacity: u8) -> String {
+        say!(self, "{used} of {capacity} slots", "{used} dari {capacity} slot")
+    }
+
+    /// Labels the memory of a line that holds the price of an item in the shop.
+    #[must_use]
+    pub fn price_of(self, item: &str) -> String {
+        say!(self, "{item} price", "harga {item}")
+    }
+
+    /// Labels a directory that runs on the same machine as a cache.
+    #[must_use]
+    pub fn directory_on(self, machine: NodeName) -> String {
+        say!(self, "directory on {machine}", "direktori di {machine}")
+    }
+
     /// That an operation is not done yet, and how many wait behind it.
     #[must_use]
     pub fn under_way(self, queued: u64) -> String {
@@ -242,27 +277,6 @@ impl Language {
             0 => say!(self, "waiting …", "menunggu …"),
             _ => say!(self, "{queued} more queued", "{queued} lagi antre"),
         }
-    }
-
-    /// What a copy in a transient state waits for, and which request it lets wait meanwhile.
-    #[must_use]
-    pub fn awaited(self, state: CacheState, acks: Option<u8>, stalled: Option<&str>) -> String {
-        let awaits = self.awaits();
-        let what = match (state.awaits_data(), state.awaits_acks(), acks) {
-            (true, true, _) => say!(self, "{awaits} data, acks", "{awaits} data, ack"),
-            (true, false, _) => format!("{awaits} data"),
-            (false, true, Some(acks)) => self.acks_left(acks),
-            (false, ..) => say!(self, "{awaits} an ack", "{awaits} ack"),
-        };
-        match stalled {
-            Some(stalled) => say!(self, "{what}; {stalled} waits", "{what}; {stalled} antre"),
-            None => what,
-        }
-    }
-
-    /// The word before what a line waits for.
-    pub(in crate::labs::cache) const fn awaits(self) -> &'static str {
-        choose!(self, "awaits", "tunggu")
     }
 
     /// How much of a table has been seen: in this run, and in all.
