@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { eachStep, openStory } from "./legibility.mjs";
 
 // Two caches that share x; then one of them writes it. Every message takes 10 ms.
 const upgrade = {
@@ -329,3 +330,23 @@ for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]])
       await shoot(page, `cache-${theme}`);
     }));
 }
+
+test("a story explains its transient states, and no text of a line covers another", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    await openStory(page, "cache-upgrade-race");
+    const keys = [];
+    await eachStep(page, async () => keys.push((await page.locator(".state-key").allTextContents()).join("").trim()));
+    assert.deepEqual(keys.slice(0, 2), ["", "SM_AD: going from S to M, awaits Acks and Data"]);
+
+    await openStory(page, "cache-false-sharing");
+    await eachStep(page, async (step) => {
+      const gaps = await page.$$eval(".cache-card .line-row:has(.words):has(text.transient)", (rows) =>
+        rows.map((row) => {
+          const [words, name] = [".words", "text.transient"].map((part) => row.querySelector(part).getBBox());
+          return name.x - words.x - words.width;
+        }),
+      );
+      assert.ok(Math.min(...gaps) >= 3, `step ${step}: ${gaps}`);
+    });
+  }));

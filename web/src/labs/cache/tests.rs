@@ -2,6 +2,7 @@
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::Lab;
+use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -22,9 +23,11 @@ use crate::interventions::{Command, Deed, condition};
 use crate::labs::cache::coherence::{LineState, Look};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::seen::Seen;
+use crate::labs::cache::view::{home, lease, node};
 use crate::run::{Origin, Selection};
 use crate::search;
 use crate::timeline::picture;
+use crate::words::Language;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
 const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",
@@ -208,4 +211,53 @@ fn what_a_broken_rule_has_shown_does_not_count_and_another_protocol_counts_for_i
     let plant = "{ \"at\": \"60ms\", \"plant\": \"shared_written\" }, ";
     let later = seen_in(last, &format!("{plant}{last}"));
     assert!(later.has(Variant::MESI, read) && !later.has(Variant::MESI, store));
+}
+
+/// Returns the cache view of a scenario at a time.
+fn view_at(file: &str, time_us: u64) -> CacheView {
+    let mut model = page();
+    open_file(&mut model, file);
+    seek(&mut model, time_us);
+    model.run.scene.view.cache().expect("it is a cache lab").clone()
+}
+
+#[test]
+fn the_lease_of_a_crashed_cache_runs_on_until_it_expires_at_the_home() {
+    let file = r#"{ "lockstep": 1, "lab": "cache", "until": "300ms",
+        "config": { "features": { "lease": "100ms" }, "network": { "delay": ["5ms", "5ms"] } },
+        "choices": [ { "at": "50ms", "crash": "n1" } ] }"#;
+    let left = |time_us| lease::share_left(&view_at(file, time_us).caches[0]).expect("leases");
+    assert!(left(60_000) > left(90_000) && left(90_000) > 0.0);
+    assert!(left(160_000) <= 0.0);
+}
+
+#[test]
+fn a_cache_counts_its_own_hits_once_there_are_enough_accesses() {
+    let reads = (1..=10).map(|nth| format!(r#"{{"at":"{nth}00ms","client":"n1","read":"x"}}"#));
+    let reads = reads.collect::<Vec<_>>().join(",");
+    let file = format!(r#"{{"lockstep":1,"lab":"cache","until":"2s","choices":[{reads}]}}"#);
+    let usage = |time_us, cache: usize, room| {
+        node::usage(Language::English, &view_at(&file, time_us).caches[cache], 1, room)
+    };
+    assert_eq!(usage(950_000, 0, 200.0), None);
+    assert_eq!(usage(1_050_000, 0, 200.0).as_deref(), Some("9 hits, 1 miss"));
+    assert_eq!(usage(1_050_000, 0, 60.0).as_deref(), Some("90% hit"));
+    assert_eq!(usage(1_050_000, 1, 200.0), None);
+}
+
+#[test]
+fn a_write_names_the_acks_to_wait_for_and_says_that_it_succeeded() {
+    let model = upgrade(95_000);
+    let messages = model.run.scene.view.messages.iter().filter_map(|one| one.coherence());
+    assert_eq!(messages.map(|about| about.acks).sum::<u8>(), 1);
+    let last = view_at(UPGRADE, 150_000).caches[0].last.clone().expect("n1 has written");
+    assert_eq!(node::answer(Language::English, &last), "miss → ok");
+}
+
+#[test]
+fn a_directory_tells_an_owner_from_sharers() {
+    let view = view_at(UPGRADE, 150_000);
+    let mut line = view.lines[0].clone();
+    line.sharers = vec![view.caches[1].name];
+    assert_eq!(home::holders(Language::English, &line), "owner n1, shared by n2");
 }

@@ -8,10 +8,11 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::interventions::{Command, Deed};
-use crate::labs::generals::own;
+use crate::labs::generals::{lost, own};
 use crate::new_run::NewRun;
 use crate::new_run::lab::form;
 use crate::run::{Reason, Selection};
+use crate::stage::message::half_width;
 use crate::table::Own;
 use crate::words::Language;
 
@@ -79,4 +80,19 @@ fn a_configuration_comes_back_from_its_form_and_a_wrong_hour_begins_nothing() {
         new_run.own = Some(Own::new(wrong.to_owned()));
         assert_eq!(new_run.config(), None, "{wrong}");
     }
+}
+
+#[test]
+fn a_lost_message_stays_marked() {
+    let number = |time_us| lost::at_cursor(&at(time_us).run).map(|lost| lost.number);
+    assert_eq!([190_000, 210_000, 1_100_000].map(number), [None, Some(3), Some(3)]);
+}
+
+#[test]
+fn a_message_covers_no_card() {
+    let model = at(170_000);
+    let (layout, message) = (&model.run.scene.layout, &model.run.scene.view.messages[0]);
+    let (way, half) = (layout.way(message), half_width("confirmation 2"));
+    assert!(way.from.x - half >= layout.card(0).left + layout.card(0).width);
+    assert!(way.to.x + half <= layout.card(1).left && way.from.x < way.to.x);
 }

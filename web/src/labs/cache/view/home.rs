@@ -317,7 +317,8 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     } else {
         let room = letters(width - 58.0);
         let (y, used) = (middle - 3.0, holders.len() + 2);
-        let mut all = vec![memory(52.0, middle + 11.0, room)];
+        let is_alone = holders.is_empty() && stalled.is_empty();
+        let mut all = vec![memory(52.0, middle + if is_alone { 4.0 } else { 11.0 }, room)];
         if stalled.is_empty() || used + stalled.len() <= room {
             all.insert(0, text("who", 52.0, y, shortened(&holders, room)));
             all.push(text("waits", 52.0 + real(used as u64) * 7.2, y, stalled));

@@ -91,6 +91,8 @@ const MAX_SAYING: usize = 14;
 const MAX_WORDS_SAID: u8 = 2;
 /// The card width from which neighbouring messages have room to name their receivers.
 const ROOMY_CARD: f64 = 200.0;
+/// The card width below which a story's messages have room only for their kind and line.
+const TIGHT_CARD: f64 = 100.0;
 
 /// The transaction that a message belongs to.
 pub(crate) fn transaction(run: &Run, message: &MessageView) -> Option<Transaction> {
@@ -110,20 +112,22 @@ pub(crate) fn says(
     if many && (lit.is_none() || transaction(shown.run, message) != lit) {
         return None;
     }
+    let card_width = layout.card(0).width;
+    let is_roomy = layout.told && card_width >= ROOMY_CARD;
     let Some(about) = message.coherence() else {
         // With several homes, renewals are too many to label.
-        let is_named = layout.told && shown.run.session.names().homes == 1;
+        let is_named = is_roomy && shown.run.session.names().homes == 1;
         let is_named = is_named && message.kind == MessageKind::Lease;
         return is_named.then(|| shown.language.stage(StageWord::Renewal).into());
     };
-    let is_roomy = layout.told && layout.card(0).width >= ROOMY_CARD;
-    let is_short = view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
+    let is_tight = layout.told && card_width < TIGHT_CARD;
+    let is_short = !is_tight && view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
     let mut text = match &about.words {
         // More would cover the messages beside it; whoever selects it reads them.
         Some(words) if is_short => format!("{} {}={words}", about.says, about.name),
         _ => format!("{} {}", about.says, about.name),
     };
-    if layout.told && about.acks > 0 {
+    if layout.told && !is_tight && about.acks > 0 {
         let acks = shown.language.awaited(CacheState::SM_A, Some(about.acks));
         text = format!("{}, {acks}", if is_roomy { &text } else { about.says });
     }

@@ -316,12 +316,12 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
 fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
     let bare = language.awaited(copy.status, copy.acks);
     let awaited = format!("{} {bare}", language.awaits());
+    let last = bare.rsplit(", ").next().unwrap_or_default().to_owned();
     let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
         Some(stalls) => [format!("{awaited}; {stalls}"), stalls],
         None => [awaited, bare],
     };
-    let [long, short] = texts;
-    if width(&long) <= room * 1.1 { long } else { short }
+    texts.into_iter().find(|text| width(text) <= room * 1.15).unwrap_or(last)
 }
 
 /// Everything about a copy, in words.

@@ -169,7 +169,7 @@ impl Language {
             W::Miss => choose!(self, "miss", "miss"),
             W::Differed => choose!(self, "not swapped", "tak ditukar"),
             W::Swapped => choose!(self, "swapped", "ditukar"),
-            W::Renewal => choose!(self, "renewal", "perpanjang"),
+            W::Renewal => choose!(self, "renewal", "perpanjangan"),
             W::AwaitsData => choose!(self, "awaits data", "tunggu data"),
             W::Owner => choose!(self, "owner", "pemilik"),
             W::Stalled => choose!(self, "stalled", "ditunda"),
