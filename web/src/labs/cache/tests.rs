@@ -224,7 +224,7 @@ fn view_at(file: &str, time_us: u64) -> CacheView {
 #[test]
 fn the_lease_of_a_crashed_cache_runs_on_until_it_expires_at_the_home() {
     let file = r#"{ "lockstep": 1, "lab": "cache", "until": "300ms",
-        "config": { "features": { "lease": "100ms" }, "network": { "delay": ["5ms", "5ms"] } },
+        "config": { "features": { "cache_lease": 100 }, "network": { "delay": ["5ms", "5ms"] } },
         "choices": [ { "at": "50ms", "crash": "n1" } ] }"#;
     let left = |time_us| lease::share_left(&view_at(file, time_us).caches[0]).expect("leases");
     assert!(left(60_000) > left(90_000) && left(90_000) > 0.0);
