@@ -332,8 +332,8 @@ for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]])
 }
 
 test("a story explains its transient states, and no text of a line covers another", () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
-    await open(page);
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { told: true });
     await openStory(page, "cache-upgrade-race");
     const keys = [];
     await eachStep(page, async () => keys.push((await page.locator(".state-key").allTextContents()).join("").trim()));
