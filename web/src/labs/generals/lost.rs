@@ -42,7 +42,7 @@ pub(super) fn at_cursor(run: &Run) -> Option<Lost> {
 /// Draws the half of the way that the messenger went, a cross, and the name of the message.
 pub(super) fn mark(run: &Run, language: Language) -> Option<Html> {
     let Lost { id, number } = at_cursor(run)?;
-    let lane = run.scene.layout.link(id.from.index(), id.to.index()).first_half();
+    let lane = run.scene.layout.link(id.from.index(), id.to.index()).until(0.5);
     // The label keeps off a vertical trail.
     let y = if lane.from.y + 1.0 < lane.to.y { 28.0 } else { -18.0 };
     Some(html! {
