@@ -123,6 +123,35 @@ test("two branches are compared side by side, and the first difference is put in
     await page.locator(".line.other").waitFor({ state: "detached" });
   }));
 
+test("a comparison names both runs, and gives its result in large text above their timelines", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    // n3 hears no other server, and its elections disturb them.
+    const choices = ["n1", "n2", "n4", "n5"].map((from) => ({ at: "1s", cut: [from, "n3"], one_way: true }));
+    const scenario = { lockstep: 1, lab: "raft", until: "3s", config: { servers: 5 }, choices };
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
+    await page.waitForFunction(() => globalThis.lockstep.state().origin === "file");
+    await seek(page, 2.6);
+    await page.keyboard.press("e");
+    await page.getByRole("button", { name: "PreVote: Compare with “on”", exact: true }).click();
+    const terms = page.locator(".comparison tr", { hasText: "Term" }).locator("td");
+    await terms.first().waitFor();
+    const [withPreVote, without] = (await terms.allInnerTexts()).map(Number);
+    assert.ok(withPreVote < without, `term ${withPreVote} against ${without}`);
+    const titles = ["PreVote: on", "A · PreVote: off"];
+    assert.deepEqual(await page.locator(".branch-name").allTextContents(), titles);
+    assert.deepEqual((await page.locator(".comparison thead th").allInnerTexts()).slice(1), titles);
+    const rising = await page.locator(".line.other .terms g text").allTextContents();
+    assert.deepEqual(rising.slice(0, 2), ["1", "2"]);
+    assert.ok((await terms.first().evaluate((cell) => parseFloat(getComputedStyle(cell).fontSize))) >= 18);
+    const table = await page.locator(".comparison").boundingBox();
+    for (const line of await page.locator(".line").all()) {
+      const { y, height } = await line.boundingBox();
+      assert.ok(y >= table.y + table.height && y + height <= 720, "below the table, and in the window");
+    }
+    await assertAccessible(page);
+  }));
+
 // Writes a note at this moment, and comes back to the laboratory.
 async function note(page, text) {
   await page.getByRole("button", { name: "Write a note" }).click();

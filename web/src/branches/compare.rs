@@ -4,15 +4,31 @@
 use lockstep_core::analysis::compare::Finding;
 use yew::prelude::*;
 
+use crate::branches::figures::failed_checks;
+use crate::branches::titles::titles;
 use crate::branches::view::button;
 use crate::branches::words::BranchWord;
 use crate::branches::{Action, Branches, Compared};
+use crate::metrics::{Metrics, terms, totals};
 use crate::run::Run;
 use crate::timeline::frame::AXIS;
 use crate::timeline::{Frame, Input, Timeline, view as lanes};
 use crate::ui::Page;
 use crate::ui::scale::{ems, view_box};
+use crate::words::Language;
 use crate::words::number::tenths;
+
+/// The number of metrics in the table above the timelines.
+const SUMMARY_ROWS: usize = 5;
+
+/// One of two compared runs.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Side {
+    /// The branch that the cursor is on.
+    Current,
+    /// The branch that it is compared with.
+    Other,
+}
 
 /// What the picture of the other branch is made of: it has the same window.
 pub(crate) fn input<'a>(
@@ -32,6 +48,7 @@ pub(crate) fn input<'a>(
 /// The diagram of the other branch, with the same window and cursor.
 pub(crate) fn diagram(
     compared: &Compared,
+    metrics: &Metrics,
     run: &Run,
     timeline: &Timeline,
     frame: Frame,
@@ -41,7 +58,7 @@ pub(crate) fn diagram(
     let (now_us, height) = (run.scene.moment.time_us, frame.bottom() + AXIS);
     html! {
         <div class="line other">
-            { lanes::names(run, page, &frame, Some(compared.other)) }
+            { lanes::names(run, page, &frame) }
             <svg
                 class="lanes"
                 height={ems(height)}
@@ -49,7 +66,7 @@ pub(crate) fn diagram(
                 aria-hidden="true"
             >
                 { lanes::drawing(&compared.kept, &input, page.language) }
-                <g>{ mark(compared.difference_us(), &frame) }</g>
+                { overlay(compared, Side::Other, metrics, run, &frame, page.language) }
                 <g>
                     if frame.shows(now_us) {
                         { lanes::cursor(&tenths(frame.x(now_us)), frame.bottom()) }
@@ -60,8 +77,64 @@ pub(crate) fn diagram(
     }
 }
 
+/// Draws the title of one run, its terms, and the first difference over that run's lanes.
+pub(crate) fn overlay(
+    compared: &Compared,
+    side: Side,
+    metrics: &Metrics,
+    run: &Run,
+    frame: &Frame,
+    language: Language,
+) -> Html {
+    let [own, other] = titles(run, compared.other, language);
+    let (branch, title) = match side {
+        Side::Current => (run.scene.branch, own),
+        Side::Other => (compared.other, other),
+    };
+    html! {
+        <>
+            <text class="branch-name" x="-34">{ title }</text>
+            <g>{ terms::row(metrics, run, branch, frame, language) }</g>
+            <g>{ mark(compared.difference_us(), frame) }</g>
+        </>
+    }
+}
+
+/// Draws the main differences between the two runs, for the place above their timelines.
+pub(crate) fn summary(
+    compared: &Compared,
+    metrics: &Metrics,
+    run: &Run,
+    language: Language,
+) -> Html {
+    html! { <div class="comparison">{ result(compared, metrics, run, SUMMARY_ROWS, language) }</div> }
+}
+
+/// Draws all differences between the two runs, for the side panel.
+pub(crate) fn details(
+    compared: &Compared,
+    metrics: &Metrics,
+    run: &Run,
+    language: Language,
+) -> Html {
+    html! { <div class="totals">{ result(compared, metrics, run, usize::MAX, language) }</div> }
+}
+
+/// Draws a table of the failed checks and of at most `max_rows` metrics that differ.
+fn result(
+    compared: &Compared,
+    metrics: &Metrics,
+    run: &Run,
+    max_rows: usize,
+    language: Language,
+) -> Html {
+    let differences = totals::differences(metrics, run, compared.other, language);
+    let titles = titles(run, compared.other, language);
+    totals::table(differences, max_rows, failed_checks(compared, run), titles, language)
+}
+
 /// Where the first difference is.
-pub(crate) fn mark(difference_us: Option<u64>, frame: &Frame) -> Html {
+fn mark(difference_us: Option<u64>, frame: &Frame) -> Html {
     let shown = difference_us.filter(|time_us| frame.shows(*time_us));
     let Some(time_us) = shown else { return Html::default() };
     html! {

@@ -5,6 +5,7 @@
 //! - `view`: below the lanes, the branches as a tree, and what can be done with the current
 //!   one;
 //! - `compare`: the other branch, and how the current one differs from it;
+//! - `titles`: the names of two compared runs;
 //! - `figures`: the figures of both, beside each other;
 //! - `notes`: the buttons beside the clock, and the flags on the ruler;
 //! - `words`: what is said, in every language.
@@ -14,6 +15,7 @@ pub mod figures;
 pub(crate) mod notes;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod titles;
 pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::branches::words::BranchWord;
 use crate::branches::{Action, Branches, ENTRY_FIELD, compare, pitch};
+use crate::metrics::Metrics;
 use crate::run;
 use crate::run::Run;
 use crate::run::embed::{Control, shows};
@@ -23,13 +24,14 @@ const LAST_ROOM: f64 = 0.8;
 /// part of time the lanes above show, and how large.
 pub(crate) fn card(
     branches: &Branches,
+    metrics: &Metrics,
     run: &Run,
     timeline: &Timeline,
     frame: Frame,
     page: &Page<Action>,
 ) -> Html {
     let other = branches.compared.as_ref();
-    let other = other.map(|other| compare::diagram(other, run, timeline, frame, page));
+    let other = other.map(|other| compare::diagram(other, metrics, run, timeline, frame, page));
     html! {
         <>
             <div class="compared">{ for other }</div>

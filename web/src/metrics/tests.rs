@@ -8,6 +8,7 @@ use crate::app::update::tests::{act, page, seek, settle};
 use crate::branches;
 use crate::interventions::Command;
 use crate::metrics::Action as MetricsAction;
+use crate::metrics::terms::changes;
 use crate::metrics::totals::differences;
 use crate::run::Selection;
 use crate::timeline;
@@ -104,4 +105,31 @@ fn a_comparison_lists_the_totals_that_differ_at_the_cursor() {
     assert!(rows(&model).contains(&crashes), "{:?}", rows(&model));
     seek(&mut model, 90_000);
     assert_eq!(rows(&model), [], "before the crash, the branches are the same");
+}
+
+#[test]
+fn a_comparison_puts_outcomes_before_traffic_and_shows_each_new_term() {
+    let mut model = page();
+    seek(&mut model, 2_000_000);
+    seek(&mut model, 1_000_000);
+    for node in 0..3 {
+        act(&mut model, [Action::Select(Some(Selection::Node(NodeId(node))))]);
+        act(&mut model, [Action::from(Command::Pause)]);
+    }
+    act(&mut model, [Action::Select(Some(Selection::Node(NodeId(4))))]);
+    act(&mut model, [Action::from(Command::Crash)]);
+    seek(&mut model, 2_000_000);
+    act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
+    settle(&mut model);
+    let rows = differences(&model.metrics, &model.run, 0, Language::English).expect("measured");
+    let place = |label| rows.iter().position(|(it, _)| it == label).expect(label);
+    assert!(place("Term") < place("Messages sent"), "{rows:?}");
+    let terms = |branch| {
+        let (record, end_us) =
+            model.metrics.measured(&model.run.session, branch).expect("measured");
+        let changes = changes(record, end_us, &model.timeline.frame(&model.run, true));
+        changes.expect("Raft has terms").into_iter().map(|(_, term)| term).collect::<Vec<_>>()
+    };
+    assert_eq!(terms(0), [1]);
+    assert_eq!(terms(model.run.scene.branch)[..3], [1, 2, 3]);
 }

@@ -2,7 +2,7 @@
 //! the cursor.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::metrics::{Kind, Record, Series, Split};
+use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
 use yew::prelude::*;
 
 use crate::metrics::Metrics;
@@ -14,11 +14,15 @@ use crate::words::number::{grouped, real};
 /// The text of a value that does not exist, such as the latency of no request.
 const NO_VALUE: &str = "–";
 
+/// The number of values that [`rank`] returns.
+const RANKS: usize = 4;
+
 /// A row of the result: a label, and the values of the current and the other branch.
 pub(crate) type Row = (String, [String; 2]);
 
 /// Returns the rows in which the two branches differ at the cursor, or `None` until both are
-/// measured that far. While the run plays, the rows cover what is measured so far.
+/// measured that far. While the run plays, the rows cover what is measured so far. The most telling
+/// rows come first.
 pub(crate) fn differences(
     metrics: &Metrics,
     run: &Run,
@@ -37,10 +41,29 @@ pub(crate) fn differences(
     }
     let [own, other] = [own, other].map(|record| {
         let all = record.series().iter();
-        all.flat_map(move |series| total(record, series, until_us, lab, language))
+        all.flat_map(move |series| {
+            let rows = total(record, series, until_us, lab, language).into_iter().enumerate();
+            rows.map(|(line, row)| (rank(series.metric(), line), row))
+        })
     });
-    let rows = own.zip(other).map(|((label, own), (_, other))| (label, [own, other]));
-    Some(rows.filter(|(_, [own, other])| own != other).collect())
+    let mut ranks: [Vec<Row>; RANKS] = Default::default();
+    for ((rank, (label, own)), (_, (_, other))) in own.zip(other) {
+        if own != other {
+            ranks[rank].push((label, [own, other]));
+        }
+    }
+    Some(ranks.into_iter().flatten().collect())
+}
+
+/// Ranks the row number `line` of a metric: the lab's outcomes come first, then its median times,
+/// then its throughput and tail latencies, and last the traffic that every lab counts.
+fn rank(metric: &Metric, line: usize) -> usize {
+    match metric.kind {
+        _ if matches!(metric.name, "messages_sent" | "messages_lost" | "disk_writes") => 3,
+        Kind::Count | Kind::Level | Kind::Age | Kind::Share => 0,
+        Kind::Duration if line == 0 => 1,
+        Kind::Duration | Kind::Rate => 2,
+    }
 }
 
 /// Sums up one metric until `until_us`, as labels with values. Each run has the same labels.
@@ -82,20 +105,21 @@ fn total(
     }
 }
 
-/// Draws the result as a table. `failed_checks` has the counts of both branches, once known.
+/// Draws a table with the failed checks and the first `max_rows` differences. `failed_checks` has
+/// the counts of both branches, once known.
 pub(crate) fn table(
-    metrics: &Metrics,
-    run: &Run,
-    other: usize,
+    differences: Option<Vec<Row>>,
+    max_rows: usize,
     failed_checks: Option<[usize; 2]>,
+    [own_title, other_title]: [String; 2],
     language: Language,
 ) -> Html {
-    let Some(mut rows) = differences(metrics, run, other, language) else {
-        return html! { <p class="hint">{ language.metrics(MetricWord::Measuring) }</p> };
-    };
+    let heading =
+        if differences.is_some() { MetricWord::DiffersSoFar } else { MetricWord::Measuring };
     let unknown = [NO_VALUE; 2].map(str::to_owned);
     let failed = failed_checks.map_or(unknown, |counts| counts.map(|count| count.to_string()));
-    rows.insert(0, (language.metrics(MetricWord::FailedChecks).to_owned(), failed));
+    let failed = (language.metrics(MetricWord::FailedChecks).to_owned(), failed);
+    let rows = std::iter::once(failed).chain(differences.into_iter().flatten().take(max_rows));
     let row = |(label, [own, other]): Row| {
         html! {
             <tr key={label.clone()}>
@@ -105,17 +129,16 @@ pub(crate) fn table(
             </tr>
         }
     };
-    let names = run.branch_names(language);
     html! {
-        <table class="peers totals">
+        <table>
             <thead>
                 <tr>
-                    <th scope="col">{ language.metrics(MetricWord::DiffersSoFar) }</th>
-                    <th scope="col">{ names[run.scene.branch].to_owned() }</th>
-                    <th scope="col">{ names[other].to_owned() }</th>
+                    <th scope="col">{ language.metrics(heading) }</th>
+                    <th scope="col">{ own_title }</th>
+                    <th scope="col">{ other_title }</th>
                 </tr>
             </thead>
-            <tbody>{ for rows.into_iter().map(row) }</tbody>
+            <tbody>{ for rows.map(row) }</tbody>
         </table>
     }
 }

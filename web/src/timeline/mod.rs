@@ -15,6 +15,7 @@
 //! - [`hit`]: what is under the pointer.
 //! - [`filter`]: which messages are drawn.
 //! - [`reading`]: brings the messages of a window, as it is looked at.
+//! - `legend`: the names of the colours on a story's folded timeline.
 //! - [`mod@file`]: a picture as a file.
 
 pub mod behind;
@@ -24,6 +25,7 @@ pub mod filter;
 pub mod frame;
 pub mod hit;
 pub mod lanes;
+pub(crate) mod legend;
 pub mod picture;
 pub mod reading;
 pub mod ruler;

@@ -193,7 +193,7 @@ pub fn picture(input: &Input<'_>) -> Picture {
 }
 
 /// Tells whether messages are too dense for separate icons at their ends. If so, the ends are dots,
-/// and only the lines distinguish message kinds.
+/// only the lines distinguish message kinds, and both are faint.
 #[must_use]
 pub fn is_crowded(messages: usize, width: f64) -> bool {
     f64::from(u32::try_from(messages).unwrap_or(u32::MAX)) * CROWDED > width
@@ -327,7 +327,7 @@ pub fn messages<'a>(
     let mut drawing = Drawing::new();
     arrows.for_each(|arrow| drawing.arrow(input, arrow, until_us, crowded));
     dots.for_each(|dot| drawing.dot(input, dot));
-    drawing.finish()
+    drawing.finish(crowded)
 }
 
 /// The paths of all messages and dots, while they are drawn: a row for each kind, and one more for
@@ -385,12 +385,15 @@ impl Drawing {
         }
     }
 
-    fn finish(self) -> Vec<Stroke> {
+    fn finish(self, crowded: bool) -> Vec<Stroke> {
         let mut strokes = Vec::new();
         let mut add = |what: &str, kind: &str, paths: [String; 5]| {
             for (shade, path) in Emphasis::ALL.into_iter().zip(paths) {
                 if !path.is_empty() {
-                    let class = format!("{what} {kind}{}", shade.class());
+                    // Crowded messages recede, so that the lanes show through them.
+                    let is_faint = crowded && shade == Emphasis::Plain && what != "dot";
+                    let emphasis = if is_faint { " faint" } else { shade.class() };
+                    let class = format!("{what} {kind}{emphasis}");
                     strokes.push(Stroke { class, path, thickness: None });
                 }
             }

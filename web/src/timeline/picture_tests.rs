@@ -144,3 +144,15 @@ fn without_timeline_data_there_are_columns() {
     assert!(pieces(&picture, "density") > 100);
     assert_eq!(pieces(&picture, "flight"), 0);
 }
+
+#[test]
+fn crowded_messages_are_faint() {
+    let session = run();
+    let timeline_data = timeline_data(&session);
+    let faint_crosses = |width| {
+        let frame = Frame::new(Window::new(0, END_US), width, 4, 0);
+        pieces(&picture(&Input::plain(&session, frame, Some(&timeline_data))), "broken  faint")
+    };
+    assert!(faint_crosses(200) > 10);
+    assert_eq!(faint_crosses(4_000), 0);
+}

@@ -31,6 +31,8 @@ pub enum TimelineWord {
     EventAfter,
     /// There are too many messages to draw each.
     Dense,
+    /// The start of the legend of a folded timeline.
+    LinePerNode,
 }
 
 impl Language {
@@ -53,6 +55,9 @@ impl Language {
             }
             TimelineWord::EventAfter => {
                 choose!(self, "Next event in this lane", "Peristiwa berikutnya di lajur ini")
+            }
+            TimelineWord::LinePerNode => {
+                choose!(self, "One line per node:", "Satu garis per node:")
             }
             TimelineWord::Dense => choose!(
                 self,
