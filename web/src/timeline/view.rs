@@ -78,13 +78,11 @@ pub(crate) fn handle(page: &Page<Action>, frame: &Frame) -> Html {
     }
 }
 
-/// Lanes, ruler and axis, with the cursor over them: the whole of it is one slider. `branch`: the
-/// branch whose name stands beside them, where another one's lanes stand below.
+/// Lanes, ruler and axis, with the cursor over them: the whole of it is one slider.
 pub(crate) fn line(
     (timeline, input): (&Timeline, &Input<'_>),
     run: &Run,
     page: &Page<Action>,
-    branch: Option<usize>,
     over: Over,
 ) -> Html {
     let scene = &run.scene;
@@ -99,7 +97,7 @@ pub(crate) fn line(
             .map(|gesture| pointer(page, gesture));
     html! {
         <div class="line">
-            { names(run, page, frame, branch) }
+            { names(run, page, frame) }
             <div
                 class={classes!("scrubber", timeline.pointed.map(|_| "pointing"))}
                 role="slider"
@@ -248,9 +246,8 @@ fn tiled(Kept { tiles, behind }: &Kept, input: &Input<'_>) -> Html {
     }
 }
 
-/// What the lanes are called, below the name of their branch where there are two of each. Pressing
-/// a name selects the node.
-pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame, branch: Option<usize>) -> Html {
+/// Draws the names of the lanes. Pressing a name selects the node.
+pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame) -> Html {
     let lane = |(node, name): (lockstep_core::sim::process::NodeId, NodeName)| {
         let selection = Selection::Node(node);
         let picked = run.selection == Some(selection);
@@ -285,9 +282,6 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame, branch: Option<
             viewBox={view_box(NAMES, frame.bottom())}
             aria-hidden="true"
         >
-            <text class="branch-name" y="-3">
-                { branch.map(|branch| run.branch_names(page.language)[branch].to_owned()) }
-            </text>
             <g>{ for run.session.names().nodes().map(lane) }</g>
         </svg>
     }

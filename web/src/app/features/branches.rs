@@ -7,7 +7,6 @@ use crate::app::update::{playing, say};
 use crate::author;
 use crate::branches;
 use crate::branches::{Action, ENTRY_FIELD, Request};
-use crate::inspect::Tab;
 use crate::run::Play;
 
 /// Something about names, notes and comparisons.
@@ -23,12 +22,7 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
     let window = model.timeline.filter.messages.then(|| model.timeline.window_us(&model.run));
     let more = branches::update::keep_up(&mut model.branches, &model.run, window);
     branches::update::draw(&mut model.branches, &model.run, &model.timeline);
-    let shows_other_branch = match model.tab {
-        Tab::Inspect => !model.run.is_told(),
-        Tab::Clients => !model.run.session.config().lab().has_store(),
-        _ => false,
-    };
-    let compared = model.branches.compared.as_mut().filter(|_| shows_other_branch);
+    let compared = model.branches.compared.as_mut().filter(|_| !model.run.is_told());
     more | compared.is_some_and(|compared| branches::figures::follow(compared, &model.run))
 }
 

@@ -7,11 +7,10 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::view::{Context, about, lab_page};
-use crate::branches::figures;
+use crate::branches::{compare, figures};
 use crate::futures;
 use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
 use crate::labs::LabPage;
-use crate::metrics::totals;
 use crate::quiz;
 use crate::run::Selection;
 use crate::run::history::Judged;
@@ -80,10 +79,7 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
     };
     let language = page.language;
     let beside = model.branches.compared.as_ref().map(|compared| match tab {
-        Tab::Inspect => {
-            let failed_checks = figures::failed_checks(compared, run);
-            totals::table(&model.metrics, run, compared.other, failed_checks, language)
-        }
+        Tab::Inspect => compare::details(compared, &model.metrics, run, language),
         Tab::Clients => figures::table(compared, run, language, &|it| lab.figures(language, it)),
         _ => Html::default(),
     });

@@ -43,6 +43,9 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
             { timeline::handle(&own, &frame) }
             { playback::row(&model.run, page, steps, notes) }
             { controls::row(&model.timeline, &model.run, &own, groups.collect(), more) }
+            if let Some(compared) = &model.branches.compared {
+                { compare::summary(compared, &model.metrics, &model.run, page.language) }
+            }
             { lanes(model, page) }
             { futures::curve::under_lanes(
                 &model.futures,
@@ -52,6 +55,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
             ) }
             { tree::card(
                 &model.branches,
+                &model.metrics,
                 &model.run,
                 &model.timeline,
                 frame,
@@ -65,18 +69,20 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
 pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
     let input = features::timeline::input(model);
     let frame = &input.frame;
-    // Two of each lane: the names of their branches tell them apart.
-    let branch = model.branches.compared.as_ref().map(|_| model.run.scene.branch);
+    let compared = model.branches.compared.as_ref().map(|compared| {
+        let side = compare::Side::Current;
+        compare::overlay(compared, side, &model.metrics, &model.run, frame, page.language)
+    });
     let branches = page.of(Action::Branches);
     let over = Over {
         below_cursor: html! {
             <>
-                <g>{ compare::mark(model.branches.difference_us(), frame) }</g>
+                <g>{ compared.unwrap_or_default() }</g>
                 <g>{ for notes::flags(&model.run, &branches, frame) }</g>
             </>
         },
         above_cursor: metrics::pointed(model.metrics.pointed_us, frame, page.language),
     };
     let own = page.of(Action::Timeline);
-    timeline::line((&model.timeline, &input), &model.run, &own, branch, over)
+    timeline::line((&model.timeline, &input), &model.run, &own, over)
 }
