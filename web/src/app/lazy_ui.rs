@@ -113,6 +113,9 @@ pub trait LazyUi: Debug + Sync {
     /// The lanes of a story, pulled up: with their messages.
     fn lanes(&self, model: &Model, page: &Context) -> Html;
 
+    /// Draws the legend of a story's folded timeline.
+    fn lane_legend(&self, model: &Model, language: Language) -> Html;
+
     /// What the page has to say.
     fn notice(&self, model: &Model, page: &Context) -> Html;
 
@@ -315,6 +318,10 @@ impl LazyUi for WholeLazyUi {
 
     fn lanes(&self, model: &Model, page: &Context) -> Html {
         view::timeline_card::lanes(model, page)
+    }
+
+    fn lane_legend(&self, model: &Model, language: Language) -> Html {
+        crate::timeline::legend::legend(&model.run, language)
     }
 
     fn notice(&self, model: &Model, page: &Context) -> Html {

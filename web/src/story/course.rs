@@ -41,6 +41,8 @@ pub(crate) type SayChoice<'a> = &'a dyn Fn(&Choice) -> Option<String>;
 pub(crate) struct Drawn<'a> {
     /// The lanes with their messages, where the timeline is pulled up.
     pub(crate) lanes: Option<Html>,
+    /// The names of the thin lines' colours.
+    pub(crate) legend: Html,
     /// Says an intervention.
     pub(crate) say: SayChoice<'a>,
     /// What the run is asked, and when it answers, in microseconds.
@@ -52,7 +54,7 @@ pub(crate) fn course(
     telling: &Telling,
     run: &Run,
     page: &Page<Action>,
-    Drawn { lanes, say, asked }: Drawn<'_>,
+    Drawn { lanes, legend, say, asked }: Drawn<'_>,
 ) -> Html {
     let is_tall = lanes.is_some();
     // It can be pulled, too: a pointer that is held leaves it upwards or downwards.
@@ -88,6 +90,9 @@ pub(crate) fn course(
                 { icon(if is_tall { paths::DOWN } else { paths::UP }) }
             </button>
             { lanes.unwrap_or_else(|| thin(telling, run, page, say, asked)) }
+            if !is_tall {
+                { legend }
+            }
         </section>
     }
 }
@@ -144,6 +149,8 @@ pub(crate) fn line(
     let lane = |(nth, lane): (u64, &Lane<'_>)| {
         let y = tenths(WORDS + pitch * real(nth));
         let bands = drawn_bands(lane.bands, extent).into_iter();
+        // A band of no length would share its key with the next one.
+        let bands = bands.filter(|(band, to_us)| band.from_us < *to_us);
         let band = |(band, to_us): (&Band, u64)| {
             let (from, to) = (place(band.from_us), place(to_us));
             html! {

@@ -163,10 +163,10 @@ impl Language {
                 return choose!(self, "taking over messages", "mengambil alih pesan");
             }
             LaneState::Away => return choose!(self, "has left", "sudah keluar"),
-            LaneState::Doubting => return choose!(self, "suspects a node", "mencurigai node lain"),
+            LaneState::Doubting => return choose!(self, "doubts a node", "meragukan node"),
             LaneState::Trusting => return choose!(self, "trusts all others", "percaya semua"),
             LaneState::Missing => {
-                return choose!(self, "considers a node failed", "menganggap node gagal");
+                return choose!(self, "sure of a failure", "yakin ada yang gagal");
             }
         })
     }

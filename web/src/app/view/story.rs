@@ -52,6 +52,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let instead = lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
+        legend: lazy_ui().map(|lazy_ui| lazy_ui.lane_legend(model, language)).unwrap_or_default(),
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
     };
