@@ -133,6 +133,8 @@ pub struct Layout {
     pub(crate) speakers: Option<usize>,
     /// How many of the last cards are no nodes, but parts of nodes that have another card.
     pub(crate) colocated: usize,
+    /// The width of a chart at the right, which the line of a partition stays out of.
+    pub(crate) aside_width: f64,
     /// Whose stage it is.
     pub(crate) lab: Lab,
     /// What else stands on it.
@@ -234,6 +236,7 @@ impl Layout {
             cluster: usize::MAX,
             speakers: None,
             colocated: 0,
+            aside_width: 0.0,
             lab: Lab::Raft,
             own: None,
         }

@@ -90,7 +90,8 @@ fn corners(layout: &Layout, node: usize) -> Vec<Point> {
 /// The part of the line through a place, in a direction, that lies within the drawing.
 fn within(layout: &Layout, through: Point, (x, y): (f64, f64)) -> Lane {
     let (mut from, mut to) = (f64::MIN, f64::MAX);
-    for (start, pace, size) in [(through.x, x, layout.width), (through.y, y, layout.height)] {
+    let width = layout.width - layout.aside_width;
+    for (start, pace, size) in [(through.x, x, width), (through.y, y, layout.height)] {
         if pace != 0.0 {
             let (one, other) = (-start / pace, (size - start) / pace);
             (from, to) = (from.max(one.min(other)), to.min(one.max(other)));
