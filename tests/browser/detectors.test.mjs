@@ -46,6 +46,25 @@ test("a card shows its node's local health penalty", () =>
     assert.match(await node(page, "n1").textContent(), /thinks/);
   }));
 
+test("the chart shows the φ by which a node with a planted bug judges", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=detector-bug-floor-ignored&step=3" });
+    await page.locator(".watch .reading").getByText("= 16.0").waitFor();
+    await page.locator(".watch").getByText("interval 100 ± 0 ms").waitFor();
+  }));
+
+test("no message label hides the text of a card", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=detector-sick-accuser&step=3" });
+    await node(page, "n3").getByText("n2 suspect").waitFor();
+    const boxes = (selector) =>
+      page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const [labels, texts] = [await boxes(".message .pill-body"), await boxes(".detector-card text")];
+    assert.ok(labels.length > 0);
+    const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    assert.deepEqual(labels.filter((label) => texts.some((text) => overlap(label, text))), []);
+  }));
+
 test("a node shows how silent the others are, and the table who thinks what", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);

@@ -2,8 +2,9 @@
 
 use serde::Serialize;
 
-use crate::lab::Names;
 use crate::lab::view::kind::MessageKind;
+use crate::lab::{Names, NodeName};
+use crate::labs::detectors::protocol::claim::Claim;
 use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
 
 /// Which kind a message is.
@@ -32,6 +33,12 @@ pub struct SpeechView {
     /// The nodes of which it says something bad.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub accused: Vec<String>,
+    /// Its number, if it is a heartbeat.
+    #[serde(skip)]
+    pub beat: Option<u32>,
+    /// The claims that it passes on, each with the node that it is about.
+    #[serde(skip)]
+    pub claims: Vec<(NodeName, Claim)>,
 }
 
 /// What there is to see of a message.
@@ -44,5 +51,12 @@ pub(crate) fn speech_view(packet: &Packet, names: Names) -> SpeechView {
         _ => Vec::new(),
     };
     let is_lifeguard = packet.group() == Some(Group::Lifeguard);
-    SpeechView { says: packet.name(), is_lifeguard, accused }
+    let (beat, claims) = match packet {
+        Packet::Heartbeat { number, .. } => (Some(*number), Vec::new()),
+        Packet::Member { rumours, .. } => {
+            (None, rumours.iter().map(|one| (names.name(one.about), one.claim)).collect())
+        }
+        Packet::Job(_) | Packet::Done(_) => (None, Vec::new()),
+    };
+    SpeechView { says: packet.name(), is_lifeguard, accused, beat, claims }
 }

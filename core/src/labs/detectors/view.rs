@@ -8,6 +8,8 @@ use crate::lab::times::Times;
 use crate::lab::{Names, NodeName};
 use crate::labs::detectors::checks::{DetectorMonitor, Trace};
 use crate::labs::detectors::protocol::accrual::{Habit, phi};
+use crate::labs::detectors::protocol::bug::Bug;
+use crate::labs::detectors::protocol::kernel::Kept;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
@@ -55,6 +57,15 @@ pub struct NodeView {
     pub score: u8,
     /// Its own incarnation in SWIM and in Lifeguard.
     pub incarnations: [u32; 2],
+    /// The incarnations that have reached its disk, if it stores them.
+    #[serde(skip)]
+    pub stored_incarnations: [Option<u32>; 2],
+    /// The number of messages that have arrived and that it has not read yet.
+    #[serde(skip)]
+    pub unread: usize,
+    /// The minimum deviation that its Akka φ really uses, in microseconds.
+    #[serde(skip)]
+    pub floor_us: u64,
     /// What it thinks of all others, in order. Nothing while it is down.
     pub thinks: Vec<ThoughtView>,
 }
@@ -83,6 +94,9 @@ pub struct ThoughtView {
     /// The last heartbeats, the oldest first.
     #[serde(skip)]
     pub trace: Vec<Trace>,
+    /// The number of the last heartbeat that counted.
+    #[serde(skip)]
+    pub last_beat: Option<u32>,
 }
 
 impl ThoughtView {
@@ -108,6 +122,12 @@ pub struct OpinionView {
     /// How long a silence may last, in microseconds, if it goes by heartbeats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub allowed_us: Option<u64>,
+    /// In SWIM and Lifeguard: the incarnation that the opinion is about.
+    #[serde(skip)]
+    pub incarnation: Option<u32>,
+    /// In SWIM and Lifeguard: the time left on a running suspicion timer, in microseconds.
+    #[serde(skip)]
+    pub suspicion_left_us: Option<u64>,
 }
 
 fn detector<S: Serializer>(detector: &Detector, serializer: S) -> Result<S::Ok, S::Error> {
@@ -159,6 +179,9 @@ pub(super) fn detectors_view(
             thought_view(own, about, now_us, names.name(about), trace)
         };
         let thinks = if seat.up { own.setup().others().map(thought).collect() } else { Vec::new() };
+        // The disk holds the incarnation with which the next life begins, or 0 for none.
+        let kept = seat.disk.synced().party().and_then(|party| party.get::<Kept>());
+        let next_incarnations = kept.map(|kept| kept.incarnations).unwrap_or_default();
         Some(NodeView {
             node: id,
             name,
@@ -170,6 +193,13 @@ pub(super) fn detectors_view(
             done: own.worker().done(),
             score: own.group(Group::Lifeguard).score(),
             incarnations: Group::ALL.map(|group| own.group(group).incarnation()),
+            stored_incarnations: next_incarnations.map(|next| next.checked_sub(1)),
+            unread: world.unhandled(id).count(),
+            floor_us: if own.setup().has(Bug::FloorIgnored) {
+                0
+            } else {
+                own.setup().features.floor_us
+            },
             thinks,
         })
     });
@@ -196,7 +226,7 @@ fn thought_view(
     about: NodeId,
     now_us: u64,
     name: NodeName,
-    trace: Vec<Trace>,
+    mut trace: Vec<Trace>,
 ) -> ThoughtView {
     let watch = own.watch(about);
     let silent_us = now_us.saturating_sub(watch.alive_us());
@@ -207,7 +237,20 @@ fn thought_view(
         let phi = estimate
             .and_then(|estimate| phi(by, silent_us, Habit::from(&estimate.window), features));
         let allowed_us = estimate.map(|estimate| estimate.allowed_us);
-        Some(OpinionView { by, opinion, phi, allowed_us })
+        let group = Group::ALL.into_iter().find(|group| group.detector() == by);
+        let member = group.map(|group| own.group(group).member(about));
+        let incarnation = member.map(|member| member.claim.incarnation);
+        let suspicion = member.and_then(|member| member.suspicion);
+        let suspicion_left_us = suspicion.map(|it| it.until_us.saturating_sub(now_us));
+        Some(OpinionView { by, opinion, phi, allowed_us, incarnation, suspicion_left_us })
     });
-    ThoughtView { about: name, silent_us, opinions: opinions.collect(), trace }
+    // The monitor leaves out a stale heartbeat, but a node with this bug has counted it.
+    if own.setup().has(Bug::LateBeatRevives)
+        && !features.any_traffic
+        && trace.last().is_some_and(|last| last.came_us < watch.alive_us())
+    {
+        trace.push(Trace { came_us: watch.alive_us(), habits: watch.habits() });
+    }
+    let last_beat = watch.last().map(|beat| beat.number);
+    ThoughtView { about: name, silent_us, opinions: opinions.collect(), trace, last_beat }
 }

@@ -12,6 +12,8 @@ pub(super) const FEW: u8 = 4;
 /// From the top of a card to its tiles, and from one line of tiles to the next.
 pub(super) const HEAD: f64 = 28.0;
 pub(super) const LINE: f64 = 22.0;
+/// The height of the line for a node's own incarnation.
+const FOOT: f64 = 20.0;
 /// How many tiles stand in a line where nodes are many.
 pub(super) const IN_A_LINE: u8 = 4;
 /// The least width of the chart, and its height on a phone.
@@ -24,12 +26,13 @@ const GAP: f64 = 20.0;
 const MARGIN: f64 = 13.0;
 
 impl Layout {
-    /// The places of nodes with failure detectors; `beats`: they send heartbeats.
+    /// The places of nodes with failure detectors; `beats`: they send heartbeats. `numbers`: each
+    /// card ends with a line for the node's own incarnation.
     #[must_use]
-    pub(crate) fn of_detectors(names: Names, beats: bool, room: Room) -> Self {
+    pub(crate) fn of_detectors(names: Names, beats: bool, numbers: bool, room: Room) -> Self {
         let nodes = names.servers;
         let lines = if nodes > FEW { (nodes - 1).div_ceil(IN_A_LINE) } else { nodes - 1 };
-        let high = HEAD + LINE * f64::from(lines) + 3.0;
+        let high = HEAD + LINE * f64::from(lines) + if numbers { FOOT } else { 3.0 };
         let mut layout = Self {
             speakers: Some(usize::from(nodes)),
             lab: Lab::Detectors,
@@ -40,6 +43,9 @@ impl Layout {
             Form::Narrow => layout.place_above_chart(nodes, high, beats),
         };
         layout.others = cards.into_iter().map(Area::card).collect();
+        if beats && room.form == Form::Wide {
+            layout.aside_width = chart.width + GAP / 2.0;
+        }
         Self { own: beats.then(|| Own::new(chart)), ..layout }
     }
 
@@ -117,8 +123,8 @@ mod tests {
     fn no_two_cards_overlap_and_none_leaves_the_stage() {
         for (servers, beats) in (2..=9).flat_map(|servers| [(servers, false), (servers, true)]) {
             for room in Room::samples() {
-                let layout =
-                    Layout::of_detectors(Names { servers, ..Names::default() }, beats, room);
+                let names = Names { servers, ..Names::default() };
+                let layout = Layout::of_detectors(names, beats, servers <= FEW, room);
                 let mut areas = layout.drawn();
                 areas.extend(layout.chart());
                 let what = format!("{servers} {beats} {room:?}");

@@ -17,7 +17,6 @@ use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::note::Note;
-use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -48,9 +47,6 @@ fn own(view: &LabView) -> &DetectorsView {
     view.detectors().expect("it is a lab of failure detectors")
 }
 
-/// With more messages than this on their way, only the first of each kind says anything.
-const MAX_SAYING: usize = 6;
-
 impl LabStage for DetectorsPage {
     fn lab(&self) -> Lab {
         Lab::Detectors
@@ -58,7 +54,7 @@ impl LabStage for DetectorsPage {
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
         let beats = session.config().detectors().is_some_and(|own| own.features.heartbeats);
-        Layout::of_detectors(session.names(), beats, room)
+        Layout::of_detectors(session.names(), beats, subject::shows_incarnations(session), room)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
@@ -104,23 +100,13 @@ impl LabPage for DetectorsPage {
         view::cast(shown, page, own(&shown.run.scene.view))
     }
 
-    /// Whom a message accuses; in a story also what it is.
     fn says(
         &self,
         shown: &Shown<'_>,
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
-        let Some(OwnMessageView::Speech(speech)) = &message.own else { return None };
-        let all = &shown.run.scene.view.messages;
-        let first = || all.iter().find(|other| other.own == message.own).map(|first| first.id);
-        if all.len() > MAX_SAYING && first() != Some(message.id) {
-            return None;
-        }
-        match speech.accused.as_slice() {
-            [] => shown.run.is_told().then(|| speech.says.into()),
-            nodes => Some(shown.language.accuses(speech.says, &nodes.join(", ")).into()),
-        }
+        view::label(shown, own(&shown.run.scene.view), message).map(AttrValue::from)
     }
 
     /// There are no logs and no clients, and the rules beside the run are Raft's: here is who

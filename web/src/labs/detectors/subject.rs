@@ -3,13 +3,15 @@
 //! In the laboratory a person chooses. A story chooses by the queries in what it asks and takes for
 //! granted, such as `opinion n1 n2 phi`.
 
-use lockstep_core::lab::NodeName;
+use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::Shown;
+use crate::labs::detectors::geometry::FEW;
 use crate::run::Selection;
 
 fn queries(caption: &Caption) -> impl Iterator<Item = &str> {
@@ -43,11 +45,35 @@ pub(super) fn of_run(shown: &Shown<'_>) -> Vec<Detector> {
     if some.is_empty() { all() } else { some }
 }
 
-/// The detectors that are looked at now: a step of a story may be about fewer than the story.
+/// Returns the detectors that the cards show: the only one that the current step of a story names,
+/// or else those of the whole run.
 pub(super) fn of_step(shown: &Shown<'_>) -> Vec<Detector> {
     let step = shown.step.filter(|_| shown.run.is_told());
     let some = step.map(|step| named(std::slice::from_ref(step)));
-    some.filter(|some| !some.is_empty()).unwrap_or_else(|| of_run(shown))
+    some.filter(|some| some.len() == 1).unwrap_or_else(|| of_run(shown))
+}
+
+/// Tells whether incarnation numbers matter in a run: it stores them, or has a bug about them.
+pub(super) fn shows_incarnations(session: &Session) -> bool {
+    let is_about_numbers = |bug: &Bug| {
+        matches!(
+            bug,
+            Bug::DeafToRefutation
+                | Bug::RaisedByOthers
+                | Bug::AliveWinsTies
+                | Bug::RefutesEqual
+                | Bug::RestartUnheard
+        )
+    };
+    session.config().detectors().is_some_and(|own| {
+        own.nodes <= FEW && (own.features.kept_number || own.bugs.iter().any(is_about_numbers))
+    })
+}
+
+/// Tells whether cards show Lifeguard's health penalty. A story shows it only if it is about that.
+pub(super) fn shows_penalty(shown: &Shown<'_>) -> bool {
+    let mut all = shown.run.captions.iter().flat_map(queries);
+    !shown.run.is_told() || all.any(|query| query.starts_with("score "))
 }
 
 /// The two nodes of a query about what one makes of the other.

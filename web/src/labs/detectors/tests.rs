@@ -14,8 +14,9 @@ use crate::app::update::update;
 use crate::interventions::{Command, Deed};
 use crate::labs;
 use crate::labs::detectors::own;
-use crate::labs::detectors::subject::chosen;
+use crate::labs::detectors::subject::{chosen, shows_incarnations};
 use crate::labs::detectors::update::Regard;
+use crate::labs::detectors::view::cards::tile_text;
 use crate::labs::sweep::SweepAction;
 use crate::new_run::NewRun;
 use crate::new_run::lab::form;
@@ -99,4 +100,40 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
         let own = Some(Own::new(wrong.to_owned()));
         assert_eq!(NewRun { own, ..new_run.clone() }.config(), None, "{wrong}");
     }
+}
+
+/// Opens one of the lab's story files at a time.
+fn story_at(name: &str, time_us: u64) -> Model {
+    let mut model = page();
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/labs/detectors/stories");
+    let text = std::fs::read_to_string(format!("{folder}/detector-{name}.json"));
+    open_file(&mut model, &text.expect("the story exists"));
+    seek(&mut model, time_us);
+    model
+}
+
+#[test]
+fn a_tile_has_the_incarnation_and_the_suspicion_timer() {
+    let model = story_at("bug-raised-by-others", 650_000);
+    assert!(shows_incarnations(&model.run.session));
+    assert!(!shows_incarnations(&at(0).run.session));
+    let thought = &own(&model.run.scene.view).nodes[0].thinks[0];
+    let text = tile_text(Language::English, thought, &[Detector::Swim], true);
+    assert_eq!(text, "n2 #1 suspect, 0.4 s left");
+}
+
+#[test]
+fn the_disk_keeps_the_old_incarnation_that_a_bug_did_not_replace() {
+    let model = story_at("bug-number-kept-once", 850_000);
+    let n2 = &own(&model.run.scene.view).nodes[1];
+    assert_eq!((n2.incarnations[0], n2.stored_incarnations[0]), (1, Some(0)));
+}
+
+#[test]
+fn the_chart_has_the_stale_heartbeat_that_a_bug_counted() {
+    let model = story_at("bug-late-beat-revives", 2_000_000);
+    let n1 = &own(&model.run.scene.view).nodes[0];
+    let thought = &n1.thinks[0];
+    assert_eq!(thought.last_beat, Some(9));
+    assert_eq!(thought.trace.last().map(|last| n1.now_us - last.came_us), Some(thought.silent_us));
 }

@@ -2,6 +2,7 @@
 //! thinks of that one.
 
 use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::message::Group;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use yew::prelude::*;
@@ -47,7 +48,8 @@ pub(in crate::labs::detectors) fn cast(
     page: &Page<Action>,
     view: &DetectorsView,
 ) -> Html {
-    let by = subject::of_step(shown);
+    let mut by = subject::of_step(shown);
+    by.retain(|by| view.metrics.iter().any(|running| running.by == *by));
     html! {
         <g class="detectors">
             { for view.nodes.iter().map(|node| card(shown, page, &by, node)) }
@@ -55,14 +57,41 @@ pub(in crate::labs::detectors) fn cast(
     }
 }
 
-/// How a node is, in a few words; nothing where there is nothing to say.
-fn remark(page: &Page<Action>, node: &NodeView) -> &'static str {
-    match node {
-        NodeView { up: false, .. } => page.word(Word::Down),
-        NodeView { paused: true, .. } => page.word(Word::Paused),
-        NodeView { works: false, .. } => page.language.detectors(DetectorWord::StandsStill),
-        _ => "",
+/// Describes a node that is not running normally. With `has_room`, adds what waits for it.
+fn remark(language: Language, node: &NodeView, has_room: bool) -> Option<String> {
+    Some(match node {
+        NodeView { up: false, .. } => language.word(Word::Down).to_owned(),
+        NodeView { unread: 1.., .. } if has_room => language.unread(node.paused, node.unread),
+        NodeView { paused: true, .. } => language.word(Word::Paused).to_owned(),
+        NodeView { works: false, waiting: 1.., .. } if has_room => language.stuck(node.waiting),
+        NodeView { works: false, .. } => language.detectors(DetectorWord::StandsStill).to_owned(),
+        _ => return None,
+    })
+}
+
+/// Returns the text of a tile. For a single detector it adds the time left on a suspicion timer
+/// and, with `numbers`, the incarnation that the opinion is about.
+pub(in crate::labs::detectors) fn tile_text(
+    language: Language,
+    thought: &ThoughtView,
+    by: &[Detector],
+    numbers: bool,
+) -> String {
+    let only = if let [only] = by { thought.by(*only) } else { None };
+    let incarnation = only.and_then(|only| only.incarnation).filter(|_| numbers);
+    let number = incarnation.map(|number| format!(" #{number}")).unwrap_or_default();
+    let text = format!("{}{number} {}", thought.about, verdict(language, thought, by).1);
+    match only.and_then(|only| only.suspicion_left_us) {
+        Some(left_us) => language.time_left(&text, left_us),
+        None => text,
     }
+}
+
+/// Returns the last line of a card: the node's own incarnation, and the one on its disk.
+fn own_incarnation(language: Language, node: &NodeView, by: &[Detector]) -> Option<String> {
+    let group = Group::ALL.into_iter().find(|group| by.contains(&group.detector()))? as usize;
+    let current = node.up.then_some(node.incarnations[group]);
+    language.incarnation(current, node.stored_incarnations[group])
 }
 
 fn card(shown: &Shown<'_>, page: &Page<Action>, by: &[Detector], node: &NodeView) -> Html {
@@ -76,24 +105,26 @@ fn card(shown: &Shown<'_>, page: &Page<Action>, by: &[Detector], node: &NodeView
         shown.interventions.concerns(shown.run, node.node).then_some("armed"),
     );
     let (are_few, room) = (node.thinks.len() < usize::from(FEW), area.width - 2.0 * EDGE);
+    let (language, numbers) = (page.language, subject::shows_incarnations(&shown.run.session));
     let in_a_line = if are_few { 1 } else { IN_A_LINE };
     let pitch = (room + GAP) / f64::from(in_a_line);
     let thought = |(nth, thought): (u8, &ThoughtView)| {
         let (place, line) = (f64::from(nth % in_a_line), f64::from(nth / in_a_line));
         let at = Point::new(EDGE + pitch * place, HEAD + LINE * line);
-        let ((trust, verdict), name) = (verdict(page.language, thought, by), thought.about);
-        let text = if are_few { format!("{name} {verdict}") } else { name.to_string() };
+        let (trust, name) = (verdict(language, thought, by).0, thought.about);
+        let text =
+            if are_few { tile_text(language, thought, by, numbers) } else { name.to_string() };
         let tile = tile(trust, &text, pitch - GAP);
         html! { <g key={name.to_string()} transform={translate(at)}>{ tile }</g> }
     };
-    let aside = match (remark(page, node), by) {
-        ("", _) if are_few && node.score > 0 && by.contains(&Detector::Lifeguard) => {
-            page.language.doubts(node.score)
-        }
-        ("", [only]) if are_few => page.language.thinks(Some(*only)),
-        ("", _) if are_few => page.language.thinks(None),
-        (remark, _) => remark.to_owned(),
+    let has_penalty = node.score > 0 && by.contains(&Detector::Lifeguard);
+    let aside = match remark(language, node, are_few) {
+        Some(remark) => remark,
+        None if !are_few => String::new(),
+        None if has_penalty && subject::shows_penalty(shown) => language.doubts(node.score),
+        None => language.thinks(by),
     };
+    let foot = numbers.then(|| own_incarnation(language, node, by)).flatten();
     let touch = run::Action::Touch(node.node);
     let name = node.name.to_string();
     html! {
@@ -112,6 +143,9 @@ fn card(shown: &Shown<'_>, page: &Page<Action>, by: &[Detector], node: &NodeView
             <text class="name" x={tenths(EDGE + 1.0)} y="20">{ format!("{name} ") }</text>
             { fitted("aside", Point::new(EDGE + 28.0, 20.0), &aside, room - 28.0) }
             <g>{ for (0..).zip(&node.thinks).map(thought) }</g>
+            if let Some(foot) = foot {
+                { fitted("aside own", Point::new(EDGE + 1.0, area.height - 8.0), &foot, room) }
+            }
         </g>
     }
 }

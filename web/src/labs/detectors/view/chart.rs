@@ -4,10 +4,10 @@
 use std::iter::successors;
 
 use lockstep_core::labs::detectors::checks::Trace;
-use lockstep_core::labs::detectors::protocol::accrual::phi;
+use lockstep_core::labs::detectors::protocol::accrual::{Habit, phi};
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::protocol::setting::Features;
-use lockstep_core::labs::detectors::view::ThoughtView;
+use lockstep_core::labs::detectors::view::{DetectorsView, NodeView, ThoughtView};
 use yew::prelude::*;
 
 use crate::geometry::Area;
@@ -28,10 +28,19 @@ const BEATS: u64 = 30;
 /// In how many places each curve is computed, besides those at which heartbeats came.
 const PLACES: u64 = 240;
 
+/// Returns the intervals that a detector had learned when a heartbeat arrived.
+pub(super) fn habit(by: Detector, trace: &Trace) -> Habit {
+    trace.habits[Detector::BY_HEARTBEATS.iter().position(|one| *one == by).unwrap_or(0)]
+}
+
+/// Returns the settings that a node really computes φ with, which a planted bug may change.
+pub(super) const fn features_of(view: &DetectorsView, node: &NodeView) -> Features {
+    Features { floor_us: node.floor_us, ..view.features }
+}
+
 /// How near a silence is to what a detector allows, in thousandths.
 fn share(by: Detector, silence_us: u64, trace: &Trace, features: &Features) -> u64 {
-    let place = Detector::BY_HEARTBEATS.iter().position(|one| *one == by).unwrap_or(0);
-    match phi(by, silence_us, trace.habits[place], features) {
+    match phi(by, silence_us, habit(by, trace), features) {
         Some(phi) => phi / u64::from(features.threshold.max(1)),
         None => silence_us * 1_000 / features.timeout_us.max(1),
     }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::inspect::view as inspect;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::Trust;
-use crate::labs::detectors::view::chart::{chart, key};
+use crate::labs::detectors::view::chart::{chart, features_of, key};
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown, timers};
 use crate::ui::Page;
@@ -67,7 +67,7 @@ pub(in crate::labs::detectors) fn of_node(
     let title =
         inspect::title(page, state_icon(state), own.name.to_string(), language.lane_state(state));
     let charts = own.thinks.iter();
-    let charts = charts.map(|thought| chart(page, thought, own.now_us, &view.features));
+    let charts = charts.map(|thought| chart(page, thought, own.now_us, &features_of(view, own)));
     Some(html! {
         <div class="inspect">
             { title }

@@ -2,6 +2,7 @@
 //! pages of the side panel.
 //!
 //! - `cards`: the nodes, each with what it thinks of all others;
+//! - `labels`: the labels of messages in flight;
 //! - `watch`: the heartbeats that one of them hears of another, and its suspicion as curves;
 //! - `opinions`: the same as a table, for one detector or all;
 //! - `inspect`: a node from the inside, with `chart`: how silent each other one is, for each rule;
@@ -12,6 +13,7 @@ pub(crate) mod cards;
 pub(crate) mod chart;
 pub(crate) mod figures;
 pub(crate) mod inspect;
+pub(crate) mod labels;
 pub(crate) mod opinions;
 pub(crate) mod tradeoff;
 pub(crate) mod watch;
@@ -23,6 +25,7 @@ use yew::prelude::*;
 pub(super) use crate::labs::detectors::view::cards::cast;
 pub(super) use crate::labs::detectors::view::figures::{all_figures, figures, promises};
 pub(super) use crate::labs::detectors::view::inspect::of_node;
+pub(super) use crate::labs::detectors::view::labels::label;
 pub(super) use crate::labs::detectors::view::opinions::opinions;
 pub(super) use crate::labs::detectors::view::watch::watch;
 

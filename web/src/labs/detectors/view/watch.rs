@@ -4,14 +4,15 @@
 //! comes, towards the line from which the silent node counts as failed.
 
 use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::protocol::accrual::phi;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
+use lockstep_core::labs::detectors::view::OpinionView;
 use yew::prelude::*;
 
 use crate::geometry::{Area, Point};
 use crate::labs::Shown;
 use crate::labs::detectors::subject;
-use crate::labs::detectors::view::chart::{Plot, TOP};
+use crate::labs::detectors::view::chart::{Plot, TOP, features_of, habit};
 use crate::labs::detectors::view::{Trust, class};
 use crate::labs::detectors::words::DetectorWord;
 use crate::stage::drawn::{fitted, word};
@@ -24,6 +25,9 @@ const LIST: f64 = 170.0;
 /// Above the curves: the title. Below them: the heartbeats, and the words for these.
 const ABOVE: f64 = 24.0;
 const BELOW: f64 = 36.0;
+/// The greatest height of a detector's entry in the list, and the height of one of its lines.
+const ENTRY: f64 = 66.0;
+const LINE: f64 = 15.0;
 
 /// The chart, where nodes send heartbeats and one is there to hear them.
 pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView) -> Option<Html> {
@@ -32,7 +36,8 @@ pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView)
     let list = LIST.min(area.width * 0.42);
     let (width, height) = (area.width - list - 14.0, area.height - ABOVE - BELOW);
     let curves = Area::new(area.left, area.top + ABOVE, width, height);
-    let plot = Plot { area: curves, thought, now_us: node.now_us, features: &view.features };
+    let features = features_of(view, node);
+    let plot = Plot { area: curves, thought, now_us: node.now_us, features: &features };
     let looked_at = subject::of_run(shown);
     let by_beats = || thought.opinions.iter().filter(|one| one.allowed_us.is_some());
     let mut opinions: Vec<_> = by_beats().filter(|one| looked_at.contains(&one.by)).collect();
@@ -43,10 +48,10 @@ pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView)
         let class = classes!("curve", class(one.by));
         html! { <path key={one.by.name()} {class} d={plot.curve(one.by)} /> }
     };
-    let pitch = ((area.height - ABOVE) / f64::from(u8::try_from(opinions.len()).ok()?)).min(56.0);
+    let pitch = ((area.height - ABOVE) / f64::from(u8::try_from(opinions.len()).ok()?)).min(ENTRY);
     let entry = |(nth, one): (u8, &&OpinionView)| {
         let top = curves.top + pitch * f64::from(nth);
-        entry(language, view, thought, one, Area::new(area.left + width + 14.0, top, list, pitch))
+        entry(language, view, &plot, one, Area::new(area.left + width + 14.0, top, list, pitch))
     };
     let (floor, limit) = (curves.bottom(), curves.bottom() - height / TOP);
     let mut beats = String::new();
@@ -56,6 +61,9 @@ pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView)
         has(false).then_some(view.features.threshold),
         has(true).then_some(view.features.timeout_us),
     );
+    let has_room = opinions.len() <= 2;
+    let last_beat = thought.last_beat.filter(|_| has_room).map(|beat| language.last_beat(beat));
+    let last_beat_at = Point::new(area.left + width + 14.0, floor + 30.0);
     let title = language.hears(node.name, thought.about);
     let level = |y: f64| format!("M{} {}h{}", tenths(area.left), tenths(y), tenths(width));
     let at = |y| Point::new(area.left, y);
@@ -74,21 +82,24 @@ pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView)
                 language.detectors(DetectorWord::Now),
             ) }
             <g>{ for (0..).zip(&opinions).map(entry) }</g>
+            { fitted("quiet last-beat", last_beat_at, &last_beat.unwrap_or_default(), list) }
         </g>
     })
 }
 
-/// A detector beside the curves: its line, where it stands now, what it makes of that, and how
-/// often it has been wrong, with any node.
+/// A detector beside the curves: its line, where it stands now, what it makes of that, how often
+/// it has been wrong with any node, and which intervals it has learned.
 fn entry(
     language: Language,
     view: &DetectorsView,
-    thought: &ThoughtView,
+    plot: &Plot<'_>,
     opinion: &OpinionView,
     area: Area,
 ) -> Html {
-    let name = language.detector_name(opinion.by);
-    let reading = match opinion.phi {
+    let (thought, name) = (plot.thought, language.detector_name(opinion.by));
+    let habit = opinion.phi.and(thought.trace.last()).map(|last| habit(opinion.by, last));
+    let on_curve = habit.and_then(|habit| phi(opinion.by, thought.silent_us, habit, plot.features));
+    let reading = match on_curve.or(opinion.phi) {
         Some(phi) => format!("{name} = {}", language.tenths(phi / 100)),
         None => language.silent_for(thought.silent_us),
     };
@@ -102,9 +113,11 @@ fn entry(
     let alarms = (mistakes > 0).then(|| language.false_alarms(mistakes));
     // Where there is no room for a third line, false alarms follow the verdict.
     let (verdict, alarms) = match alarms {
-        Some(alarms) if area.height < 48.0 => (format!("{verdict} · {alarms}"), String::new()),
-        alarms => (verdict, alarms.unwrap_or_default()),
+        Some(alarms) if area.height < 48.0 => (format!("{verdict} · {alarms}"), None),
+        alarms => (verdict, alarms),
     };
+    let details = alarms.into_iter().chain(habit.map(|habit| language.learned(habit)));
+    let baselines = [42.0, 42.0 + LINE].into_iter().filter(|y| y + 4.0 <= area.height);
     let line = |class, inset: f64, y: f64, text: &str| {
         fitted(class, Point::new(area.left + inset, area.top + y), text, area.width - inset)
     };
@@ -114,7 +127,7 @@ fn entry(
             <path class={classes!("curve", class(opinion.by))} d={sample} />
             { line("reading", 21.0, 12.0, &reading) }
             { line("verdict", 0.0, 27.0, &verdict) }
-            { line("quiet", 0.0, 42.0, &alarms) }
+            <g>{ for baselines.zip(details).map(|(y, text)| line("quiet", 0.0, y, &text)) }</g>
         </g>
     }
 }

@@ -1,6 +1,7 @@
 //! What is written in the picture of the lab of failure detectors.
 
 use lockstep_core::lab::NodeName;
+use lockstep_core::labs::detectors::protocol::accrual::Habit;
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
@@ -8,11 +9,66 @@ use crate::words::{Language, say};
 
 impl Language {
     /// After a node's name, above what it thinks: by one detector, or by several.
-    pub(in crate::labs::detectors) fn thinks(self, by: Option<Detector>) -> String {
-        match by.map(|by| self.detector_name(by)) {
-            Some(by) => say!(self, "thinks ({by}):", "menilai ({by}):"),
-            None => say!(self, "thinks:", "menilai:"),
+    pub(in crate::labs::detectors) fn thinks(self, by: &[Detector]) -> String {
+        let count = by.len();
+        let by = match by {
+            [only] => self.detector_name(*only).to_owned(),
+            _ => say!(self, "{count} detectors", "{count} detektor"),
+        };
+        say!(self, "thinks ({by}):", "menilai ({by}):")
+    }
+
+    /// Says how many messages a node has not read yet.
+    pub(in crate::labs::detectors) fn unread(self, is_paused: bool, count: usize) -> String {
+        match is_paused {
+            true => say!(self, "paused, {count} unread", "dijeda, {count} tak dibaca"),
+            false => say!(self, "{count} still unread", "{count} belum dibaca"),
         }
+    }
+
+    /// Says how many jobs wait for a stuck worker.
+    pub(in crate::labs::detectors) fn stuck(self, jobs: u64) -> String {
+        let wait = if jobs == 1 { "job waits" } else { "jobs wait" };
+        say!(self, "stuck, {jobs} {wait}", "macet, {jobs} tugas antre")
+    }
+
+    /// Adds the time left on a suspicion timer to an opinion, rounded up to a tenth of a second.
+    pub(in crate::labs::detectors) fn time_left(self, opinion: &str, left_us: u64) -> String {
+        let time = self.tenths(left_us.div_ceil(100_000));
+        say!(self, "{opinion}, {time} s left", "{opinion}, sisa {time} s")
+    }
+
+    /// Gives a node's current incarnation and the one on its disk, as far as it has them.
+    pub(in crate::labs::detectors) fn incarnation(
+        self,
+        current: Option<u32>,
+        stored: Option<u32>,
+    ) -> Option<String> {
+        Some(match (current, stored) {
+            (Some(current), Some(stored)) => say!(
+                self,
+                "incarnation #{current}, disk #{stored}",
+                "inkarnasi #{current}, disk #{stored}",
+            ),
+            (Some(current), None) => {
+                say!(self, "own incarnation: #{current}", "inkarnasi sendiri: #{current}")
+            }
+            (None, Some(stored)) => {
+                say!(self, "incarnation on disk: #{stored}", "inkarnasi di disk: #{stored}")
+            }
+            (None, None) => return None,
+        })
+    }
+
+    /// Gives the number of the last heartbeat that counted.
+    pub(in crate::labs::detectors) fn last_beat(self, number: u32) -> String {
+        say!(self, "last heartbeat: #{number}", "heartbeat akhir: #{number}")
+    }
+
+    /// Gives the mean and the deviation of the heartbeat intervals that a φ detector has learned.
+    pub(in crate::labs::detectors) fn learned(self, habit: Habit) -> String {
+        let [mean, deviation] = [habit.mean_us, habit.deviation_us].map(|us| (us + 500) / 1_000);
+        format!("interval {mean} ± {deviation} ms")
     }
 
     /// After a node's name, while Lifeguard has made it slower to accuse others.
@@ -20,14 +76,14 @@ impl Language {
         say!(self, "health penalty: {score} of {MAX_SCORE}", "penalti: {score} dari {MAX_SCORE}")
     }
 
-    /// How many detectors think so.
+    /// Says how many of the detectors named at the top of the card hold an opinion.
     pub(in crate::labs::detectors) fn some_of(self, some: usize, all: usize) -> String {
-        say!(self, "{some} of {all} detectors", "{some} dari {all} detektor")
+        say!(self, "{some} of {all}", "{some} dari {all}")
     }
 
     /// On a message that says something bad of some nodes.
-    pub(in crate::labs::detectors) fn accuses(self, message: &str, nodes: &str) -> String {
-        say!(self, "{message}, accuses {nodes}", "{message}, menuduh {nodes}")
+    pub(in crate::labs::detectors) fn accuses(self, nodes: &str) -> String {
+        say!(self, "accuses {nodes}", "menuduh {nodes}")
     }
 
     /// The title of the chart.

@@ -1,0 +1,78 @@
+//! The labels of messages in flight.
+
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::messages::SpeechView;
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::registry::messages::OwnMessageView;
+
+use crate::geometry::flight::place;
+use crate::labs::Shown;
+use crate::labs::detectors::subject;
+use crate::stage::message::half_width;
+
+/// With more messages than this in flight, few of them get a label.
+const MAX_LABELLED: usize = 6;
+/// How far a label may reach over the side of a card.
+const MAX_OVERLAP: f64 = 8.0;
+
+fn speech(message: &MessageView) -> Option<&SpeechView> {
+    let Some(OwnMessageView::Speech(speech)) = &message.own else { return None };
+    Some(speech)
+}
+
+/// Returns a message's label: whom it accuses, and in a story also what it is.
+pub(in crate::labs::detectors) fn label(
+    shown: &Shown<'_>,
+    view: &DetectorsView,
+    message: &MessageView,
+) -> Option<String> {
+    let (own, language) = (speech(message)?, shown.language);
+    let all = &shown.run.scene.view.messages;
+    let is_crowded = all.len() > MAX_LABELLED;
+    let is_alike = |other: &&MessageView| {
+        speech(other).is_some_and(|other| {
+            (other.says, other.is_lifeguard) == (own.says, own.is_lifeguard)
+                && other.accused == own.accused
+        })
+    };
+    if is_crowded && all.iter().find(is_alike)?.id != message.id {
+        return None;
+    }
+    // Where SWIM and Lifeguard both run, the labels follow the one that the cards show.
+    let group = if own.is_lifeguard { Detector::Lifeguard } else { Detector::Swim };
+    let is_gossip = !matches!(own.says, "heartbeat" | "job" | "done");
+    if is_gossip && !subject::of_step(shown).contains(&group) {
+        return None;
+    }
+    let news = subject::shows_incarnations(&shown.run.session).then(|| {
+        let receiver = message.id.to;
+        own.claims.iter().find(|(about, claim)| {
+            let known = view.thought(receiver, *about).and_then(|thought| thought.by(group));
+            let known = known.map(|known| (known.incarnation, known.opinion));
+            known
+                .map_or(claim.opinion.is_bad(), |it| it != (Some(claim.incarnation), claim.opinion))
+        })
+    });
+    let text = match (news.flatten(), own.accused.as_slice(), own.beat) {
+        (Some((about, claim)), ..) => {
+            let opinion = language.detector_opinion(claim.opinion);
+            format!("{}: {about} #{} {opinion}", own.says, claim.incarnation)
+        }
+        (None, [], _) if !shown.run.is_told() || is_crowded && is_gossip => return None,
+        (None, [], Some(number)) => format!("{} #{number}", own.says),
+        (None, [], None) => own.says.to_owned(),
+        (None, accused, _) => language.accuses(&accused.join(", ")),
+    };
+    (!covers_card(shown, view, message, &text)).then_some(text)
+}
+
+/// Tells whether a label would hide the text of a card.
+fn covers_card(shown: &Shown<'_>, view: &DetectorsView, message: &MessageView, text: &str) -> bool {
+    let scene = &shown.run.scene;
+    let at = place(message, &scene.layout, scene.moment.time_us);
+    view.nodes.iter().map(|node| scene.layout.card(node.node.index())).any(|card| {
+        let reach = card.width / 2.0 + half_width(text) - MAX_OVERLAP;
+        (card.top..card.bottom()).contains(&at.y) && (at.x - card.middle()).abs() < reach
+    })
+}
