@@ -107,7 +107,8 @@ pub(crate) fn summary(
     run: &Run,
     language: Language,
 ) -> Html {
-    html! { <div class="comparison">{ result(compared, metrics, run, SUMMARY_ROWS, language) }</div> }
+    let table = result(compared, metrics, run, SUMMARY_ROWS, language);
+    html! { <div class="comparison">{ table }</div> }
 }
 
 /// Draws all differences between the two runs, for the side panel.

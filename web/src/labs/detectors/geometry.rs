@@ -68,7 +68,7 @@ impl Layout {
         (self.width, self.height) = match nodes {
             2 if !beats => room.filled_by_few(TWO.0, TWO.1),
             ..FEW if !beats => room.filled_by_few(640.0, LOWEST),
-            _ => room.filled((least + chart).max(480.0), LOWEST),
+            _ => room.filled((least + chart).max(480.0), LOWEST.max(2.0 * high + 50.0)),
         };
         // The chart takes most of what is to spare.
         let width = least + (self.width - least - chart) * if beats { 0.3 } else { 1.0 };
@@ -85,7 +85,7 @@ impl Layout {
         let lines = f64::from(nodes.div_ceil(3).max(2));
         let between =
             if beats { 110.0 - high * 0.9 } else { LOWEST_NARROW - 2.0 * (high + MARGIN) };
-        let between = if nodes > FEW { 40.0 } else { between };
+        let between = if nodes > FEW { 40.0 } else { between.max(GAP) };
         let ring = Area::new(MARGIN, MARGIN, width, lines * (high + between) - between);
         let cards = match nodes {
             2 => two_in_a_column(ring, (220.0, high)),

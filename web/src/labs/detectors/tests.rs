@@ -119,7 +119,7 @@ fn a_tile_has_the_incarnation_and_the_suspicion_timer() {
     assert!(!shows_incarnations(&at(0).run.session));
     let thought = &own(&model.run.scene.view).nodes[0].thinks[0];
     let text = tile_text(Language::English, thought, &[Detector::Swim], true);
-    assert_eq!(text, "n2 #1 suspect, 0.4 s left");
+    assert!(text.starts_with("n2 #1 suspect, 0.") && text.ends_with(" s left"), "{text}");
 }
 
 #[test]

@@ -59,6 +59,8 @@ pub(in crate::labs::detectors) fn label(
             let opinion = language.detector_opinion(claim.opinion);
             format!("{}: {about} #{} {opinion}", own.says, claim.incarnation)
         }
+        // Where incarnations are shown, an accusation that its receiver knows already is left out.
+        (None, [_, ..], _) if news.is_some() => return None,
         (None, [], _) if !shown.run.is_told() || is_crowded && is_gossip => return None,
         (None, [], Some(number)) => format!("{} #{number}", own.says),
         (None, [], None) => own.says.to_owned(),

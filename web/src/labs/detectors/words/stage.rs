@@ -32,9 +32,9 @@ impl Language {
         say!(self, "stuck, {jobs} {wait}", "macet, {jobs} tugas antre")
     }
 
-    /// Adds the time left on a suspicion timer to an opinion, rounded up to a tenth of a second.
+    /// Adds the time left on a suspicion timer to an opinion, in tenths of a second.
     pub(in crate::labs::detectors) fn time_left(self, opinion: &str, left_us: u64) -> String {
-        let time = self.tenths(left_us.div_ceil(100_000));
+        let time = self.tenths(((left_us + 50_000) / 100_000).max(1));
         say!(self, "{opinion}, {time} s left", "{opinion}, sisa {time} s")
     }
 
