@@ -21,7 +21,7 @@ impl Language {
     /// Says how many messages a node has not read yet.
     pub(in crate::labs::detectors) fn unread(self, is_paused: bool, count: usize) -> String {
         match is_paused {
-            true => say!(self, "paused, {count} unread", "dijeda, {count} tak dibaca"),
+            true => say!(self, "paused, {count} unread", "dijeda, {count} pesan antre"),
             false => say!(self, "{count} still unread", "{count} belum dibaca"),
         }
     }
@@ -83,7 +83,7 @@ impl Language {
 
     /// On a message that says something bad of some nodes.
     pub(in crate::labs::detectors) fn accuses(self, nodes: &str) -> String {
-        say!(self, "accuses {nodes}", "menuduh {nodes}")
+        say!(self, "accuses {nodes}", "tuduh {nodes}")
     }
 
     /// The title of the chart.
