@@ -12,6 +12,8 @@ pub(super) const FEW: u8 = 4;
 /// From the top of a card to its tiles, and from one line of tiles to the next.
 pub(super) const HEAD: f64 = 28.0;
 pub(super) const LINE: f64 = 22.0;
+/// The height of the line for a node's own incarnation.
+const FOOT: f64 = 20.0;
 /// How many tiles stand in a line where nodes are many.
 pub(super) const IN_A_LINE: u8 = 4;
 /// The least width of the chart, and its height on a phone.
@@ -24,12 +26,13 @@ const GAP: f64 = 20.0;
 const MARGIN: f64 = 13.0;
 
 impl Layout {
-    /// The places of nodes with failure detectors; `beats`: they send heartbeats.
+    /// The places of nodes with failure detectors; `beats`: they send heartbeats. `numbers`: each
+    /// card ends with a line for the node's own incarnation.
     #[must_use]
-    pub(crate) fn of_detectors(names: Names, beats: bool, room: Room) -> Self {
+    pub(crate) fn of_detectors(names: Names, beats: bool, numbers: bool, room: Room) -> Self {
         let nodes = names.servers;
         let lines = if nodes > FEW { (nodes - 1).div_ceil(IN_A_LINE) } else { nodes - 1 };
-        let high = HEAD + LINE * f64::from(lines) + 3.0;
+        let high = HEAD + LINE * f64::from(lines) + if numbers { FOOT } else { 3.0 };
         let mut layout = Self {
             speakers: Some(usize::from(nodes)),
             lab: Lab::Detectors,
@@ -62,7 +65,7 @@ impl Layout {
         (self.width, self.height) = match nodes {
             2 if !beats => room.filled_by_few(TWO.0, TWO.1),
             ..FEW if !beats => room.filled_by_few(640.0, LOWEST),
-            _ => room.filled((least + chart).max(480.0), LOWEST),
+            _ => room.filled((least + chart).max(480.0), LOWEST.max(2.0 * high + 50.0)),
         };
         // The chart takes most of what is to spare.
         let width = least + (self.width - least - chart) * if beats { 0.3 } else { 1.0 };
@@ -79,7 +82,7 @@ impl Layout {
         let lines = f64::from(nodes.div_ceil(3).max(2));
         let between =
             if beats { 110.0 - high * 0.9 } else { LOWEST_NARROW - 2.0 * (high + MARGIN) };
-        let between = if nodes > FEW { 40.0 } else { between };
+        let between = if nodes > FEW { 40.0 } else { between.max(GAP) };
         let ring = Area::new(MARGIN, MARGIN, width, lines * (high + between) - between);
         let cards = match nodes {
             2 => two_in_a_column(ring, (220.0, high)),
@@ -117,8 +120,8 @@ mod tests {
     fn no_two_cards_overlap_and_none_leaves_the_stage() {
         for (servers, beats) in (2..=9).flat_map(|servers| [(servers, false), (servers, true)]) {
             for room in Room::samples() {
-                let layout =
-                    Layout::of_detectors(Names { servers, ..Names::default() }, beats, room);
+                let names = Names { servers, ..Names::default() };
+                let layout = Layout::of_detectors(names, beats, servers <= FEW, room);
                 let mut areas = layout.drawn();
                 areas.extend(layout.chart());
                 let what = format!("{servers} {beats} {room:?}");
