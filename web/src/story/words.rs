@@ -174,9 +174,9 @@ impl Language {
             "suspect" => choose!(self, "suspect", "dicurigai"),
             "failed" => choose!(self, "failed", "gagal"),
             "forgotten" => choose!(self, "forgotten", "dilupakan"),
-            "out" => choose!(self, "out", "di consumer"),
+            "out" => choose!(self, "with a consumer", "di consumer"),
             "done" => choose!(self, "done", "selesai"),
-            "dead" => choose!(self, "dead", "dead letter"),
+            "dead" => "dead letter",
             "lost" => choose!(self, "lost", "hilang"),
             other => other,
         }
