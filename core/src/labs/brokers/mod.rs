@@ -6,6 +6,7 @@
 mod answers;
 pub mod checks;
 pub mod config;
+pub mod contents;
 mod faults;
 pub mod fields;
 mod json_codec;

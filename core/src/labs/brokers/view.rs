@@ -5,6 +5,7 @@
 
 use serde::Serialize;
 
+use super::contents::{Contents, contents};
 use super::fields::id_name;
 use super::metrics::{Metrics, metrics};
 use super::situation::{QueueSituation, situation};
@@ -94,6 +95,9 @@ pub struct BrokerView {
     pub out: u64,
     /// Whether something that it has written is not on its disk.
     pub syncing: bool,
+    /// Its messages, by its own records.
+    #[serde(skip)]
+    pub contents: Contents,
 }
 
 /// Somebody who takes messages.
@@ -116,6 +120,9 @@ pub struct ConsumerView {
     pub since_us: Option<u64>,
     /// How often it has done work.
     pub works: u64,
+    /// The first processed message whose acknowledgement no broker has confirmed yet.
+    #[serde(skip)]
+    pub unconfirmed: Option<String>,
 }
 
 /// A message that a consumer has.
@@ -129,6 +136,9 @@ pub struct HeldView {
     pub from: NodeName,
     /// How much of the visibility timeout is left, in microseconds.
     pub left_us: u64,
+    /// The payload that the consumer received.
+    #[serde(skip)]
+    pub body: String,
 }
 
 /// Somebody who puts messages.
@@ -281,8 +291,9 @@ pub(super) fn queue_view(
     let table = monitor.ring()?;
     let (keeper_id, keeper_seat, keeper) =
         nodes().find_map(|((id, _, seat), node)| Some((id, seat, node.keeper()?)))?;
-    let brokers = nodes()
-        .filter_map(|(named, node)| Some(broker_view(named, node.broker()?, world, names, table)));
+    let brokers = nodes().filter_map(|(named, node)| {
+        Some(broker_view(named, node.broker()?, world, names, (monitor, table)))
+    });
     let consumers = nodes()
         .filter_map(|(named, node)| Some(consumer_view(named, node.consumer()?, world, names)));
     let producers =
@@ -355,7 +366,7 @@ fn broker_view(
     broker: &Broker,
     world: &World<Participant<Machine>>,
     names: Names,
-    table: &Table,
+    (monitor, table): (&BrokerMonitor, &Table),
 ) -> BrokerView {
     let hears = |other: &NodeId| {
         world.node(*other).runs() && world.link(*other, node).up && world.link(node, *other).up
@@ -373,6 +384,7 @@ fn broker_view(
         ready: broker.queue().ready_count() as u64,
         out: broker.queue().in_flight_count() as u64,
         syncing: seat.disk.is_behind(),
+        contents: contents(broker, monitor, table, names),
     }
 }
 
@@ -388,6 +400,7 @@ fn consumer_view(
         delivery: held.delivery,
         from: names.name(held.from),
         left_us: held.until_us.saturating_sub(now_us),
+        body: held.content.draft.body.clone(),
     });
     let under_way = consumer.run().filter(|run| run.outcome == Outcome::Working);
     ConsumerView {
@@ -399,6 +412,7 @@ fn consumer_view(
         pocket: held.collect(),
         since_us: under_way.map(|run| run.began_us),
         works: consumer.works(),
+        unconfirmed: consumer.pending_acks().next().map(|(id, _)| id_name(id, names)),
     }
 }
 

@@ -12,8 +12,7 @@ use crate::table::Own;
 /// What stands on the stage of a queue lab besides nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QueuePlaces {
-    /// The middle of the ring, and its radius. On a phone there is no room for it, and a single
-    /// broker has all of it.
+    /// The middle of the ring, and its radius. A single broker has no ring.
     pub ring: Option<(Point, f64)>,
 }
 
@@ -22,6 +21,11 @@ const SMALL: (f64, f64) = (128.0, 44.0);
 /// A consumer's card, and the least height that holds its messages.
 const CONSUMER: (f64, f64) = (196.0, 64.0);
 const LOW_CONSUMER: f64 = 47.0;
+/// The height of a consumer's card with a full prefetch buffer: five rows, or three on a phone.
+const TALL_CONSUMER: f64 = 147.0;
+const TALL_NARROW_CONSUMER: f64 = 99.0;
+/// The height of a broker's card on a phone, if there are no consumers and one row of brokers.
+const TALL_BROKER: f64 = 126.0;
 /// A broker's card: its greatest size, and its least width.
 const BROKER: (f64, f64) = (170.0, 88.0);
 const SLIM_BROKER: f64 = 112.0;
@@ -30,6 +34,12 @@ const GAP: f64 = 8.0;
 const FLIGHT: f64 = 26.0;
 /// The distance from the ring to the brokers, including the message icons around the ring.
 const ROUND_RING: f64 = 16.0;
+/// The ring's greatest radius, its radius on a phone, and how far its ticks reach beyond that.
+const RADIUS: f64 = 44.0;
+const NARROW_RADIUS: f64 = 40.0;
+const TICKS: f64 = 13.0;
+/// The room above a link for the label of a cut.
+const CUT_LABEL: f64 = 27.0;
 /// On a phone: what is left free at both sides.
 const MARGIN: f64 = 13.0;
 
@@ -37,9 +47,19 @@ impl Layout {
     /// The places of a queue lab.
     #[must_use]
     pub fn of_queue(names: Names, room: Room, told: bool) -> Self {
+        Self::of_prefetching_queue(names, room, told, false)
+    }
+
+    /// Lays out a queue lab. If `prefetches`, consumers get room for several rows of messages.
+    pub(super) fn of_prefetching_queue(
+        names: Names,
+        room: Room,
+        told: bool,
+        prefetches: bool,
+    ) -> Self {
         let layout = match room.form {
-            Form::Wide => Self::wide_queue(names, room),
-            Form::Narrow => Self::narrow_queue(names),
+            Form::Wide => Self::wide_queue(names, room, prefetches),
+            Form::Narrow => Self::narrow_queue(names, prefetches),
         };
         Self { told, ..layout }
     }
@@ -50,7 +70,7 @@ impl Layout {
         self.own.as_ref()?.get()
     }
 
-    fn wide_queue(names: Names, room: Room) -> Self {
+    fn wide_queue(names: Names, room: Room, prefetches: bool) -> Self {
         let Names { servers, clients, producers, ledger, .. } = names;
         let left = SMALL.0 + FLIGHT;
         // Where nobody works, the ring has the room for itself.
@@ -70,8 +90,15 @@ impl Layout {
             ((ring.width - between) / columns - GAP).min(BROKER.0),
             if servers > 2 { BROKER.1.min((ring.height - 92.0) / 2.0) } else { BROKER.1 },
         );
-        let brokers = rows(servers, ring, size).into_iter();
-        let mut cards: Vec<Area> = brokers.map(|middle| Area::around(middle, size)).collect();
+        // With two brokers, the ring stands above their link, clear of its messages and icons.
+        let (lift, sink) = if servers == 2 {
+            let lift = RADIUS + TICKS + CUT_LABEL;
+            (lift, (lift + RADIUS + TICKS + 1.0 - height / 2.0).max(0.0))
+        } else {
+            (0.0, 0.0)
+        };
+        let broker = |middle: Point| Area::around(Point::new(middle.x, middle.y + sink), size);
+        let mut cards: Vec<Area> = rows(servers, ring, size).into_iter().map(broker).collect();
         // The last place of each column is for who stands apart.
         let apart = height - SMALL.1 - 1.0;
         let column = |count: u8, left: f64, size: (f64, f64), until: f64| {
@@ -81,20 +108,22 @@ impl Layout {
             (0..count).map(move |nth| Area::new(left, top + pitch * f64::from(nth), size.0, high))
         };
         let at = width - CONSUMER.0 - 1.0;
-        cards.extend(column(clients, at, CONSUMER, if ledger { apart - 2.0 } else { height }));
+        let consumer = if prefetches { (CONSUMER.0, TALL_CONSUMER) } else { CONSUMER };
+        cards.extend(column(clients, at, consumer, if ledger { apart - 2.0 } else { height }));
         cards.extend(column(producers, 1.0, SMALL, apart - 2.0));
         cards.push(Area::new(1.0, apart, SMALL.0, SMALL.1));
         if ledger {
             cards.push(Area::new(at, apart, CONSUMER.0, SMALL.1));
         }
         let free = if servers == 2 { ring.width - 2.0 * size.0 } else { height - 2.0 * size.1 };
-        let radius = (free / 2.0 - ROUND_RING).min(44.0);
-        let ring = (servers > 1).then_some((Point::new(ring.middle(), height / 2.0), radius));
+        let radius = (free / 2.0 - ROUND_RING).min(RADIUS);
+        let middle = Point::new(ring.middle(), height / 2.0 + sink - lift);
+        let ring = (servers > 1).then_some((middle, radius));
         let frame = Self { width, height, ..Self::wide_frame(servers) };
         frame.with_cards(names, &cards, Own::new(QueuePlaces { ring }))
     }
 
-    fn narrow_queue(names: Names) -> Self {
+    fn narrow_queue(names: Names, prefetches: bool) -> Self {
         let frame = Self::narrow_frame(names.servers);
         let width = frame.width - 2.0 * MARGIN;
         let mut top = MARGIN;
@@ -111,12 +140,26 @@ impl Layout {
             cards
         };
         let producers = rows(names.producers, 3, SMALL.1);
-        let mut cards = rows(names.servers, if names.servers == 4 { 2 } else { 3 }, BROKER.1);
-        let consumers = rows(names.clients, 2, LOW_CONSUMER + 4.0);
-        let others = rows(1 + u8::from(names.ledger), 2, SMALL.1);
+        let broker = if names.clients == 0 && names.servers <= 3 { TALL_BROKER } else { BROKER.1 };
+        let mut cards = rows(names.servers, if names.servers == 4 { 2 } else { 3 }, broker);
+        let is_tall = prefetches && names.clients <= 2;
+        let consumer = if is_tall { TALL_NARROW_CONSUMER } else { LOW_CONSUMER + 4.0 };
+        let consumers = rows(names.clients, 2, consumer);
+        // The ring takes the right half of the last row, beside the keeper and the ledger.
+        let has_ring = names.servers > 1;
+        let mut others = rows(1 + u8::from(names.ledger), if has_ring { 1 } else { 2 }, SMALL.1);
+        let mut bottom = top - FLIGHT;
+        let mut ring = None;
+        if has_ring {
+            let reach = NARROW_RADIUS + TICKS;
+            let middle = Point::new(MARGIN + 0.75 * width, others[0].top + reach - GAP);
+            others.iter_mut().for_each(|card| card.width = (width - GAP) / 2.0);
+            bottom = bottom.max(middle.y + reach);
+            ring = Some((middle, NARROW_RADIUS));
+        }
         cards.extend(consumers.into_iter().chain(producers).chain(others));
-        let height = (top - FLIGHT + 1.0).max(LOWEST_NARROW);
-        Self { height, ..frame }.with_cards(names, &cards, Own::new(QueuePlaces { ring: None }))
+        let height = (bottom + 1.0).max(LOWEST_NARROW);
+        Self { height, ..frame }.with_cards(names, &cards, Own::new(QueuePlaces { ring }))
     }
 
     fn with_cards(self, names: Names, cards: &[Area], own: Own) -> Self {
@@ -142,11 +185,29 @@ mod tests {
                 let names =
                     Names { servers, clients, producers, keeper: true, ledger, ..Names::default() };
                 for room in Room::samples() {
-                    let layout = Layout::of_queue(names, room, false);
-                    let what = format!("{names:?} {room:?}");
-                    assert_apart(&layout.drawn(), (layout.width, layout.height), &what);
+                    for prefetches in [false, true] {
+                        let layout = Layout::of_prefetching_queue(names, room, false, prefetches);
+                        let what = format!("{names:?} {room:?} {prefetches}");
+                        assert_apart(&layout.drawn(), (layout.width, layout.height), &what);
+                    }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn the_ring_of_two_brokers_is_on_every_stage_and_clear_of_cards_and_of_their_link() {
+        let names =
+            Names { servers: 2, clients: 1, producers: 1, keeper: true, ..Names::default() };
+        for room in Room::samples() {
+            let layout = Layout::of_queue(names, room, true);
+            let (middle, radius) = layout.queue().and_then(|places| places.ring).expect("a ring");
+            let reach = radius + TICKS;
+            let mut areas = layout.drawn();
+            areas.push(Area::around(middle, (2.0 * reach, 2.0 * reach)));
+            assert_apart(&areas, (layout.width, layout.height), &format!("{room:?}"));
+            let cut = layout.link(0, 1).at(0.5);
+            assert!(cut.distance(middle) > reach + CUT_LABEL - 1.0, "{room:?}");
         }
     }
 }

@@ -59,17 +59,22 @@ fn about(message: &MessageView) -> Option<&str> {
     packet.message.as_deref()
 }
 
+/// Tells whether consumers start with a credit of more messages than one row of tiles holds.
+fn prefetches(session: &Session) -> bool {
+    session.config().brokers().is_some_and(|queue| queue.features.credit > 2)
+}
+
 impl LabStage for BrokersPage {
     fn lab(&self) -> Lab {
         Lab::Brokers
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        Layout::of_queue(session.names(), room, false)
+        Layout::of_prefetching_queue(session.names(), room, false, prefetches(session))
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        Layout::of_queue(session.names(), room, true)
+        Layout::of_prefetching_queue(session.names(), room, true, prefetches(session))
     }
 }
 
@@ -98,8 +103,8 @@ impl LabPage for BrokersPage {
         (language.queue_group(group), emblem)
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        view::ring(shown, own(&shown.run.scene.view))
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        view::ring(shown, page.language, own(&shown.run.scene.view))
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {

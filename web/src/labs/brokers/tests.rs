@@ -56,6 +56,42 @@ fn the_headline_follows_a_message_until_it_is_done() {
 }
 
 #[test]
+fn a_takeover_is_announced_only_if_another_broker_has_a_copy() {
+    let remark = |brokers: u8, copies: u8| {
+        let text = format!(
+            r#"{{ "lockstep": 1, "lab": "queue", "until": "1s",
+            "config": {{ "brokers": {brokers}, "consumers": 0,
+                "features": {{ "copies": {copies}, "confirm": 1 }} }},
+            "choices": [ {{ "at": "10ms", "client": "p1", "put": "job", "times": 8 }},
+                {{ "at": "500ms", "crash": "n1" }} ] }}"#
+        );
+        let mut model = page();
+        open_file(&mut model, &text);
+        seek(&mut model, 510_000);
+        Language::English.queue_remark(own(&model.run.scene.view))
+    };
+    assert!(remark(1, 2).starts_with("No other broker has a copy"));
+    assert!(remark(2, 1).starts_with("No other broker has a copy"));
+    assert!(remark(2, 2).ends_with("takes over"));
+}
+
+#[test]
+fn a_consumer_shows_the_payload_that_it_received_and_then_its_unconfirmed_ack() {
+    let holding = at(170_000);
+    assert_eq!(own(&holding.run.scene.view).consumers[0].pocket[0].body, "letter");
+    let unconfirmed = |model: &Model| own(&model.run.scene.view).consumers[1].unconfirmed.clone();
+    let mut model = at(680_000);
+    let seen: Vec<_> = (680..900)
+        .filter_map(|time_ms| {
+            seek(&mut model, time_ms * 1_000);
+            unconfirmed(&model)
+        })
+        .collect();
+    assert_eq!(seen.first().map(String::as_str), Some("p1-1"));
+    assert_eq!(unconfirmed(&model), None, "the broker has confirmed it");
+}
+
+#[test]
 fn a_message_is_followed_from_the_table_and_all_that_is_about_it_stands_out() {
     let mut model = at(170_000);
     let message = named(model.run.session.names(), "p1-1").expect("it has a name");

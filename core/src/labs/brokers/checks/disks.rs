@@ -49,6 +49,11 @@ impl Disk {
         is_new
     }
 
+    /// Returns the number of entries that are on the disk.
+    pub(super) const fn synced_entries(&self) -> usize {
+        self.read
+    }
+
     /// Whether the entry at this place of the file is on the disk.
     pub(super) const fn has(&self, place: usize) -> bool {
         place < self.read

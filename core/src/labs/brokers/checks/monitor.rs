@@ -300,6 +300,11 @@ impl BrokerMonitor {
         self.messages.get(&id)
     }
 
+    /// Returns how many entries of a broker's file are on its disk.
+    pub(crate) fn synced_entries(&self, broker: NodeId) -> usize {
+        self.disks[broker.index()].synced_entries()
+    }
+
     /// Returns how often work was done for a message that no broker has, if it ever was.
     #[must_use]
     pub fn unstored_works(&self, id: Id) -> Option<u32> {

@@ -1,8 +1,9 @@
 //! Everybody on the stage of the queue lab: a card each, and on it what they have.
 
+use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::view::{
-    BrokerView, ConsumerView, KeeperView, LedgerView, MessageItem, MessageState, ProducerView,
+    BrokerView, ConsumerView, KeeperView, LedgerView, MessageState, ProducerView,
 };
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
@@ -10,9 +11,10 @@ use yew::prelude::*;
 
 use crate::geometry::{Area, Point};
 use crate::labs::brokers::named;
-use crate::labs::brokers::view::chips::{Chip, chips};
+use crate::labs::brokers::view::chips::{Chip, ChipList, chips, width as tile_width};
 use crate::labs::brokers::view::ring::owner_class;
 use crate::labs::brokers::view::short;
+use crate::labs::brokers::view::stored::{StoredTiles, lost};
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown};
 use crate::run;
@@ -78,7 +80,14 @@ impl Stage<'_> {
             (_, true) => page.word(Word::Paused).to_owned(),
             _ => remark,
         };
-        let beside_name = area.width - 2.0 * EDGE - width(&who.name) * 1.25 - 4.0;
+        // The whole system's consumers are called workers, which their letter alone does not say.
+        let title = match shown.run.session.names().name(who.node) {
+            NodeName::Worker(_) => {
+                format!("{} {}", page.language.queue(QueueWord::Worker), who.name)
+            }
+            _ => who.name.clone(),
+        };
+        let beside_name = area.width - 2.0 * EDGE - width(&title) * 1.25 - 4.0;
         let touch = run::Action::Touch(who.node);
         html! {
             <g
@@ -102,7 +111,7 @@ impl Stage<'_> {
                         rx="9"
                     />
                     <text class="name" x={tenths(EDGE + 1.0)} y="18">
-                        { format!("{} ", who.name) }
+                        { format!("{title} ") }
                     </text>
                     { fitted("aside", Point::new(area.width - EDGE, 17.5), &remark, beside_name) }
                 </g>
@@ -131,46 +140,32 @@ impl Stage<'_> {
         if tries > 1 { self.page.language.queue_try(tries) } else { String::new() }
     }
 
-    fn chip(&self, message: &MessageItem, class: &'static str) -> Chip {
-        Chip {
-            text: self.short(&message.name),
-            name: message.name.clone(),
-            class,
-            message: named(self.shown.run.session.names(), &message.name),
-            left: None,
-        }
-    }
-
-    /// A broker with what it has on its disk: first what it is to deliver, then copies for others.
+    /// Draws a broker with the messages that it stores.
     fn broker(&self, broker: &BrokerView) -> Html {
-        let messages = &self.view.messages;
-        let here = || messages.iter().filter(|message| message.copies.contains(&broker.name));
-        let undone = || here().filter(|message| message.state.is_undone());
-        let is_own = |message: &&MessageItem| message.owner == broker.name;
-        let own = undone().filter(is_own).map(|message| {
-            self.chip(message, if message.holders.is_empty() { "own" } else { "out" })
-        });
-        let copies = undone().filter(|message| !is_own(message));
-        let copies = copies.map(|message| self.chip(message, "copy"));
-        let dead = here().filter(|message| message.state == MessageState::Dead);
-        let dead: Vec<Chip> = dead.filter(is_own).map(|one| self.chip(one, "dead")).collect();
-        let all = broker.stored + dead.len() as u64;
-        let tiles: Vec<Chip> = own.chain(copies).chain(dead).collect();
-        let lit = self.shown.lit_transaction();
+        let (language, names) = (self.page.language, self.shown.run.session.names());
         let who = Who {
             node: broker.node,
             name: broker.name.to_string(),
             up: broker.up,
             paused: broker.paused,
         };
+        // Until the broker has restarted and caught up, its state matters more than its losses.
+        let is_ready = broker.up && !broker.paused && broker.member && broker.settled;
+        let lost = if is_ready { lost(names, self.view, broker) } else { Vec::new() };
         let class = classes!(
             "broker",
             owner_class(broker.name),
             (!broker.member).then_some("outside"),
             (!broker.settled).then_some("unsettled"),
+            (!lost.is_empty()).then_some("has-lost"),
         );
-        let remark = self.page.language.queue_broker(broker);
-        let tiles = chips(self.page, &tiles, all, self.room(broker.node), lit);
+        let remark = if lost.is_empty() {
+            language.queue_broker(broker, self.view.ring.epoch)
+        } else {
+            format!("{}: {}", language.queue_state(MessageState::Lost), lost.join(", "))
+        };
+        let tiles = StoredTiles::new(language, names, self.view, broker);
+        let tiles = tiles.draw(self.page, self.room(broker.node), self.shown.lit_transaction());
         self.card(&who, class, remark, tiles)
     }
 
@@ -204,9 +199,24 @@ impl Stage<'_> {
         };
         let class = classes!("consumer", (!consumer.there).then_some("outside"));
         let remark = self.page.language.queue_consumer(consumer);
-        let (all, lit) = (tiles.len() as u64, self.shown.lit_transaction());
-        let tiles = chips(self.page, &tiles, all, self.room(consumer.node), lit);
-        self.card(&who, class, remark, tiles)
+        let room = self.room(consumer.node);
+        // The free room shows the payload of a single message, or an ack that awaits its reply.
+        let (indent, detail) = match (&consumer.pocket[..], &consumer.unconfirmed) {
+            ([held], _) => (tile_width(&tiles[0].text) + 6.0, format!("“{}”", held.body)),
+            ([], Some(name)) => (1.0, self.page.language.queue_unconfirmed(&self.short(name))),
+            _ => (0.0, String::new()),
+        };
+        let at = Point::new(room.left + indent, room.top + 12.0);
+        let list = ChipList { label: "", count: tiles.len() as u64, chips: tiles };
+        let below = html! {
+            <g>
+                { chips(self.page, &list, room, self.shown.lit_transaction()) }
+                if !detail.is_empty() {
+                    { fitted("second", at, &detail, room.width - indent) }
+                }
+            </g>
+        };
+        self.card(&who, class, remark, below)
     }
 
     fn producer(&self, producer: &ProducerView) -> Html {
@@ -228,8 +238,12 @@ impl Stage<'_> {
     fn keeper(&self, keeper: &KeeperView) -> Html {
         let name = self.shown.run.session.names().name(keeper.node).to_string();
         let who = Who { node: keeper.node, name, up: keeper.up, paused: keeper.paused };
-        let ring =
-            format!("{} {}", self.page.language.queue(QueueWord::Ring), self.view.ring.epoch);
+        // A single broker has no ring to show.
+        let ring = if self.view.brokers.len() > 1 {
+            format!("{} v{}", self.page.language.queue(QueueWord::Ring), self.view.ring.epoch)
+        } else {
+            String::new()
+        };
         let second = self.page.language.queue_missing(&keeper.missing);
         self.card(&who, classes!("small"), ring, self.line(who.node, &second))
     }

@@ -3,20 +3,25 @@
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::geometry::Area;
+use crate::geometry::{Area, Point};
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::point;
+use crate::stage::drawn;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
 
 /// The height of a tile, and from one row to the next.
 const HEIGHT: f64 = 16.0;
-const PITCH: f64 = 19.0;
+pub(super) const PITCH: f64 = 19.0;
+/// The distance between rows whose tiles have timeout bars.
+const PITCH_WITH_BARS: f64 = 24.0;
 /// The width of a letter, and what is left and right of all of them.
 const LETTER: f64 = 7.2;
 const SIDES: f64 = 9.0;
-const GAP: f64 = 3.0;
+pub(super) const GAP: f64 = 3.0;
+/// The space between a label and the first tile.
+const AFTER_LABEL: f64 = 10.0;
 /// What is left free for the number of those for which there is no room.
 const MORE: f64 = 30.0;
 
@@ -34,6 +39,16 @@ pub(super) struct Chip {
     pub left: Option<f64>,
 }
 
+/// Tiles that are drawn together.
+pub(super) struct ChipList {
+    /// The word before the first tile. May be empty.
+    pub label: &'static str,
+    /// The tiles. Those beyond `count` are drawn only if there is room.
+    pub chips: Vec<Chip>,
+    /// The number of messages, listed or not. Those without a tile are summed up as "+N".
+    pub count: u64,
+}
+
 /// A tile with a text.
 pub(super) fn tile(class: &'static str, text: &str, width: f64) -> Html {
     html! {
@@ -44,25 +59,26 @@ pub(super) fn tile(class: &'static str, text: &str, width: f64) -> Html {
     }
 }
 
-fn width(text: &str) -> f64 {
+/// Returns the width of a tile with this text.
+pub(super) fn width(text: &str) -> f64 {
     real(text.chars().count() as u64) * LETTER + SIDES
 }
 
-/// Where tiles of these widths stand in an area, row by row: as many as there is room for. `rest`:
-/// how many there are that are not among them.
-fn laid_out(widths: &[f64], area: Area, rest: u64) -> Vec<(f64, f64)> {
+/// Places tiles of these widths in an area, row by row, as far as there is room. The first row
+/// starts at `indent`, rows are `pitch` apart, and `rest` more messages are not among the tiles.
+fn laid_out(widths: &[f64], area: Area, (indent, pitch): (f64, f64), rest: u64) -> Vec<(f64, f64)> {
     let right = area.left + area.width;
     let last = area.top + area.height - HEIGHT + 0.5;
-    let (mut x, mut y) = (area.left, area.top);
+    let (mut x, mut y) = (area.left + indent, area.top);
     let mut places = Vec::new();
     for (nth, width) in widths.iter().enumerate() {
         let is_last = nth + 1 == widths.len() && rest == 0;
-        let free = if y + PITCH > last && !is_last { MORE } else { 0.0 };
+        let free = if y + pitch > last && !is_last { MORE } else { 0.0 };
         if x + width > right - free {
-            if y + PITCH > last {
+            if y + pitch > last {
                 break;
             }
-            (x, y) = (area.left, y + PITCH);
+            (x, y) = (area.left, y + pitch);
         }
         places.push((x, y));
         x += width + GAP;
@@ -70,20 +86,23 @@ fn laid_out(widths: &[f64], area: Area, rest: u64) -> Vec<(f64, f64)> {
     places
 }
 
-/// Tiles in an area of a card. `all`: how many there are, those included that are not listed.
+/// Draws a list of tiles in an area of a card.
 pub(super) fn chips(
     page: &Page<Action>,
-    chips: &[Chip],
-    all: u64,
+    list: &ChipList,
     area: Area,
     lit: Option<Transaction>,
 ) -> Html {
+    let (label, chips) = (list.label, &list.chips);
+    let indent = if label.is_empty() { 0.0 } else { drawn::width(label) + AFTER_LABEL };
+    let pitch = if chips.iter().any(|chip| chip.left.is_some()) { PITCH_WITH_BARS } else { PITCH };
     let widths: Vec<f64> = chips.iter().map(|chip| width(&chip.text)).collect();
-    let places = laid_out(&widths, area, all.saturating_sub(chips.len() as u64));
-    let left_out = all.max(chips.len() as u64) - places.len() as u64;
+    let unlisted = list.count.saturating_sub(chips.len() as u64);
+    let places = laid_out(&widths, area, (indent, pitch), unlisted);
+    let left_out = list.count.saturating_sub(places.len() as u64);
     let end = places
         .last()
-        .map_or((area.left, area.top), |(x, y)| (x + widths[places.len() - 1] + GAP, *y));
+        .map_or((area.left + indent, area.top), |(x, y)| (x + widths[places.len() - 1] + GAP, *y));
     let one = |(chip, (x, y)): (&Chip, (f64, f64))| {
         let width = width(&chip.text);
         let is_lit = chip.message.is_some() && chip.message == lit;
@@ -110,6 +129,9 @@ pub(super) fn chips(
     };
     html! {
         <g class="chips">
+            if !label.is_empty() {
+                { drawn::word("second", Point::new(area.left + 1.0, area.top + 12.0), label) }
+            }
             <g>{ for chips.iter().zip(places).map(one) }</g>
             if left_out > 0 {
                 <text class="rest" x={tenths(end.0)} y={tenths(end.1 + 12.0)}>
@@ -127,11 +149,18 @@ mod tests {
     #[test]
     fn tiles_fill_row_after_row_and_leave_room_for_the_number_of_the_rest() {
         let area = Area::new(10.0, 20.0, 100.0, 2.0 * PITCH);
-        let all = laid_out(&[30.0; 6], area, 0);
+        let plain = (0.0, PITCH);
+        let all = laid_out(&[30.0; 6], area, plain, 0);
         assert_eq!(all.len(), 6);
         assert_eq!((all[2], all[3]), ((76.0, 20.0), (10.0, 20.0 + PITCH)));
-        assert_eq!(laid_out(&[30.0; 9], area, 0).len(), 5, "the last place says how many more");
-        assert_eq!(laid_out(&[30.0; 6], area, 4).len(), 5);
-        assert!(laid_out(&[], area, 4).is_empty());
+        assert_eq!(
+            laid_out(&[30.0; 9], area, plain, 0).len(),
+            5,
+            "the last place says how many more"
+        );
+        assert_eq!(laid_out(&[30.0; 6], area, plain, 4).len(), 5);
+        assert!(laid_out(&[], area, plain, 4).is_empty());
+        let labelled = laid_out(&[30.0; 2], area, (50.0, PITCH), 0);
+        assert_eq!(labelled, [(60.0, 20.0), (10.0, 20.0 + PITCH)], "only one row is indented");
     }
 }

@@ -3,6 +3,7 @@
 //!
 //! - `ring`: which part of the circle belongs to whom, and where messages lie on it;
 //! - `cards`: brokers with what they store, consumers with what they have, and all others;
+//! - `stored`: a broker's messages, in memory and on disk;
 //! - `chips`: messages as small tiles;
 //! - `table`: the messages, and the one that is followed;
 //! - `figures`: how well it goes, and what is promised and what not;
@@ -15,6 +16,7 @@ pub(crate) mod figures;
 pub(crate) mod inspect;
 pub(crate) mod put;
 pub(crate) mod ring;
+pub(crate) mod stored;
 pub(crate) mod table;
 
 use lockstep_core::lab::Names;
@@ -35,9 +37,10 @@ use crate::labs::brokers::words::QueueWord;
 use crate::ui::Page;
 use crate::words::Word;
 
-/// A message's name, as short as it can be said: where there is one producer, its number.
+/// Shortens a message's name to its number if there is only one producer. The whole system keeps
+/// full names, which its other layers use too.
 pub(super) fn short(names: Names, name: &str) -> String {
-    let number = name.split_once('-').filter(|_| names.producers == 1);
+    let number = name.split_once('-').filter(|_| names.producers == 1 && !names.is_shared());
     number.map_or(name, |(_, number)| number).to_owned()
 }
 
@@ -48,7 +51,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
         html! {
             <li key={class}>
                 <svg class="mark" viewBox="0 0 22 16" aria-hidden="true">
-                    { tile(class, "1", 22.0) }
+                    { tile(class, if class == "done" { "✓" } else { "1" }, 22.0) }
                 </svg>
                 { text }
             </li>
@@ -59,6 +62,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
         ("out", QueueWord::IsOut),
         ("copy", QueueWord::Copy),
         ("dead", QueueWord::Dead),
+        ("done", QueueWord::Done),
     ];
     html! {
         <ul class="legend queue-legend" aria-label={page.word(Word::Legend)}>

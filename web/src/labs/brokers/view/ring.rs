@@ -5,7 +5,10 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::view::{MessageItem, RingView};
 use yew::prelude::*;
 
+use crate::geometry::Point;
 use crate::labs::Shown;
+use crate::labs::brokers::words::QueueWord;
+use crate::words::Language;
 use crate::words::number::tenths;
 
 /// The whole circle: places on it are told in millionths.
@@ -14,9 +17,15 @@ const WHOLE: u64 = 1_000_000;
 const MARK: u64 = 7_000;
 /// The distance from the ring's centre line to that of the message icons around it.
 const OUTSIDE: f64 = 10.5;
+/// The smallest radius at which the word "version" fits inside the ring.
+const ROOMY_RADIUS: f64 = 38.0;
 
-/// The ring in the middle of the stage, if there is room for it.
-pub(in crate::labs::brokers) fn ring(shown: &Shown<'_>, view: &QueueView) -> Html {
+/// Draws the ring, if the layout has one.
+pub(in crate::labs::brokers) fn ring(
+    shown: &Shown<'_>,
+    language: Language,
+    view: &QueueView,
+) -> Html {
     let places = shown.run.scene.layout.queue().and_then(|places| places.ring);
     let Some((middle, radius)) = places else { return Html::default() };
     let (x, y) = (tenths(middle.x), tenths(middle.y));
@@ -35,16 +44,41 @@ pub(in crate::labs::brokers) fn ring(shown: &Shown<'_>, view: &QueueView) -> Htm
     let arcs = members().map(|owner| ("arc", owner, radius, parts(&view.ring, owner)));
     let marks = members().map(|owner| ("at", owner, radius + OUTSIDE, marks(view, owner)));
     let epoch = view.ring.epoch;
-    // That a ring deals messages out as a ring goes without saying.
-    let placement = if view.ring.points.is_empty() { view.ring.placement } else { "" };
-    let base = if placement.is_empty() { "4" } else { "-1" };
+    let title = if view.ring.points.is_empty() {
+        view.ring.placement
+    } else {
+        language.queue(QueueWord::Ring)
+    };
+    let version = if radius < ROOMY_RADIUS {
+        format!("v{epoch} ")
+    } else {
+        format!("{} {epoch} ", language.queue(QueueWord::Version))
+    };
     html! {
         <g class="queue-ring" transform={format!("translate({x} {y})")}>
             <g transform="rotate(-90)">{ for arcs.chain(marks).map(arc) }</g>
-            <text class="epoch" y={base}>{ format!("ring {epoch} ") }</text>
-            <text class="placement" y="14">{ format!("{placement} ") }</text>
+            if !has_cut_inside(shown, middle, radius) {
+                <g>
+                    <text class="placement" y="-3">{ format!("{title} ") }</text>
+                    <text class="epoch" y="12">{ version }</text>
+                </g>
+            }
         </g>
     }
+}
+
+/// Tells whether the icon of a cut link lies inside the ring, where it would cover the label. The
+/// keeper's card still shows the version then.
+fn has_cut_inside(shown: &Shown<'_>, middle: Point, radius: f64) -> bool {
+    let (scene, names) = (&shown.run.scene, shown.run.session.names());
+    let mut cuts = scene
+        .view
+        .cuts
+        .iter()
+        .filter_map(|(from, to)| Some((names.id(*from)?.index(), names.id(*to)?.index())));
+    cuts.any(|(from, to)| {
+        scene.layout.talk(from, to) && scene.layout.link(from, to).at(0.5).distance(middle) < radius
+    })
 }
 
 /// The class that gives a broker its colour.

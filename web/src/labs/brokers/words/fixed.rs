@@ -23,6 +23,14 @@ pub enum QueueWord {
     Dead,
     /// The ring.
     Ring,
+    /// The word before the number of a ring.
+    Version,
+    /// The label of a broker's messages that are only in memory.
+    Memory,
+    /// The label of a broker's messages that are on disk.
+    Disk,
+    /// The role of a consumer in the whole system.
+    Worker,
     /// What a producer does.
     Puts,
     /// The head of a column.
@@ -109,8 +117,8 @@ impl Language {
             QueueWord::Signs => {
                 choose!(
                     self,
-                    "Numbers are messages. Dashed: a copy. Bar: time left to ack.",
-                    "Angka: pesan. Putus-putus: salinan. Garis bawah: sisa waktu ack.",
+                    "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.",
+                    "Angka: pesan. Putus-putus: salinan. ✓: selesai. Garis: sisa waktu ack.",
                 )
             }
             QueueWord::Messages => choose!(self, "List", "Daftar"),
@@ -121,6 +129,10 @@ impl Language {
             QueueWord::Copy => choose!(self, "copy", "salinan"),
             QueueWord::Dead => "dead letter",
             QueueWord::Ring => "ring",
+            QueueWord::Version => choose!(self, "version", "versi"),
+            QueueWord::Memory => choose!(self, "memory", "memori"),
+            QueueWord::Disk => "disk",
+            QueueWord::Worker => "worker",
             QueueWord::Puts => choose!(self, "sends", "mengirim"),
             QueueWord::Message => choose!(self, "Message", "Pesan"),
             QueueWord::Body => choose!(self, "Text", "Isi"),

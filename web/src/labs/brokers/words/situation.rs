@@ -13,6 +13,11 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_headline(self, view: &QueueView) -> String {
         match &view.situation {
             QueueSituation::Lost { message } => say!(self, "{message} is lost", "{message} hilang"),
+            QueueSituation::OwnerDown { broker, waiting: 1 } => say!(
+                self,
+                "{broker} is down: one of its messages waits",
+                "{broker} mati: satu pesannya menunggu",
+            ),
             QueueSituation::OwnerDown { broker, waiting } => say!(
                 self,
                 "{broker} is down: {waiting} of its messages wait",
@@ -69,9 +74,14 @@ impl Language {
                 "Producer sudah mendapat konfirmasi, tetapi tak ada broker yang menyimpannya",
             )
             .to_owned(),
+            QueueSituation::OwnerDown { broker, .. } if !has_copies(view, *broker) => say!(
+                self,
+                "No other broker has a copy, so delivery resumes only when {broker} restarts",
+                "Broker lain tak punya salinan, jadi pengiriman menunggu {broker} hidup lagi",
+            ),
             QueueSituation::OwnerDown { .. } => choose!(
                 self,
-                "They wait until it restarts, or until a broker with copies takes over",
+                "Delivery resumes when it restarts, or when a broker with copies takes over",
                 "Pesan menunggu sampai ia hidup lagi atau broker dengan salinan mengambil alih",
             )
             .to_owned(),
@@ -120,12 +130,15 @@ impl Language {
         }
     }
 
-    /// How a broker is, in a few letters.
-    pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView) -> String {
+    /// Describes a broker's state in a few letters. `newest` is the version of the newest ring.
+    pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView, newest: u32) -> String {
         match broker {
             BrokerView { member: false, .. } => choose!(self, "outside", "di luar").to_owned(),
             BrokerView { settled: false, .. } => {
                 choose!(self, "taking over", "mengambil alih").to_owned()
+            }
+            BrokerView { epoch, .. } if (1..newest).contains(epoch) => {
+                say!(self, "still on v{epoch}", "masih v{epoch}")
             }
             BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
             _ => String::new(),
@@ -144,6 +157,11 @@ impl Language {
             ConsumerView { works: 0, .. } => choose!(self, "idle", "menganggur").to_owned(),
             ConsumerView { works, .. } => say!(self, "{works} processed", "{works} diproses"),
         }
+    }
+
+    /// Says that a consumer's acknowledgement of a message is not confirmed yet.
+    pub(in crate::labs::brokers) fn queue_unconfirmed(self, message: &str) -> String {
+        say!(self, "ack {message}: no reply yet", "ack {message} belum dibalas")
     }
 
     /// After a message's name: for which time it is put or delivered.
@@ -199,6 +217,15 @@ impl Language {
             Group::Beats => choose!(self, "heartbeats", "heartbeat"),
         }
     }
+}
+
+/// Tells whether another broker stores any unfinished message of `owner`.
+fn has_copies(view: &QueueView, owner: NodeName) -> bool {
+    let others = || view.brokers.iter().filter(|broker| broker.name != owner);
+    let mut waiting = view.messages.iter().filter(|it| it.owner == owner && it.state.is_undone());
+    waiting.any(|message| {
+        others().flat_map(|broker| &broker.contents.messages).any(|it| it.name == message.name)
+    })
 }
 
 fn listed(names: &[NodeName]) -> String {
