@@ -40,6 +40,8 @@ const NARROW_RADIUS: f64 = 40.0;
 const TICKS: f64 = 13.0;
 /// The room above a link for the label of a cut.
 const CUT_LABEL: f64 = 27.0;
+/// On a phone: the distance between two brokers, which has room for the label of a cut.
+const CUT_GAP: f64 = 48.0;
 /// On a phone: what is left free at both sides.
 const MARGIN: f64 = 13.0;
 
@@ -142,6 +144,12 @@ impl Layout {
         let producers = rows(names.producers, 3, SMALL.1);
         let broker = if names.clients == 0 && names.servers <= 3 { TALL_BROKER } else { BROKER.1 };
         let mut cards = rows(names.servers, if names.servers == 4 { 2 } else { 3 }, broker);
+        if let [left, right] = &mut cards[..] {
+            let inset = (CUT_GAP - GAP) / 2.0;
+            left.width -= inset;
+            right.width -= inset;
+            right.left += inset;
+        }
         let is_tall = prefetches && names.clients <= 2;
         let consumer = if is_tall { TALL_NARROW_CONSUMER } else { LOW_CONSUMER + 4.0 };
         let consumers = rows(names.clients, 2, consumer);
@@ -206,6 +214,8 @@ mod tests {
             let mut areas = layout.drawn();
             areas.push(Area::around(middle, (2.0 * reach, 2.0 * reach)));
             assert_apart(&areas, (layout.width, layout.height), &format!("{room:?}"));
+            let (left, right) = (layout.card(0), layout.card(1));
+            assert!((right.left - left.left).abs() - left.width > CUT_GAP - 1.0, "{room:?}");
             let cut = layout.link(0, 1).at(0.5);
             assert!(cut.distance(middle) > reach + CUT_LABEL - 1.0, "{room:?}");
         }

@@ -162,7 +162,7 @@ impl Stage<'_> {
         let remark = if lost.is_empty() {
             language.queue_broker(broker, self.view.ring.epoch)
         } else {
-            format!("{}: {}", language.queue_state(MessageState::Lost), lost.join(", "))
+            format!("{}: {}", language.queue_state(MessageState::Lost), lost.join(" "))
         };
         let tiles = StoredTiles::new(language, names, self.view, broker);
         let tiles = tiles.draw(self.page, self.room(broker.node), self.shown.lit_transaction());
@@ -227,9 +227,8 @@ impl Stage<'_> {
             up: producer.up,
             paused: producer.paused,
         };
-        let remark = producer.putting.as_ref().map_or_else(String::new, |(message, attempts)| {
-            let again = self.again((*attempts).into());
-            format!("{} {}{again}", language.queue(QueueWord::Puts), self.short(message))
+        let remark = producer.putting.as_ref().map_or_else(String::new, |(message, _)| {
+            format!("{} {}", language.queue(QueueWord::Puts), self.short(message))
         });
         let second = language.queue_producer(producer);
         self.card(&who, classes!("small"), remark, self.line(who.node, &second))

@@ -21,7 +21,9 @@ const LETTER: f64 = 7.2;
 const SIDES: f64 = 9.0;
 pub(super) const GAP: f64 = 3.0;
 /// The space between a label and the first tile.
-const AFTER_LABEL: f64 = 10.0;
+const AFTER_LABEL: f64 = 5.0;
+/// The extra width of an "m" over an average letter.
+const WIDE_LETTER: f64 = 5.0;
 /// What is left free for the number of those for which there is no room.
 const MORE: f64 = 30.0;
 
@@ -64,6 +66,11 @@ pub(super) fn width(text: &str) -> f64 {
     real(text.chars().count() as u64) * LETTER + SIDES
 }
 
+/// Estimates the width of a label.
+fn label_width(label: &str) -> f64 {
+    drawn::width(label) + real(label.matches('m').count() as u64) * WIDE_LETTER
+}
+
 /// Places tiles of these widths in an area, row by row, as far as there is room. The first row
 /// starts at `indent`, rows are `pitch` apart, and `rest` more messages are not among the tiles.
 fn laid_out(widths: &[f64], area: Area, (indent, pitch): (f64, f64), rest: u64) -> Vec<(f64, f64)> {
@@ -94,7 +101,7 @@ pub(super) fn chips(
     lit: Option<Transaction>,
 ) -> Html {
     let (label, chips) = (list.label, &list.chips);
-    let indent = if label.is_empty() { 0.0 } else { drawn::width(label) + AFTER_LABEL };
+    let indent = if label.is_empty() { 0.0 } else { label_width(label) + AFTER_LABEL };
     let pitch = if chips.iter().any(|chip| chip.left.is_some()) { PITCH_WITH_BARS } else { PITCH };
     let widths: Vec<f64> = chips.iter().map(|chip| width(&chip.text)).collect();
     let unlisted = list.count.saturating_sub(chips.len() as u64);

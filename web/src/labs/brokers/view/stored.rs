@@ -170,6 +170,16 @@ mod tests {
     }
 
     #[test]
+    fn cards_say_what_a_node_is_waiting_for() {
+        let english = Language::English;
+        let model = story("queue-bug-never-reclaimed", 1_000_000);
+        assert_eq!(english.queue_broker(&own(&model.run.scene.view).brokers[0], 1), "awaits ack");
+        let model = story("queue-bug-own-hash-seed", 1_000_000);
+        let shown = english.queue_producer(&own(&model.run.scene.view).producers[0]);
+        assert!(shown.starts_with("try "), "{shown}");
+    }
+
+    #[test]
     fn each_broker_shows_its_own_record_of_a_message() {
         let model = story("queue-bug-ack-not-copied", 180_000);
         assert_eq!(card(&model, 0), "[done ✓1]0");

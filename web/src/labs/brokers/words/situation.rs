@@ -133,7 +133,9 @@ impl Language {
     /// Describes a broker's state in a few letters. `newest` is the version of the newest ring.
     pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView, newest: u32) -> String {
         match broker {
-            BrokerView { member: false, .. } => choose!(self, "outside", "di luar").to_owned(),
+            BrokerView { member: false, .. } => {
+                choose!(self, "not in ring", "di luar ring").to_owned()
+            }
             BrokerView { settled: false, .. } => {
                 choose!(self, "taking over", "mengambil alih").to_owned()
             }
@@ -141,6 +143,8 @@ impl Language {
                 say!(self, "still on v{epoch}", "masih v{epoch}")
             }
             BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
+            BrokerView { out: 1, .. } => choose!(self, "awaits ack", "tunggu ack").to_owned(),
+            BrokerView { out: 2.., .. } => choose!(self, "awaits acks", "tunggu ack").to_owned(),
             _ => String::new(),
         }
     }
@@ -149,7 +153,7 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
-                choose!(self, "has left", "sudah keluar").to_owned()
+                choose!(self, "not connected", "tak terhubung").to_owned()
             }
             ConsumerView { works: 0, since_us: Some(_), .. } => {
                 choose!(self, "working", "memproses").to_owned()
@@ -164,24 +168,28 @@ impl Language {
         say!(self, "ack {message}: no reply yet", "ack {message} belum dibalas")
     }
 
-    /// After a message's name: for which time it is put or delivered.
+    /// After a message's name: for which time it is delivered.
     pub(in crate::labs::brokers) fn queue_try(self, tries: u64) -> String {
         say!(self, ", try {tries}", ", ke-{tries}")
     }
 
-    /// How much a producer has to do.
+    /// Says how many messages a producer has sent, or which try this is if it is retrying.
     pub(in crate::labs::brokers) fn queue_producer(self, producer: &ProducerView) -> String {
-        let ProducerView { waiting, puts, .. } = producer;
+        let ProducerView { waiting, puts, putting, .. } = producer;
+        if let Some((_, tries @ 2..)) = putting {
+            return say!(self, "try {tries}", "percobaan ke-{tries}");
+        }
         match waiting {
             0 => say!(self, "{puts} sent", "{puts} dikirim"),
             _ => say!(self, "{puts} sent, {waiting} left", "{puts} dikirim, sisa {waiting}"),
         }
     }
 
-    /// Whom the keeper misses.
+    /// Names the brokers that the keeper misses, or else its role.
     pub(in crate::labs::brokers) fn queue_missing(self, missing: &[NodeName]) -> String {
         if missing.is_empty() {
-            return choose!(self, "none missing", "semua ada").to_owned();
+            // The keeper notices a crash late, so it must not claim that all brokers are up.
+            return choose!(self, "tracks brokers", "memantau broker").to_owned();
         }
         let missing = listed(missing);
         say!(self, "{missing} missing", "tanpa {missing}")
