@@ -13,6 +13,11 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_headline(self, view: &QueueView) -> String {
         match &view.situation {
             QueueSituation::Lost { message } => say!(self, "{message} is lost", "{message} hilang"),
+            QueueSituation::OwnerDown { broker, waiting: 1 } => say!(
+                self,
+                "{broker} is down: one of its messages waits",
+                "{broker} mati: satu pesannya menunggu",
+            ),
             QueueSituation::OwnerDown { broker, waiting } => say!(
                 self,
                 "{broker} is down: {waiting} of its messages wait",
@@ -69,9 +74,14 @@ impl Language {
                 "Producer sudah mendapat konfirmasi, tetapi tak ada broker yang menyimpannya",
             )
             .to_owned(),
+            QueueSituation::OwnerDown { broker, .. } if !has_copies(view, *broker) => say!(
+                self,
+                "No other broker has a copy, so delivery resumes only when {broker} restarts",
+                "Broker lain tak punya salinan, jadi pengiriman menunggu {broker} hidup lagi",
+            ),
             QueueSituation::OwnerDown { .. } => choose!(
                 self,
-                "They wait until it restarts, or until a broker with copies takes over",
+                "Delivery resumes when it restarts, or when a broker with copies takes over",
                 "Pesan menunggu sampai ia hidup lagi atau broker dengan salinan mengambil alih",
             )
             .to_owned(),
@@ -120,14 +130,21 @@ impl Language {
         }
     }
 
-    /// How a broker is, in a few letters.
-    pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView) -> String {
+    /// Describes a broker's state in a few letters. `newest` is the version of the newest ring.
+    pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView, newest: u32) -> String {
         match broker {
-            BrokerView { member: false, .. } => choose!(self, "outside", "di luar").to_owned(),
+            BrokerView { member: false, .. } => {
+                choose!(self, "not in ring", "di luar ring").to_owned()
+            }
             BrokerView { settled: false, .. } => {
                 choose!(self, "taking over", "mengambil alih").to_owned()
             }
+            BrokerView { epoch, .. } if (1..newest).contains(epoch) => {
+                say!(self, "still on v{epoch}", "masih v{epoch}")
+            }
             BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
+            BrokerView { out: 1, .. } => choose!(self, "awaits ack", "tunggu ack").to_owned(),
+            BrokerView { out: 2.., .. } => choose!(self, "awaits acks", "tunggu ack").to_owned(),
             _ => String::new(),
         }
     }
@@ -136,7 +153,7 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
-                choose!(self, "has left", "sudah keluar").to_owned()
+                choose!(self, "not connected", "tak terhubung").to_owned()
             }
             ConsumerView { works: 0, since_us: Some(_), .. } => {
                 choose!(self, "working", "memproses").to_owned()
@@ -146,24 +163,33 @@ impl Language {
         }
     }
 
-    /// After a message's name: for which time it is put or delivered.
+    /// Says that a consumer's acknowledgement of a message is not confirmed yet.
+    pub(in crate::labs::brokers) fn queue_unconfirmed(self, message: &str) -> String {
+        say!(self, "ack {message}: no reply yet", "ack {message} belum dibalas")
+    }
+
+    /// After a message's name: for which time it is delivered.
     pub(in crate::labs::brokers) fn queue_try(self, tries: u64) -> String {
         say!(self, ", try {tries}", ", ke-{tries}")
     }
 
-    /// How much a producer has to do.
+    /// Says how many messages a producer has sent, or which try this is if it is retrying.
     pub(in crate::labs::brokers) fn queue_producer(self, producer: &ProducerView) -> String {
-        let ProducerView { waiting, puts, .. } = producer;
+        let ProducerView { waiting, puts, putting, .. } = producer;
+        if let Some((_, tries @ 2..)) = putting {
+            return say!(self, "try {tries}", "percobaan ke-{tries}");
+        }
         match waiting {
             0 => say!(self, "{puts} sent", "{puts} dikirim"),
             _ => say!(self, "{puts} sent, {waiting} left", "{puts} dikirim, sisa {waiting}"),
         }
     }
 
-    /// Whom the keeper misses.
+    /// Names the brokers that the keeper misses, or else its role.
     pub(in crate::labs::brokers) fn queue_missing(self, missing: &[NodeName]) -> String {
         if missing.is_empty() {
-            return choose!(self, "none missing", "semua ada").to_owned();
+            // The keeper notices a crash late, so it must not claim that all brokers are up.
+            return choose!(self, "tracks brokers", "memantau broker").to_owned();
         }
         let missing = listed(missing);
         say!(self, "{missing} missing", "tanpa {missing}")
@@ -199,6 +225,15 @@ impl Language {
             Group::Beats => choose!(self, "heartbeats", "heartbeat"),
         }
     }
+}
+
+/// Tells whether another broker stores any unfinished message of `owner`.
+fn has_copies(view: &QueueView, owner: NodeName) -> bool {
+    let others = || view.brokers.iter().filter(|broker| broker.name != owner);
+    let mut waiting = view.messages.iter().filter(|it| it.owner == owner && it.state.is_undone());
+    waiting.any(|message| {
+        others().flat_map(|broker| &broker.contents.messages).any(|it| it.name == message.name)
+    })
 }
 
 fn listed(names: &[NodeName]) -> String {
