@@ -72,6 +72,7 @@ pub(crate) fn steps<P>(
             run.session.switch(branch);
             run.session.go(Goal::Moment(caption.at));
             run.refresh();
+            crate::labs::show_step(&mut run, caption.place());
             let telling = Telling { branch, ..Telling::default() };
             let (sentence, words) = (hands.say)(&run, &telling);
             let counted = hands.counted.said(caption, &run, language);

@@ -1,5 +1,6 @@
 //! The labs on the page: what they ask for, done.
 
+use lockstep_core::scenario::Caption;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
@@ -63,6 +64,14 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 pub(crate) fn confirm(model: &mut Model) -> Vec<Effect> {
     let asked = page(model.run.scene.lab).confirm(&model.run, &mut model.interventions.tool);
     carry_out(model, asked)
+}
+
+/// Shows the picture of the story's step. A reader who has left the story keeps the last one.
+pub(crate) fn follow_story(model: &mut Model) {
+    let is_told = model.story.as_ref().is_some_and(|telling| !telling.is_left(&model.run));
+    if is_told && let Some(place) = model.shown().step.map(Caption::place) {
+        labs::show_step(&mut model.run, place);
+    }
 }
 
 /// After every action: what the run has shown is remembered.

@@ -94,6 +94,7 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
 /// After every action: each feature looks at the run as it is now. One that reads a long stretch of
 /// it reads a slice, and says whether there is more: then the next frame follows.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+    features::labs::follow_story(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
     // A story does without the timeline, unless somebody pulls it up.

@@ -108,10 +108,11 @@ fn drawn(
 ) -> Html {
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
+    let footer = labs::page(shown.run.scene.lab).footer(shown);
     let own = Additions {
         divide: lazy_ui().and_then(|lazy_ui| lazy_ui.divide(shown.run)),
         backdrop: lab.backdrop(shown, &of_lab),
-        cast: lab.cast(shown, &of_lab),
+        cast: html! { <>{ lab.cast(shown, &of_lab) }{ footer }</> },
         marks,
         menu,
         width,
