@@ -30,6 +30,7 @@ mod monitor;
 mod part;
 pub mod protocol;
 pub mod stories;
+pub mod timing;
 pub mod tour;
 mod trade;
 pub mod view;

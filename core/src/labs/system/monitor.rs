@@ -6,6 +6,7 @@ use std::any::Any;
 use super::conditions::{has_default_settings, taken_by};
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers, Turns};
+use super::timing::Timings;
 use super::view::{SystemView, shop_view};
 use crate::check::{Assumption, Check, Failure, Verdict, Void};
 use crate::lab::LabConfig;
@@ -34,6 +35,7 @@ pub(super) struct SystemMonitor {
     queue: BrokerMonitor,
     detectors: DetectorMonitor,
     pub(super) shop: ShopMonitor,
+    timings: Timings,
     names: Names,
     /// For each node, the turn counts of its layers at the last observation.
     turns: Vec<Turns>,
@@ -65,6 +67,7 @@ impl SystemMonitor {
             queue: BrokerMonitor::default(),
             detectors: DetectorMonitor::default(),
             shop,
+            timings: Timings::new(names.count()),
             names,
             turns: vec![Turns::default(); names.count().into()],
         }
@@ -134,11 +137,15 @@ impl SystemMonitor {
             if client_ran || cache.processor().waiting().next().is_some() {
                 self.shop.observe_work(node, client, cache.processor(), world.now_us());
             }
+            if let Some(consumer) = here.queue.consumer() {
+                self.timings.observe_worker(node, consumer, world.now_us());
+            }
             let Some((till, neighbours)) = here.till().zip(here.neighbours()) else { return };
             let now = world.into();
             self.shop.observe_till(node, (till, cache.processor()), &self.cache.checks, now);
             if client_ran {
                 self.shop.observe_orders(node, till, client, now);
+                self.timings.observe_shop(node, till, client, world.now_us());
             }
             self.shop.observe_errand(node, neighbours, now);
         } else if let Some(vault) = here.locks.as_ref().and_then(|party| party.0.vault()) {
@@ -147,6 +154,7 @@ impl SystemMonitor {
             self.shop.observe_ring(node, keeper.excluded(), world.into());
         } else if let Some(post) = here.post() {
             self.shop.observe_post(node, post, world.into());
+            self.timings.observe_post(node, post, world.now_us());
         }
     }
 }
@@ -241,7 +249,7 @@ impl OwnMonitor for SystemMonitor {
         else {
             unreachable!("each layer has its view")
         };
-        let shop = shop_view(world, names, (view, &locks), &self.shop);
+        let shop = shop_view(world, names, (view, &locks), &self.shop, &self.timings);
         Some(OwnView::System(Box::new(SystemView { locks, cache, queue, detectors, shop })))
     }
 }

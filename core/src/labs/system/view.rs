@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::monitor::layers;
+use super::timing::{Timing, Timings};
 use crate::lab::LabView;
 use crate::lab::view::OwnView;
 use crate::lab::{Names, Node, NodeName};
@@ -11,6 +12,8 @@ use crate::labs::cache::CacheView;
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::detectors::DetectorsView;
 use crate::labs::locks::LocksView;
+use crate::labs::locks::protocol::payload::Verdict;
+use crate::labs::locks::protocol::vault::Vault;
 use crate::labs::system::checks::{OrderOutcome, ShopMonitor};
 use crate::labs::system::protocol::order::{End, Order};
 use crate::sim::world::World;
@@ -46,6 +49,9 @@ pub struct ShopView {
     pub parcels: Vec<String>,
     /// How many parcels have left in all.
     pub shipped: u64,
+    /// The numbers of the store's last sales, if the shops number each attempt: `c1-7/2`.
+    #[serde(skip)]
+    pub numbered_sales: Vec<String>,
 }
 
 /// Something that is sold.
@@ -86,6 +92,9 @@ pub struct OrderView {
     pub parcels: u32,
     /// How it has ended for its shop: `sent`, `sold_out`, `given_up` or `forgotten`.
     pub end: Option<&'static str>,
+    /// The time that it has spent in each stage.
+    #[serde(skip)]
+    pub timing: Timing,
 }
 
 impl LabView {
@@ -101,6 +110,7 @@ pub(super) fn shop_view(
     names: Names,
     (view, locks): (&LabView, &LocksView),
     monitor: &ShopMonitor,
+    timings: &Timings,
 ) -> ShopView {
     let stacks = || names.nodes().map(|(node, _)| layers(world, node));
     let orders =
@@ -121,13 +131,29 @@ pub(super) fn shop_view(
         _ if is_cut_off(view, name) => (name, "cut off"),
         _ => (name, "up"),
     });
+    let vault = stacks().find_map(|here| here.locks.as_ref()?.0.vault());
+    let order =
+        |order: &Order| order_view(order, monitor.order_outcome(order.id), timings.of(order.id));
     ShopView {
         nodes: nodes.collect(),
         stock: stock.collect(),
-        orders: orders.map(|order| order_view(order, monitor.order_outcome(order.id))).collect(),
+        orders: orders.map(order).collect(),
         parcels: last.map(ToString::to_string).collect(),
         shipped: parcels.len() as u64,
+        numbered_sales: vault.map(|vault| numbered_sales(vault, names)).unwrap_or_default(),
     }
+}
+
+/// Returns the sales among the vault's last accesses whose number includes an attempt.
+fn numbered_sales(vault: &Vault, names: Names) -> Vec<String> {
+    let record = vault.record();
+    let last = (record.len().saturating_sub(LISTED)..record.len()).filter_map(|at| record.get(at));
+    last.filter(|accessed| accessed.verdict == Verdict::Wrote)
+        .filter_map(|accessed| {
+            let sale = accessed.access.sale.filter(|sale| sale.attempt > 0)?;
+            Some(format!("{}-{}/{}", names.name(accessed.owner.node()?), sale.order, sale.attempt))
+        })
+        .collect()
 }
 
 /// Whether cuts keep a node from talking with a majority of the machines.
@@ -136,7 +162,11 @@ fn is_cut_off(view: &LabView, node: NodeName) -> bool {
     2 * view.servers.iter().filter(|server| !is_cut(server.name)).count() <= view.servers.len()
 }
 
-fn order_view(order: &Order, OrderOutcome { sales, parcels }: OrderOutcome) -> OrderView {
+fn order_view(
+    order: &Order,
+    OrderOutcome { sales, parcels }: OrderOutcome,
+    timing: Timing,
+) -> OrderView {
     let Order { id, ref item, price, began_us, sent_us, end } = *order;
     OrderView {
         name: id.to_string(),
@@ -149,5 +179,6 @@ fn order_view(order: &Order, OrderOutcome { sales, parcels }: OrderOutcome) -> O
         sent_us,
         parcels,
         end: end.map(End::name),
+        timing,
     }
 }
