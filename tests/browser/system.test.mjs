@@ -71,3 +71,16 @@ test("the shop goes on while each machine is stopped in turn", () =>
       await page.getByRole("button", { name: /^Restart/ }).click();
     }
   }));
+
+test("an order shows where its time went, and what it waits for", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await load(page);
+    const run = "lock book x; ask price book; write below 10; ask send";
+    const choices = [{ at: "1s", client: "c1", run }, { at: "1.015s", crash: "n3" }];
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "system", seed: 3, until: "6s", choices }));
+    await seek(page, 2.2);
+    assert.match(await page.locator(".order-status").textContent(), /c1-1.*waits for queue: n3 is down/);
+    assert.match(await node(page, "c1").textContent(), /waits for queue/);
+    const [lock, price, , queue, worker] = await page.locator(".order-bar").evaluateAll((bars) => bars.map((bar) => bar.width.baseVal.value));
+    assert.ok(lock > price && queue > price && worker === 0);
+  }));

@@ -1,6 +1,8 @@
 //! What a person does in the tour, without a browser.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, TourPart, Unknown};
+use lockstep_core::sim::process::NodeId;
 use yew::Callback;
 
 use crate::app::action::{Action, Open};
@@ -8,7 +10,8 @@ use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
 use crate::inspect::Tab;
-use crate::run::Origin;
+use crate::interventions::Command;
+use crate::run::{Origin, Selection};
 use crate::words::Language;
 use crate::{quiz, story, tour};
 
@@ -91,4 +94,33 @@ fn part_9_leads_to_a_bug_that_has_not_shown_yet() {
         assert!(model.story.is_none() && model.tab == Tab::Checks);
         assert!(model.quiz.is_some_and(|quiz| quiz.broken.is_none()));
     }
+}
+
+#[test]
+fn each_part_shows_the_layer_that_it_is_about() {
+    for (part, lab) in [
+        ("3", Lab::Raft),
+        ("4", Lab::Detectors),
+        ("5", Lab::System),
+        ("6a", Lab::Locks),
+        ("6b", Lab::Brokers),
+        ("6c", Lab::Cache),
+    ] {
+        let mut model = at_end_of(&format!("tour={part}"));
+        assert_eq!((model.run.scene.layout.lab, model.run.is_told()), (lab, true), "{part}");
+        act(&mut model, [Action::Story(story::Action::Tell(false))]);
+        assert_eq!((model.run.scene.layout.lab, model.run.is_told()), (Lab::System, false));
+    }
+}
+
+#[test]
+fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
+    let mut model = at_end_of("tour=6b");
+    act(&mut model, [Action::Story(story::Action::To(2))]);
+    settle(&mut model);
+    act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2)))), Command::Crash.into()]);
+    settle(&mut model);
+    let said = crate::app::view::said(&model, Language::English);
+    assert!(said.ends_with("The story's script also crashes n1, n2 at 1.76 s."), "{said}");
+    assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
 }

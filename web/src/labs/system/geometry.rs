@@ -1,15 +1,16 @@
 //! Where things stand: a card for each machine, and a row through all cards for each layer.
 //!
 //! Shops stand left of the machines; workers, store and post right of them, and on a phone all of
-//! these below. An open row takes its room from the others, so the drawing keeps its size.
+//! these below. An open row takes its room from the others, and from the order's bars.
 
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, Session};
 
-use crate::geometry::{Area, Form, Lane, Layout, Point, Room, STAGES};
+use crate::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
 use crate::labs::system::layers;
 use crate::labs::system::layers::ROWS;
 use crate::table::Own;
+use crate::words::number::whole;
 
 /// The height of a card's head.
 pub(super) const HEAD: f64 = 26.0;
@@ -19,6 +20,8 @@ pub(super) const LINE: f64 = 17.0;
 const FOLDED: f64 = 25.0;
 /// The room below the table, where cut links are drawn.
 const FOOT: f64 = 14.0;
+/// The least height of a row with two lines.
+const TIGHT_ROW: f64 = 35.0;
 /// Between cards that stand close.
 const GAP: f64 = 4.0;
 /// The width of a row's name that is written upwards, to leave a phone room for many machines.
@@ -57,10 +60,15 @@ pub(super) fn open(layout: &Layout) -> Option<Lab> {
 }
 
 /// The table of machines and layers.
-pub(super) fn table(names: Names, form: Form, told: bool, open: Option<Lab>) -> Layout {
+pub(super) fn table(names: Names, room: Room, told: bool, open: Option<Lab>) -> Layout {
+    let form = room.form;
+    // An open row takes the room of the order's bars.
+    let footer = if open.is_some() { 0.0 } else { footer_height(form, Lab::System) };
+    let spare = room.size_px.map_or(f64::MAX, |[_, px]| f64::from(px) - HEAD - FOOT - footer);
     let (width, label, row) = match form {
         Form::Wide if told => (1_000.0, 92.0, 50.0),
-        Form::Wide => (900.0, 92.0, 41.0),
+        Form::Wide if open.is_some() => (900.0, 92.0, 41.0),
+        Form::Wide => (900.0, 92.0, (spare / 5.0).floor().clamp(TIGHT_ROW, 41.0)),
         Form::Narrow if names.servers > 3 => (378.0, UPRIGHT, 64.0),
         Form::Narrow => (378.0, 80.0, 45.0),
     };
@@ -82,7 +90,7 @@ pub(super) fn table(names: Names, form: Form, told: bool, open: Option<Lab>) -> 
     };
     Layout {
         width,
-        height: cards.iter().map(|card| card.bottom() + 1.0).fold(bottom + FOOT, f64::max),
+        height: cards.iter().map(|card| card.bottom() + 1.0).fold(bottom + FOOT, f64::max) + footer,
         told,
         others: cards.iter().map(|card| card.card()).collect(),
         speakers: Some(cards.len()),
@@ -90,6 +98,26 @@ pub(super) fn table(names: Names, form: Form, told: bool, open: Option<Lab>) -> 
         own: Some(Own::new(Places { rows, label, open })),
         ..frame
     }
+}
+
+/// Returns the height of the footer below the picture of `lab`.
+const fn footer_height(form: Form, lab: Lab) -> f64 {
+    match (form, lab) {
+        (Form::Wide, Lab::System) => 2.0 * LINE + 10.0,
+        (Form::Narrow, Lab::System) => 4.0 * LINE + 14.0,
+        (Form::Wide, _) => 2.0 * LINE + 4.0,
+        (Form::Narrow, _) => 3.0 * LINE + 4.0,
+    }
+}
+
+/// Returns the place of the footer. It stands below the closed table, and below a story's layer.
+pub(super) fn footer(layout: &Layout) -> Option<Area> {
+    let is_table = layout.lab == Lab::System;
+    let has_footer = if is_table { open(layout).is_none() } else { layout.told };
+    let gap = if is_table && layout.form == Form::Wide { 0.0 } else { 4.0 };
+    let height = footer_height(layout.form, layout.lab) - gap;
+    let left = places(layout).filter(|_| layout.form == Form::Wide).map_or(2.0, |it| it.label);
+    has_footer.then(|| Area::new(left, layout.height - height, layout.width - left - 2.0, height))
 }
 
 /// The nth of so many columns, with gaps between them.
@@ -135,21 +163,27 @@ fn machines_first(names: Names, room: Area) -> Vec<Area> {
     cards
 }
 
-/// A layer as in its own lab.
-pub(super) fn alone(session: &Session, room: Room, lab: Lab) -> Layout {
+/// Lays out a layer as in its own lab. In a story, it leaves room for the footer.
+pub(super) fn alone(session: &Session, room: Room, told: bool, lab: Lab) -> Layout {
     let names = session.names();
-    match lab {
+    let footer = if told { footer_height(room.form, lab) } else { 0.0 };
+    // A story's unit is about 5/4 of a pixel.
+    let footer_px = u32::try_from(whole(footer * 1.25)).unwrap_or(0);
+    let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);
+    let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
+    let layout = match lab {
+        Lab::Raft if told => Layout::told(names.servers, 0, room, Logs::Empty),
         Lab::Raft => Layout::new(names.servers, 0, room),
-        Lab::Cache => {
-            Layout { colocated: names.homes.into(), ..STAGES.of(lab).layout(session, room) }
-        }
         Lab::Brokers => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },
             room,
-            false,
+            told,
         ),
-        _ => STAGES.of(lab).layout(session, room),
-    }
+        _ if told => stage.told_layout(session, room),
+        _ => stage.layout(session, room),
+    };
+    let colocated = if lab == Lab::Cache { names.homes.into() } else { layout.colocated };
+    Layout { height: layout.height + footer, colocated, ..layout }
 }
 
 /// A message flies along the foot of its row, where it covers no words. It leaves the row only

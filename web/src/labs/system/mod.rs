@@ -8,11 +8,15 @@ pub(crate) mod form;
 pub(crate) mod geometry;
 pub(crate) mod layers;
 pub(crate) mod orders;
+mod pictures;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
+#[cfg(test)]
+mod timing_tests;
 pub(crate) mod update;
 pub(crate) mod view;
+mod waiting;
 pub(crate) mod words;
 
 use lockstep_core::lab::LabView;
@@ -60,18 +64,20 @@ impl LabStage for SystemPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        geometry::table(session.names(), room.form, false, None)
+        geometry::table(session.names(), room, false, None)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        geometry::table(session.names(), room.form, true, None)
+        geometry::table(session.names(), room, true, None)
     }
 
-    /// The table keeps its shape, and its open row.
+    /// Keeps the layer that is shown, or the open row of the table.
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
         match shown.lab {
-            Lab::System => shown.clone(),
-            layer => geometry::alone(session, room, layer),
+            Lab::System => {
+                geometry::table(session.names(), room, shown.told, geometry::open(shown))
+            }
+            layer => geometry::alone(session, room, shown.told, layer),
         }
     }
 
@@ -104,6 +110,18 @@ impl LabPage for SystemPage {
 
     fn layers(&self, run: &Run, page: &Page<Action>) -> Html {
         view::switch(run, page)
+    }
+
+    fn show_step(&self, run: &mut Run, step: usize) {
+        pictures::show(run, step);
+    }
+
+    fn footer(&self, shown: &Shown<'_>) -> Html {
+        view::footer::footer(shown)
+    }
+
+    fn off_story(&self, language: Language, run: &Run) -> Option<String> {
+        language.scripted_fault(run)
     }
 
     fn signs(&self, language: Language) -> &'static str {

@@ -5,8 +5,9 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::transaction::Transaction;
 
+use crate::labs::Shown;
 use crate::labs::system::{layers, own};
-use crate::run::Run;
+use crate::run::{Run, Selection};
 
 /// An order as something that can be followed: it is a transaction of its shop.
 pub(super) fn id(run: &Run, order: &OrderView) -> Option<Transaction> {
@@ -18,6 +19,27 @@ pub(super) fn id(run: &Run, order: &OrderView) -> Option<Transaction> {
 pub(super) fn followed(run: &Run) -> Option<&OrderView> {
     let followed = run.focus.traced?;
     own(&run.scene.view).shop.orders.iter().find(|order| id(run, order) == Some(followed))
+}
+
+/// Returns the order whose time is shown: the one that is followed, or the last one of the shop
+/// that is selected or asked about. Otherwise it is the shops' last order that has waited longest,
+/// or has finished last.
+pub(super) fn featured<'a>(shown: &Shown<'a>) -> Option<&'a OrderView> {
+    let run = shown.run;
+    let by_shop = own(&run.scene.view).shop.orders.chunk_by(|one, other| one.shop == other.shop);
+    let last = by_shop.filter_map(<[OrderView]>::first);
+    let of_shop = |shop: NodeName| last.clone().find(|order| order.shop == shop);
+    let selected = || match run.selection? {
+        Selection::Node(node) => of_shop(run.session.names().name(node)),
+        _ => None,
+    };
+    let asked = || of_shop(shown.step?.ask.as_ref()?.query()?.split(' ').nth(1)?.parse().ok()?);
+    let waiting = last.clone().filter(|order| order.timing.stage.is_some());
+    followed(run)
+        .or_else(selected)
+        .or_else(asked)
+        .or_else(|| waiting.min_by_key(|order| order.began_us))
+        .or_else(|| last.clone().max_by_key(|order| order.timing.since_us))
 }
 
 /// The order that a message takes further. A message of the queue names it; any other belongs to

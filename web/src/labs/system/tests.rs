@@ -5,6 +5,8 @@ use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::system::config::Size;
 use lockstep_core::labs::system::lanes;
+use lockstep_core::labs::system::stories::SystemStory;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::features::interventions::deed;
@@ -17,7 +19,7 @@ use crate::labs::system::form::Typed;
 use crate::labs::system::layers::{self, ROWS};
 use crate::labs::system::update::{Sight, look};
 use crate::labs::system::words::cell::{Card, Line};
-use crate::labs::system::{geometry, orders, own};
+use crate::labs::system::{geometry, orders, own, pictures};
 use crate::new_run::NewRun;
 use crate::quiz::Quiz;
 use crate::words::Language;
@@ -30,6 +32,15 @@ fn at(time_us: u64) -> Model {
     open_file(&mut model, CRASH);
     seek(&mut model, time_us);
     model
+}
+
+#[test]
+fn each_list_of_pictures_belongs_to_exactly_one_story() {
+    let steps = SystemStory::ALL.map(|story| Story::System(story).scenario().notes());
+    for list in pictures::PICTURES {
+        let stories = steps.iter().filter(|steps| pictures::of_story(steps) == Some(list));
+        assert_eq!(stories.count(), 1, "{list:?}");
+    }
 }
 
 #[test]
@@ -53,7 +64,7 @@ fn every_node_has_a_card_of_its_own_within_the_drawing() {
         for (form, open) in
             [(Form::Wide, None), (Form::Wide, Some(Lab::Cache)), (Form::Narrow, None)]
         {
-            let layout = geometry::table(config.names(), form, false, open);
+            let layout = geometry::table(config.names(), form.into(), false, open);
             for node in 0..usize::from(config.names().count()) {
                 let card = layout.card(node);
                 assert!(card.left + card.width <= layout.width && card.bottom() <= layout.height);

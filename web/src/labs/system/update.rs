@@ -24,10 +24,10 @@ pub enum Sight {
 
 /// The same moment is looked at otherwise.
 pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
-    let form = run.window.form;
+    let (room, told) = (run.window.room(), run.is_told());
     let layout = match sight {
-        Sight::Table(open) => geometry::table(run.session.names(), form, run.is_told(), open),
-        Sight::Alone(lab) => geometry::alone(&run.session, run.window.room(), lab),
+        Sight::Table(open) => geometry::table(run.session.names(), room, told, open),
+        Sight::Alone(lab) => geometry::alone(&run.session, room, told, lab),
         Sight::Order(order) => {
             run.focus.traced = Some(order).filter(|order| run.focus.traced != Some(*order));
             return run.focus.traced.map(|_| Request::Inspect);

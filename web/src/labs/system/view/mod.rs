@@ -1,5 +1,6 @@
 //! What is drawn of the whole system.
 
+pub(super) mod footer;
 pub(super) mod order;
 pub(super) mod panel;
 pub(super) mod table;

@@ -1,5 +1,6 @@
 //! The order that is followed: what it asks of each layer, and how far it has come.
 
+use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
 use yew::prelude::*;
 
@@ -39,6 +40,14 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
         (SystemWord::Stored, order.sent_us.map(time)),
         (SystemWord::Parcels, Some(order.parcels.to_string())),
     ];
+    let spent_us = order.timing.spent_us(shown.run.scene.view.time_us);
+    let stage = |stage: Stage| {
+        let (name, time) = (language.order_stage(stage), spent_us[stage as usize]);
+        html! { <div key={name}><dt>{ name }</dt><dd>{ language.duration(time) }</dd></div> }
+    };
+    let cause = language.order_cause(&shown.run.scene.view, order);
+    let state =
+        language.order_state(order).1 + &cause.map(|it| format!(": {it}")).unwrap_or_default();
     let fact = |(word, value): (SystemWord, Option<String>)| {
         let (name, value) = (language.system(word), value.unwrap_or_else(|| "–".to_owned()));
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
@@ -47,7 +56,7 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
         <div class="inspect trail" data-transaction={order.name.clone()}>
             <div class="inspect-title">
                 <h3>{ order.name.clone() }</h3>
-                <span class="remark">{ language.order_state(order).1 }</span>
+                <span class="remark">{ state }</span>
                 <button
                     class="icon-button"
                     aria-label={page.word(Word::ClearSelection)}
@@ -57,6 +66,7 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
                 </button>
             </div>
             <dl class="facts words">{ for facts.map(fact) }</dl>
+            <dl class="facts words">{ for Stage::ALL.map(stage) }</dl>
         </div>
     })
 }

@@ -194,12 +194,12 @@ fn tile(tone: &'static str, said: &str, place: Area) -> Html {
     }
 }
 
-fn rectangle(class: &'static str, area: Area) -> Html {
+pub(super) fn rectangle(class: &'static str, area: Area) -> Html {
     let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
     html! { <rect {class} {x} {y} {width} {height} rx={if class == "body" { "9" } else { "4" }} /> }
 }
 
 /// The space at its end keeps words apart for who listens.
-fn text(class: &'static str, x: f64, y: f64, said: &str) -> Html {
+pub(super) fn text(class: &'static str, x: f64, y: f64, said: &str) -> Html {
     html! { <text {class} x={tenths(x)} y={tenths(y)}>{ format!("{said} ") }</text> }
 }

@@ -6,7 +6,9 @@ pub(crate) mod machine;
 pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod rules;
+mod script;
 pub(crate) mod stories;
+mod timing;
 mod tour;
 pub(crate) mod trade;
 

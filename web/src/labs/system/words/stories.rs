@@ -1,5 +1,6 @@
 //! What the stories of the whole system are called.
 
+use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::labs::system::stories::SystemStory;
 
 use crate::words::{Language, choose};
@@ -26,7 +27,21 @@ impl Language {
             ],
             SystemStory::Broken(bug) => {
                 let [rule, lesson] = self.shop_bug(bug);
-                [rule, rule, lesson]
+                // The names of these two bugs would answer their stories' questions.
+                let title = match bug {
+                    Bug::LimitIgnored => {
+                        choose!(self, "A shop skips the stock check", "Toko tidak memeriksa stok")
+                    }
+                    Bug::LastPieceRefused => {
+                        choose!(
+                            self,
+                            "A shop miscounts its sales",
+                            "Toko salah menghitung penjualan"
+                        )
+                    }
+                    _ => rule,
+                };
+                [title, title, lesson]
             }
         }
     }

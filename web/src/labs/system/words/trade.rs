@@ -34,6 +34,9 @@ impl Language {
     /// How far an order has come.
     pub(crate) fn order_state(self, order: &OrderView) -> Toned {
         let OrderView { sales, parcels, end, .. } = *order;
+        if let Some(stage) = order.timing.stage.filter(|_| sales <= 1 && parcels == 0) {
+            return ("busy", self.awaiting(stage).to_owned());
+        }
         match end {
             _ if sales > 1 => ("bad", say!(self, "sold {sales} times", "terjual {sales} kali")),
             _ if parcels > 1 => ("bad", say!(self, "{parcels} parcels", "{parcels} paket")),
@@ -76,10 +79,7 @@ impl Card<'_> {
                 vec![Text("minor", say!(language, "no order yet", "belum memesan"))]
             }
             (Lab::Raft, Some(order)) => {
-                // Until the order has ended, the shop may not know that it is sold.
-                let known = OrderView { sales: 0, ..order.clone() };
-                let is_unsure = order.end.is_none() && order.sales == 1 && order.parcels == 0;
-                let (tone, state) = language.order_state(if is_unsure { &known } else { order });
+                let (tone, state) = language.order_state(order);
                 vec![
                     Text("", format!("{} {}", order.name, order.item.as_deref().unwrap_or(""))),
                     Text(tone, state),
@@ -185,6 +185,14 @@ impl Card<'_> {
         if refused > 0 {
             lines.push(Text("bad", say!(language, "{refused} refused", "{refused} ditolak")));
         }
+        let numbers = self.system.shop.numbered_sales.iter();
+        lines.extend(
+            numbers
+                .rev()
+                .take(2)
+                .rev()
+                .map(|it| Text("", say!(language, "as {it}", "sebagai {it}"))),
+        );
         for item in stock {
             let (name, left) = (&item.name, i64::from(item.pieces) - i64::from(item.sold));
             lines.push(Text(

@@ -1,0 +1,126 @@
+//! The texts below the picture: the stages of an order, its wait, and the key of a layer.
+
+use lockstep_core::lab::{Lab, LabView};
+use lockstep_core::labs::cache::metrics::Metrics;
+use lockstep_core::labs::system::SystemView;
+use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::labs::system::view::{ItemView, OrderView};
+
+use crate::labs::system::waiting::{Cause, cause};
+use crate::labs::system::words::cell::listed;
+use crate::words::{Language, choose, say};
+
+/// The number of accesses from which a hit rate is meaningful.
+const MANY_ACCESSES: u64 = 20;
+
+impl Language {
+    /// Names a stage of an order.
+    pub(crate) const fn order_stage(self, stage: Stage) -> &'static str {
+        match stage {
+            Stage::Lock => "lock",
+            Stage::Price => choose!(self, "price", "harga"),
+            Stage::Sale => choose!(self, "sale", "penjualan"),
+            Stage::Queue => choose!(self, "queue", "antrean"),
+            Stage::Worker => choose!(self, "worker", "pekerja"),
+        }
+    }
+
+    /// Says briefly what an order in `stage` waits for.
+    pub(crate) const fn awaiting(self, stage: Stage) -> &'static str {
+        match stage {
+            Stage::Lock => choose!(self, "waits for lock", "tunggu lock"),
+            Stage::Price => choose!(self, "waits for price", "tunggu harga"),
+            Stage::Sale => choose!(self, "waits for sale", "tunggu store"),
+            Stage::Queue => choose!(self, "waits for queue", "tunggu antrean"),
+            Stage::Worker => choose!(self, "waits for worker", "tunggu pekerja"),
+        }
+    }
+
+    /// Says why an order waits, if there is more to say than its stage.
+    pub(crate) fn order_cause(self, view: &LabView, order: &OrderView) -> Option<String> {
+        let cause = cause(view, order)?;
+        let how = self.node_condition(cause.condition());
+        Some(match cause {
+            Cause::Node(node, _) => say!(self, "{node} is {how}", "{node} {how}"),
+            Cause::StoreLink => say!(self, "the link to the store is cut", "jalur ke store putus"),
+            Cause::HeldBy(client) => say!(self, "{client} holds it", "dipegang {client}"),
+            Cause::NoLeader => say!(self, "there is no leader", "tidak ada leader"),
+            Cause::OldLeader(node, _) => say!(
+                self,
+                "the shop is asking {node}, which is {how}",
+                "toko menghubungi {node}, yang {how}"
+            ),
+            Cause::Home(node, _) => {
+                say!(self, "its home, {node}, is {how}", "home-nya, {node}, {how}")
+            }
+            Cause::Broker(node, _) => say!(
+                self,
+                "{node} is {how}, but still on the ring",
+                "{node} {how}, tetapi masih di ring"
+            ),
+            Cause::ShopWorks => say!(self, "the shop is working", "toko sedang bekerja"),
+            Cause::NoMessage => {
+                say!(self, "no broker has its message", "pesannya tidak ada di broker mana pun")
+            }
+            Cause::DeadLetter => {
+                say!(self, "its message is a dead letter", "pesannya menjadi dead letter")
+            }
+            Cause::NoWorker => {
+                say!(self, "no worker has its message", "pesannya tidak dipegang pekerja")
+            }
+            Cause::Packing(worker) => {
+                say!(self, "{worker} has its message", "pesannya ada di {worker}")
+            }
+        })
+    }
+
+    /// Names an order, with its item and price.
+    pub(crate) fn order_title(self, order: &OrderView) -> String {
+        let (name, item) = (&order.name, order.item.as_deref().unwrap_or(""));
+        let price = order.price.map(|price| say!(self, ", price {price}", ", harga {price}"));
+        say!(self, "Order {name}: {item}", "Pesanan {name}: {item}") + &price.unwrap_or_default()
+    }
+
+    /// Names the layer that a story shows, and relates its picture to the shop.
+    pub(crate) fn layer_key(self, layer: Lab, system: &SystemView) -> String {
+        let key = match layer {
+            Lab::Cache => {
+                let items = system.shop.stock.iter().take(3);
+                let lines: Vec<_> = items.map(|it| format!("{} {}", it.line, it.name)).collect();
+                let (lines, homes) = (lines.join(", "), system.cache.homes.len());
+                let Metrics { hits, accesses, .. } = system.cache.metrics;
+                if accesses >= MANY_ACCESSES {
+                    let percent = (100 * hits + accesses / 2) / accesses;
+                    return say!(
+                        self,
+                        "Cache · prices: {lines} · {percent}% hits",
+                        "Cache · harga: {lines} · hit {percent}%"
+                    );
+                }
+                say!(
+                    self,
+                    "prices: {lines} · h1–h{homes}: homes",
+                    "harga: {lines} · h1–h{homes}: home"
+                )
+            }
+            Lab::Brokers => {
+                let shipped = system.shop.shipped;
+                say!(self, "parcels shipped: {shipped}", "paket dikirim: {shipped}")
+            }
+            Lab::Detectors => {
+                let ring = listed(system.queue.ring.shares.iter().map(|(member, _)| *member));
+                say!(self, "the queue's ring: {ring}", "ring antrean: {ring}")
+            }
+            Lab::Locks => {
+                let left = |it: &ItemView| {
+                    format!("{} {}", it.name, i64::from(it.pieces) - i64::from(it.sold))
+                };
+                let stock: Vec<_> = system.shop.stock.iter().take(3).map(left).collect();
+                let stock = stock.join(", ");
+                say!(self, "in stock: {stock}", "stok: {stock}")
+            }
+            _ => say!(self, "the leader grants the locks", "leader memberikan lock"),
+        };
+        format!("{} · {key}", self.lab(layer))
+    }
+}
