@@ -9,6 +9,7 @@ use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
+use crate::geometry::Form;
 use crate::inspect::Tab;
 use crate::interventions::Command;
 use crate::run::{Origin, Selection};
@@ -123,4 +124,18 @@ fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
     let said = crate::app::view::said(&model, Language::English);
     assert!(said.ends_with("The story's script also crashes n1, n2 at 1.76 s."), "{said}");
     assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
+}
+
+#[test]
+fn a_phone_shows_the_cache_as_an_open_row_of_the_table() {
+    let mut model = at_end_of("tour=1");
+    model.run.window.form = Form::Narrow;
+    model.run.lay_out(true);
+    let closed = model.run.scene.layout.clone();
+    for (step, is_open) in [(2, true), (3, false)] {
+        act(&mut model, [Action::Story(story::Action::To(step))]);
+        settle(&mut model);
+        let layout = &model.run.scene.layout;
+        assert_eq!((layout.lab, layout.others != closed.others), (Lab::System, is_open));
+    }
 }

@@ -72,6 +72,9 @@ pub(super) fn table(names: Names, room: Room, told: bool, open: Option<Lab>) -> 
         Form::Narrow if names.servers > 3 => (378.0, UPRIGHT, 64.0),
         Form::Narrow => (378.0, 80.0, 45.0),
     };
+    // Where there is room, the marks of cut links stay clear of the footer's text.
+    let clearance = if told { 8.0 } else { (spare - 5.0 * row).clamp(0.0, 8.0) };
+    let footer = if form == Form::Wide && open.is_none() { footer + clearance } else { footer };
     let mut bottom = HEAD + 1.0;
     let rows = ROWS.map(|lab| {
         let height = match open {

@@ -6,6 +6,8 @@
 use lockstep_core::lab::Lab::{self, Brokers, Cache, Detectors, Locks, Raft, System};
 use lockstep_core::scenario::Caption;
 
+use crate::geometry::Form;
+use crate::labs::system::geometry;
 use crate::labs::system::update::{Sight, look};
 use crate::run::Run;
 
@@ -56,8 +58,18 @@ pub(super) fn of_story(steps: &[Caption]) -> Option<&'static [(u16, Lab)]> {
 
 /// Puts the picture of a step on the stage. `step` is its index among the captions of the run.
 pub(super) fn show(run: &mut Run, step: usize) {
-    let lab = of_story(&run.captions).and_then(|all| all.get(step)).map_or(System, |(_, lab)| *lab);
-    if lab != run.scene.layout.lab {
-        look(run, if lab == System { Sight::Table(None) } else { Sight::Alone(lab) });
+    let pictures = of_story(&run.captions).unwrap_or_default();
+    let lab = pictures.get(step).map_or(System, |(_, lab)| *lab);
+    let layout = &run.scene.layout;
+    // Six caches and their homes are too small to read on a phone. The table's row stands in.
+    let uses_row = layout.form == Form::Narrow && pictures.iter().any(|(_, lab)| *lab == Cache);
+    let is_row_open = geometry::open(layout) == Some(Cache);
+    let (sight, is_shown) = match lab {
+        Cache if uses_row => (Sight::Table(Some(Cache)), is_row_open),
+        System => (Sight::Table(None), layout.lab == System && !(uses_row && is_row_open)),
+        _ => (Sight::Alone(lab), layout.lab == lab),
+    };
+    if !is_shown {
+        look(run, sight);
     }
 }

@@ -85,7 +85,10 @@ fn bars(shown: &Shown<'_>, order: &OrderView, area: Area, is_wide: bool) -> Html
     let bar = |(nth, stage): (u8, Stage)| {
         let column = Area { width: area.width + GAP, ..area }.column(nth, 5);
         let (time_us, is_current) = (spent_us[stage as usize], order.timing.stage == Some(stage));
-        let (name, is_reached) = (language.order_stage(stage), time_us > 0 || is_current);
+        // A cache hit takes no time.
+        let is_reached =
+            time_us > 0 || is_current || stage == Stage::Price && order.price.is_some();
+        let name = language.order_stage(stage);
         let time = if is_reached { language.duration(time_us) } else { "–".to_owned() };
         let time_top = if is_wide { area.top } else { area.top + LINE };
         let track = Area::new(column.left, time_top + LINE, column.width - GAP, BAR);

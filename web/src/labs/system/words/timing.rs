@@ -6,6 +6,7 @@ use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::{ItemView, OrderView};
 
+use crate::labs::system::own;
 use crate::labs::system::waiting::{Cause, cause};
 use crate::labs::system::words::cell::listed;
 use crate::words::{Language, choose, say};
@@ -36,8 +37,14 @@ impl Language {
         }
     }
 
-    /// Says why an order waits, if there is more to say than its stage.
+    /// Says why an order waits, or under which numbers it was sold more than once.
     pub(crate) fn order_cause(self, view: &LabView, order: &OrderView) -> Option<String> {
+        if order.sales > 1 {
+            let prefix = format!("{}/", order.name);
+            let numbers = own(view).shop.numbered_sales.iter().filter(|it| it.starts_with(&prefix));
+            let numbers = numbers.cloned().collect::<Vec<_>>().join(", ");
+            return (!numbers.is_empty()).then(|| say!(self, "as {numbers}", "sebagai {numbers}"));
+        }
         let cause = cause(view, order)?;
         let how = self.node_condition(cause.condition());
         Some(match cause {
@@ -117,7 +124,14 @@ impl Language {
                 };
                 let stock: Vec<_> = system.shop.stock.iter().take(3).map(left).collect();
                 let stock = stock.join(", ");
-                say!(self, "in stock: {stock}", "stok: {stock}")
+                match system.locks.vault.refused {
+                    0 => say!(self, "in stock: {stock}", "stok: {stock}"),
+                    refused => say!(
+                        self,
+                        "in stock: {stock} · {refused} refused",
+                        "stok: {stock} · {refused} ditolak"
+                    ),
+                }
             }
             _ => say!(self, "the leader grants the locks", "leader memberikan lock"),
         };

@@ -145,7 +145,9 @@ impl Card<'_> {
             _ => ROWS
                 .into_iter()
                 .flat_map(|lab| {
-                    self.cell(lab, false).into_iter().take(if lab == Lab::Raft { 2 } else { 1 })
+                    self.cell(lab, false)
+                        .into_iter()
+                        .take(if lab == Lab::Raft || in_one && lab == Lab::Cache { 2 } else { 1 })
                 })
                 .collect(),
         };
