@@ -2,8 +2,8 @@
 //! lead.
 
 use lockstep_core::analysis::futures::{Kind, Outcome};
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::Family;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -158,4 +158,18 @@ fn every_usual_fear_means_something_in_its_lab() {
         act(&mut model, [PageAction::Open(Open::Lab(lab))]);
         assert_eq!(fears(&model.run.session).len(), words(lab).fears().len() + 1, "{lab:?}");
     }
+}
+
+#[test]
+fn a_shrunk_failure_lists_nothing_that_comes_after_it() {
+    let mut model = page();
+    seek(&mut model, 500_000);
+    asks(&mut model, [Action::Open, Action::Mode(Mode::GoWrong), Action::Ask]);
+    let Some(Finding::Search(_, Some(found))) = &asked(&model).finding else {
+        panic!("no failure")
+    };
+    let is_late = |(at, _): &(_, _)| *at >= found.future.end;
+    assert!(!found.needed.is_empty() && !found.needed.iter().any(is_late), "{found:?}");
+    let heals = |(_, choice): &(_, Choice)| !matches!(choice, Choice::Operate { .. });
+    assert!(found.future.choices.iter().filter(|one| is_late(one)).any(heals), "{found:?}");
 }

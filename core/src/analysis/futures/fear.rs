@@ -31,7 +31,7 @@ pub struct Fear<'a> {
 pub struct Found {
     /// The future.
     pub future: Future,
-    /// Those of its choices that the run does not have.
+    /// Its choices before the outcome that the run does not have.
     pub needed: Vec<Timed>,
 }
 
@@ -108,6 +108,8 @@ impl<'a> Fear<'a> {
         keep_ascending(&mut choices);
         let seed = self.fork.session.seed();
         let seen = self.lookout.follow(&mut self.fork.begin(seed), &choices, drawn.end)?;
+        // A recovery after the outcome stays in the future, but did not lead to the outcome.
+        needed.retain(|(at, _)| *at < seen);
         Some(Found { future: self.fork.future(seed, &choices, seen), needed })
     }
 }
