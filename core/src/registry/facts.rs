@@ -106,6 +106,10 @@ pub(crate) enum Fact {
     Item(u8, u32, u32),
     /// The parameter at this index of a declared lab's manifest.
     Parameter(u8, u64),
+    /// The page shows the metrics in place of the picture.
+    Metrics,
+    /// The page shows one layer of the run: the index of that layer's lab.
+    Layer(u8),
 }
 
 /// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and

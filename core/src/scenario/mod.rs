@@ -46,7 +46,7 @@ use crate::format::Must;
 use crate::lab::LabConfig;
 use crate::lab::config::bounds::check_choice;
 use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, Lab, Session, Timed};
 use crate::sim::history::Record;
 use crate::sim::rules::Rules;
 use crate::sim::run::Goal;
@@ -91,6 +91,10 @@ pub struct Scenario {
     pub cursor: Option<Cursor>,
     /// The branch that is shown beside that of the cursor, compared with it: 0 for the first.
     pub compare: Option<usize>,
+    /// Whether the page opens it with the metrics in place of the picture.
+    pub metrics: bool,
+    /// The layer that the page shows alone, in a lab that is made of other labs.
+    pub layer: Option<Lab>,
     /// The digest up to the cursor, as its author saw it.
     pub digest: Option<u64>,
     /// What to say at some moments, in order of branch and moment.
@@ -231,6 +235,8 @@ impl Default for Scenario {
             branches: Vec::new(),
             cursor: None,
             compare: None,
+            metrics: false,
+            layer: None,
             digest: None,
             captions: Vec::new(),
             bookmarks: Vec::new(),
@@ -267,6 +273,7 @@ impl Scenario {
             }
         }
         self.check_compared()?;
+        self.check_layer()?;
         self.check_captions()?;
         self.check_bookmarks()?;
         self.check_breakpoints()?;
@@ -286,6 +293,17 @@ impl Scenario {
             _ => return Ok(()),
         };
         Err(Problem::new("compare", wrong))
+    }
+
+    fn check_layer(&self) -> Result<(), Problem> {
+        let Some(layer) = self.layer else { return Ok(()) };
+        let lab = self.config.lab();
+        // Raft is not listed among the layers that run beside it.
+        let is_raft_layer = layer == Lab::Raft && lab.has_raft() && !lab.layers().is_empty();
+        if is_raft_layer || lab.layers().contains(&layer) {
+            return Ok(());
+        }
+        Err(Problem::new("layer", Wrong::OutOfBounds(Must::BelongToLab)))
     }
 
     fn check_captions(&self) -> Result<(), Problem> {

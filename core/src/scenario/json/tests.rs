@@ -266,3 +266,16 @@ fn holds_means_less_strict_where_no_newer_engine_is_named() {
     assert_eq!(expected(""), Expected::HoldsOrVoid);
     assert_eq!(expected(r#", "engine": 2"#), Expected::Holds);
 }
+
+#[test]
+fn the_view_survives_links_and_files_and_names_a_layer_of_the_lab() {
+    let text = r#"{ "lockstep": 1, "lab": "system", "metrics": true, "layer": "cache" }"#;
+    let scenario = Scenario::from_json(text).expect("a layer of the system");
+    assert!(scenario.metrics && scenario.layer.is_some());
+    assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
+    assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario));
+    for wrong in [text.replace("system", "raft"), text.replace("cache", "generals")] {
+        let problem = Scenario::from_json(&wrong).expect_err("no such layer").to_string();
+        assert!(problem.starts_with("layer"), "{problem}");
+    }
+}
