@@ -92,3 +92,46 @@ test("a note is dragged along the timeline, and a draft survives a reload", () =
     await page.reload();
     await page.locator(".sentence", { hasText: "This is mine." }).waitFor();
   }));
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+test("the editor of a received story shows no answer until it is asked to", () =>
+  withPage({ ...projector, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=first-election", told: true });
+    await button(page, "Write").click();
+    await button(page, "Ask the class").click();
+    const shown = async () => {
+      const timeline = await page.locator(".hung").textContent();
+      const questions = await page.locator(".ask-panel").innerText();
+      return [/n5/.test(timeline), /n5/.test(questions), (await page.locator(".right-mark").count()) > 0];
+    };
+    assert.deepEqual(await shown(), [false, false, false]);
+    assert.equal(await page.locator(".page.asking").count(), 1);
+    await assertAccessible(page);
+    await shoot(page, "author-hidden");
+    await button(page, "Show the answers").click();
+    await page.getByText("hidden in the story").waitFor();
+    assert.deepEqual(await shown(), [true, true, true]);
+  }));
+
+for (const [form, window] of Object.entries({ projector, phone })) {
+  test(`a new story gets a crash and a question of its author's own (${form})`, () =>
+    withPage({ ...window, fresh: true }, async (page) => {
+      await open(page, { fragment: "#find", told: true });
+      await button(page, "New story").click();
+      await press(page, 0.2);
+      await page.locator("#write-sentence").fill("n2 crashes.");
+      await page.locator("#write-sentence").blur();
+      await shoot(page, `author-new-${form}`);
+      await page.locator('[data-node="n2"]').click();
+      await button(page, "Crash").click();
+      await button(page, "Restart").waitFor();
+      assert.equal(await page.locator("#write-sentence").inputValue(), "n2 crashes.");
+      await assertAccessible(page);
+      await shoot(page, `author-fault-${form}`);
+      await page.keyboard.press("Escape");
+      await button(page, "Write my own question").click();
+      await page.getByLabel("Your question").fill("Does the cluster still work?");
+      await shoot(page, `author-own-${form}`);
+    }));
+}

@@ -33,7 +33,8 @@ const NARROW_PX: u32 = 600;
 
 /// The line with the sentences below it. `say`: says an intervention.
 pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayChoice<'_>) -> Html {
-    let extent = Extent { end_us: horizon_us(run), seen_us: run.scene.edge.time_us, pitch: None };
+    let seen = if author.hides_answers() { run.scene.moment } else { run.scene.edge };
+    let extent = Extent { end_us: horizon_us(run), seen_us: seen.time_us, pitch: None };
     let axis = Axis::of(extent.end_us, run.window.line_px);
     html! {
         <section class="course hung" aria-label={page.word(Word::Timeline)}>
@@ -104,7 +105,10 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
         // The last one has room for its time, wherever it is.
         let room = later.fold(width.max(at + LAST), f64::min) - at - 6.0;
         let is_here = note.at == run.scene.moment;
-        chip(Chip { nth: *nth, note, time_us: *time_us, at, room, width, is_here }, page, axis)
+        // A later caption may state the answer.
+        let is_hidden = author.hides_answers() && note.at > run.scene.moment;
+        let said = if is_hidden { String::new() } else { said(note, page.language) };
+        chip(Chip { nth: *nth, said, time_us: *time_us, at, room, width, is_here }, page, axis)
     };
     let hint = page.language.author(AuthorWord::Hint);
     let has_room = first > real(hint.chars().count() as u64) * LETTER + 12.0;
@@ -126,10 +130,10 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
 }
 
 /// A sentence on the timeline.
-struct Chip<'a> {
+struct Chip {
     /// Its place in the list.
     nth: usize,
-    note: &'a Caption,
+    said: String,
     time_us: u64,
     /// Where it is, in pixels.
     at: f64,
@@ -152,9 +156,9 @@ fn fitted(text: &str, room: f64) -> String {
     }
 }
 
-fn chip(chip: Chip<'_>, page: &Page<Action>, axis: Axis) -> Html {
-    let Chip { nth, note, time_us, at, room, width, is_here } = chip;
-    let (time, said) = (format!("{} s", page.language.brief(time_us)), said(note, page.language));
+fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
+    let Chip { nth, said, time_us, at, room, width, is_here } = chip;
+    let time = format!("{} s", page.language.brief(time_us));
     let before = 30.0 + real(time.chars().count() as u64) * LETTER;
     let text = fitted(&said, room - before - 10.0);
     let wide = before + real(text.chars().count() as u64) * LETTER + 8.0;

@@ -8,6 +8,7 @@
 //! - `update`: what an action does;
 //! - `notes`: changes to what is said, which keep it whole;
 //! - `asking`: what the run can be asked, and what it answers;
+//! - `faults`: faults that become part of the story's run;
 //! - `view`: the strip as a form, and what stands below the picture;
 //! - `course`: the timeline, on which the sentences hang;
 //! - `panel`: what the class can be asked;
@@ -15,6 +16,7 @@
 
 pub(crate) mod asking;
 pub(crate) mod course;
+pub(crate) mod faults;
 pub(crate) mod notes;
 pub(crate) mod panel;
 #[cfg(test)]
@@ -25,7 +27,7 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
-use lockstep_core::scenario::{Caption, Wording};
+use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::Asking;
@@ -58,6 +60,20 @@ pub struct Author {
     pub translated: Vec<(Field, Moment)>,
     /// Where the author was before the preview.
     pub left_at: Option<Moment>,
+    /// Whether the form shows the answers to the story's questions.
+    pub answers: Answers,
+}
+
+/// The visibility of answers in the form. It lasts until another run is opened.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Answers {
+    /// The form has not been opened for this run.
+    #[default]
+    Undecided,
+    /// The story was received and asks questions, so its reader may still want to guess.
+    Hidden,
+    /// The story is the user's own, or the user has asked for its answers.
+    Shown,
 }
 
 /// What the page shows of what is written.
@@ -112,6 +128,8 @@ pub enum Field {
 pub struct Draft {
     title: Wording,
     captions: Rc<[Caption]>,
+    /// The whole run, if the change was a fault.
+    run: Option<Box<Scenario>>,
 }
 
 /// Something that an author does.
@@ -119,6 +137,10 @@ pub struct Draft {
 pub enum Action {
     /// The form opens, or closes.
     Write(bool),
+    /// The form opens on an empty run of the same lab.
+    New,
+    /// The form stops hiding the answers of a received story.
+    ShowAnswers,
     /// The story is shown as the class will see it.
     Preview,
     /// A text, as it stands.
@@ -147,6 +169,8 @@ pub enum Action {
     Undo,
     /// The questions for the class open, or close.
     Ask(bool),
+    /// The form for the author's own question opens.
+    AskOwn,
     /// The class is asked this query; once more: no longer.
     Choose(String),
     /// The question is answered at another time, in microseconds.
@@ -162,12 +186,16 @@ pub enum Action {
 }
 
 /// What only the page can do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Tell the run as a story, from where it is.
     Tell,
     /// Put the focus into the sentence.
     Focus,
+    /// Open this run as a new story.
+    Open(Box<Scenario>),
+    /// Replace the story's run, and keep the form as it is.
+    Replace(Box<Scenario>),
 }
 
 impl Author {
@@ -175,6 +203,17 @@ impl Author {
     #[must_use]
     pub fn writes(&self) -> bool {
         self.stage == Stage::Form
+    }
+
+    /// Tells whether the form must not give away how the story goes on.
+    #[must_use]
+    pub fn hides_answers(&self) -> bool {
+        self.answers == Answers::Hidden
+    }
+
+    /// Closes the form. Opening it again does not reveal hidden answers.
+    pub fn close(&mut self) {
+        *self = Self { answers: self.answers, ..Self::default() };
     }
 
     /// What a field shows of a text: what is written in this language; and in its place, in grey,

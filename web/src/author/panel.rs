@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::author::asking::{Asking, Offer, Own};
 use crate::author::notes::at;
-use crate::author::view::{field, title};
+use crate::author::view::{button, field, title};
 use crate::author::words::AuthorWord;
 use crate::author::{Action, Author, Field, Stage};
 use crate::geometry::Point;
@@ -94,12 +94,23 @@ fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
 /// The list of questions; or the form for one's own.
 pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     let word = |word| page.language.author(word);
+    if author.hides_answers() {
+        return html! {
+            <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
+                <p class="answers-hidden">{ word(AuthorWord::AnswersHidden) }</p>
+                { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+            </section>
+        };
+    }
     let (own, other) = match asking.own {
         Some(_) => (false, AuthorWord::OfRun),
         None => (true, AuthorWord::Own),
     };
     html! {
         <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
+            <button class="offer other" onclick={page.on::<MouseEvent>(Action::Own(own))}>
+                { word(other) }
+            </button>
             if let Some(question) = &asking.own {
                 { form(author, question, run, page) }
             } else {
@@ -109,9 +120,6 @@ pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Act
                 </div>
                 <ul>{ for asking.offers.iter().map(|one| offer(asking, one, run, page)) }</ul>
             }
-            <button class="offer other" onclick={page.on::<MouseEvent>(Action::Own(own))}>
-                { word(other) }
-            </button>
         </section>
     }
 }
@@ -178,16 +186,15 @@ fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
             <p class="since">{ page.language.author(AuthorWord::MarkRight) }</p>
             <ul>{ for own.answers.iter().enumerate().map(answer) }</ul>
             if own.answers.len() < ANSWERS.1 {
-                <button class="button" onclick={page.on::<MouseEvent>(Action::More)}>
-                    { page.language.author(AuthorWord::More) }
-                </button>
+                { button(page, "button", AuthorWord::More, Action::More) }
             }
         </>
     }
 }
 
 /// The right answer, where it is in the picture.
-pub(crate) fn mark(asking: &Asking, run: &Run, page: &Page<Action>) -> Option<Html> {
+pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Html> {
+    let asking = author.asking.as_ref().filter(|_| !author.hides_answers())?;
     let asked = query(asking, run)?;
     let answer = &asking.offers.iter().find(|offer| offer.query == *asked)?.answer;
     let names = run.session.names();

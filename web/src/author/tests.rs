@@ -9,8 +9,10 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, fragment, page, seek, settle};
 use crate::author::{Action, Field, Stage};
+use crate::interventions::Command;
 use crate::run::{Origin, Play};
 use crate::saved::trail::Place;
+use crate::saved::{self, Kept};
 use crate::story;
 use crate::words::Language;
 
@@ -231,6 +233,9 @@ fn whatever_is_done_can_be_shared() {
             _ => Action::Undo,
         };
         does(&mut model, action.clone());
+        if next(25) == 0 {
+            crashes(&mut model, u8::try_from(nth).unwrap_or(0));
+        }
         assert_eq!(model.scenario().check(), Ok(()), "{action:?}: {:?}", model.run.captions);
     }
 }
@@ -294,4 +299,115 @@ fn who_only_wants_to_see_it_is_told_the_answer() {
     let verdict = model.story.and_then(|telling| telling.verdict).expect("the run has answered");
     assert_eq!((&*verdict.said.english, &*verdict.found.english), ("", "n5"));
     assert_eq!(Language::English.verdict(&verdict), "The answer: n5.");
+}
+
+fn visited(link: &str) -> Model {
+    let mut model = page();
+    act(&mut model, [PageAction::Open(Open::Visit(None, link.to_owned()))]);
+    settle(&mut model);
+    model
+}
+
+/// Writes a story that asks at 0.1 s who will lead, and has a second caption at 2 s.
+fn lecture() -> Model {
+    let mut model = silent(100_000);
+    does(&mut model, Action::Write(true));
+    does(&mut model, Action::Ask(true));
+    does(&mut model, Action::Choose("leader".to_owned()));
+    does(&mut model, Action::Seek(2_000_000));
+    says(&mut model, "The end.");
+    model
+}
+
+#[test]
+fn a_received_story_hides_its_answers_until_they_are_asked_for() {
+    let mut lecturer = lecture();
+    assert!(!lecturer.author.hides_answers());
+    let link = fragment(&act(&mut lecturer, [PageAction::Share]));
+    let mut student = visited(&link);
+    does(&mut student, Action::Write(true));
+    assert!(student.author.hides_answers());
+    assert_eq!(student.run.scene.edge.time_us, 100_000, "the run is not played ahead");
+    // Changing a word makes the story the student's own, but not its answers.
+    says(&mut student, "Mine.");
+    does(&mut student, Action::Write(false));
+    does(&mut student, Action::Write(true));
+    assert!(student.author.hides_answers());
+    does(&mut student, Action::ShowAnswers);
+    assert!(!student.author.hides_answers() && student.run.scene.edge.time_us >= 2_000_000);
+
+    let draft = Kept { name: "Draft".to_owned(), date: String::new(), fragment: link };
+    act(&mut lecturer, [PageAction::Saved(saved::Action::Open(draft))]);
+    does(&mut lecturer, Action::Write(true));
+    assert!(!lecturer.author.hides_answers(), "a saved draft is the author's own");
+}
+
+#[test]
+fn touching_a_node_in_the_form_selects_it_and_is_no_guess() {
+    let mut model = lecture();
+    does(&mut model, Action::GoTo(0));
+    act(&mut model, [PageAction::Touch(NodeId(1))]);
+    settle(&mut model);
+    assert!(model.run.selection.is_some() && model.run.scene.moment.time_us == 100_000);
+}
+
+fn crashes(model: &mut Model, node: u8) {
+    act(model, [PageAction::Touch(NodeId(node)), Command::Crash.into()]);
+    settle(model);
+}
+
+#[test]
+fn a_fault_becomes_part_of_the_story_and_can_be_undone() {
+    let mut model = lecture();
+    does(&mut model, Action::Seek(1_500_000));
+    says(&mut model, "n5 crashes.");
+    let (before, choices) = (model.run.captions.clone(), model.run.session.choices().to_vec());
+    crashes(&mut model, 4);
+    assert!(model.author.writes() && model.run.scene.branches.len() == 1);
+    assert_eq!(model.run.captions[2].at, model.run.scene.moment, "its caption is still edited");
+    // An earlier fault keeps the later one.
+    does(&mut model, Action::Seek(1_300_000));
+    crashes(&mut model, 0);
+
+    let mut class = visited(&fragment(&act(&mut model, [PageAction::Share])));
+    assert_eq!((said(&class).len(), &class.notice), (4, &None));
+    for (step, sentence) in [(2, "n5 crashes."), (3, "The end.")] {
+        act(&mut class, [PageAction::Story(story::Action::To(step))]);
+        settle(&mut class);
+        let telling = class.story.as_ref().expect("it is told");
+        assert_eq!(telling.sentence(&class.run, Language::English), Some(sentence));
+        assert_eq!(
+            ["role n1", "role n5"].map(|query| class.run.session.answer(query)),
+            ["down"; 2]
+        );
+    }
+
+    does(&mut model, Action::Undo);
+    does(&mut model, Action::Undo);
+    assert_eq!((&model.run.captions, model.run.session.choices()), (&before, &choices[..]));
+}
+
+#[test]
+fn a_fault_in_a_story_with_branches_keeps_them_and_the_later_captions() {
+    let mut model = visited("story=old-term-entry&step=2");
+    let (branches, steps) = (model.run.scene.branches.len(), model.run.told_on(0).len());
+    assert!(branches > 1);
+    does(&mut model, Action::Write(true));
+    does(&mut model, Action::ShowAnswers);
+    let mut servers = model.run.scene.view.servers.iter();
+    let node = servers.find(|server| server.up).expect("a running server").node;
+    crashes(&mut model, node.0);
+    assert_eq!((model.run.scene.branches.len(), model.run.scene.branch), (branches + 1, branches));
+    assert_eq!([0, branches].map(|branch| model.run.told_on(branch).len()), [steps; 2]);
+}
+
+#[test]
+fn a_new_story_is_empty_and_open_for_writing() {
+    let mut model = visited("find");
+    act(&mut model, [PageAction::Find(crate::find::Action::Write)]);
+    settle(&mut model);
+    assert!(model.author.writes() && model.find.shown.is_none());
+    assert!(said(&model).is_empty() && model.run.session.choices().is_empty());
+    does(&mut model, Action::AskOwn);
+    assert!(model.author.asking.is_some_and(|asking| asking.own.is_some()));
 }

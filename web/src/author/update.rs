@@ -1,14 +1,17 @@
 //! What an action does to what is written.
 
-use lockstep_core::scenario::{ANSWERS, Answer, Caption, Question, Wording, Words};
+use lockstep_core::lab::{Choice, LabConfig};
+use lockstep_core::scenario::{
+    ANSWERS, Answer, Caption, Problem, Question, Scenario, Wording, Words,
+};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::{Asking, Offer, Own};
-use crate::author::notes;
 use crate::author::notes::{ask, at, only_answers, open, put, remove, repair, say, write};
 use crate::author::view::title;
-use crate::author::{Action, Author, Draft, Dragged, Field, Request, Stage, Typing};
+use crate::author::{Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing};
+use crate::author::{faults, notes};
 use crate::playback::update as playback;
 use crate::run::{Origin, Run};
 use crate::words::Language;
@@ -27,7 +30,15 @@ pub(crate) fn update(
 ) -> Vec<Request> {
     match action {
         Action::Write(true) => return begin(author, run, language),
-        Action::Write(false) => *author = Author::default(),
+        Action::Write(false) => author.close(),
+        Action::New => {
+            let config = LabConfig::usual(run.scene.lab);
+            return vec![Request::Open(Box::new(Scenario { config, ..Scenario::default() }))];
+        }
+        Action::ShowAnswers => {
+            author.answers = Answers::Shown;
+            look_ahead(run);
+        }
         Action::Preview => {
             (author.stage, author.asking) = (Stage::Preview, None);
             author.left_at = Some(run.scene.moment);
@@ -66,11 +77,15 @@ pub(crate) fn update(
             change(author, run, None, |notes, _| remove(notes, nth));
         }
         Action::Drop(_) => {}
-        Action::Undo => undo(author, run),
+        Action::Undo => return undo(author, run).into_iter().collect(),
         Action::Ask(on) => {
             let at = author.asking.as_ref().map_or(run.scene.moment, |asking| asking.at);
             leave(author, run, at);
             author.asking = on.then(|| Asking::of(run));
+        }
+        Action::AskOwn => {
+            author.typing = None;
+            author.asking.get_or_insert_with(|| Asking::of(run)).own.get_or_insert_default();
         }
         Action::Choose(query) => choose(author, run, query),
         Action::Answer(time_us) => answer(author, run, time_us),
@@ -90,17 +105,31 @@ pub(crate) fn update(
     Vec::new()
 }
 
-/// The form opens where the run is. Its author knows how the run goes on, so it is looked at.
+/// Opens the form at the cursor.
 fn begin(author: &mut Author, run: &mut Run, language: Language) -> Vec<Request> {
     run.player.playing = false;
     if author.stage == Stage::Closed {
         let is_borrowed = matches!(run.origin, Origin::Gallery(_));
-        *author = Author { first: language, is_borrowed, ..Author::default() };
+        let answers = author.answers;
+        *author = Author { first: language, is_borrowed, answers, ..Author::default() };
+    }
+    if author.answers == Answers::Undecided {
+        let asks = run.captions.iter().any(|note| note.ask.is_some());
+        let is_received = run.origin != Origin::Own;
+        author.answers = if asks && is_received { Answers::Hidden } else { Answers::Shown };
     }
     if let Some(at) = author.left_at.take() {
         playback::set_out(run, Goal::Moment(at));
     }
     (author.stage, author.typing) = (Stage::Form, None);
+    if !author.hides_answers() {
+        look_ahead(run);
+    }
+    vec![Request::Tell, Request::Focus]
+}
+
+/// Simulates the rest of the run, so that the timeline shows the author how it goes on.
+pub(crate) fn look_ahead(run: &mut Run) {
     if run.session.edge().time_us < run.until_us && !run.session.is_travelling() {
         let here = run.session.moment();
         run.session.seek(Goal::Moment(Moment::after(run.until_us)));
@@ -108,7 +137,31 @@ fn begin(author: &mut Author, run: &mut Run, language: Language) -> Vec<Request>
         run.session.go(Goal::Moment(here));
         run.refresh();
     }
-    vec![Request::Tell, Request::Focus]
+}
+
+/// Returns the story with `choice` made at the cursor, and records the change for undoing.
+///
+/// # Errors
+/// The story has outgrown what a link can hold.
+pub(crate) fn inject(author: &mut Author, run: &Run, choice: Choice) -> Result<Scenario, Problem> {
+    let before = faults::story(run, &run.session, run.captions.to_vec());
+    before.check()?;
+    let changed = faults::with_fault(run, choice);
+    changed.check()?;
+    remember(author, run, Some(Box::new(before)));
+    (author.typing, author.asking) = (None, None);
+    Ok(changed)
+}
+
+/// Records the story before a change. `whole`: its run, if the change affects that too.
+fn remember(author: &mut Author, run: &Run, whole: Option<Box<Scenario>>) {
+    author.undo.push(Draft {
+        title: run.title.clone(),
+        captions: run.captions.clone(),
+        run: whole,
+    });
+    let surplus = author.undo.len().saturating_sub(MAX_UNDONE);
+    author.undo.drain(..surplus);
 }
 
 /// The cursor goes to a moment. What was asked where it was is no longer looked at.
@@ -128,9 +181,7 @@ fn change(
     change: impl FnOnce(&mut Vec<Caption>, &mut Wording),
 ) {
     if typing.is_none() || author.typing != typing {
-        author.undo.push(Draft { title: run.title.clone(), captions: run.captions.clone() });
-        let surplus = author.undo.len().saturating_sub(MAX_UNDONE);
-        author.undo.drain(..surplus);
+        remember(author, run, None);
     }
     author.typing = typing;
     // From the first change on, a story of the gallery is one's own.
@@ -142,15 +193,20 @@ fn change(
     run.judge();
 }
 
-fn undo(author: &mut Author, run: &mut Run) {
+fn undo(author: &mut Author, run: &mut Run) -> Option<Request> {
     author.typing = None;
-    if let Some(Draft { title, captions }) = author.undo.pop() {
+    if let Some(Draft { title, captions, run: whole }) = author.undo.pop() {
+        if let Some(scenario) = whole {
+            author.asking = None;
+            return Some(Request::Replace(scenario));
+        }
         (run.title, run.captions) = (title, captions);
         run.judge();
     }
     if author.asking.is_some() {
         author.asking = Some(Asking::of(run));
     }
+    None
 }
 
 fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Field, text: String) {

@@ -146,21 +146,31 @@ fn asked(run: &Run, language: Language) -> Option<String> {
     written.or_else(|| Some(language.question(run.session.config().lab(), question.query()?)))
 }
 
-/// Below the picture: the way to the questions, and back from the last change.
-pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>) -> Html {
-    let is_asking = author.asking.is_some();
+/// Draws the tools below the picture. `faults`: the buttons for what is selected, if anything is.
+pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Option<Html>) -> Html {
+    let hint = || {
+        let fault = || page.language.author(AuthorWord::FaultHint).to_owned();
+        asked(run, page.language).unwrap_or_else(fault)
+    };
+    let tools = match faults {
+        _ if author.asking.is_some() => Html::default(),
+        Some(faults) => faults,
+        None => html! {
+            <>
+                { button(page, "button strong", AuthorWord::Ask, Action::Ask(true)) }
+                if author.hides_answers() {
+                    { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+                } else {
+                    { button(page, "button", AuthorWord::Own, Action::AskOwn) }
+                }
+                <span class="hint">{ hint() }</span>
+            </>
+        },
+    };
     html! {
         <div class="foot">
-            <div class="foot-row">
-                if !is_asking {
-                    <button
-                        class="button strong"
-                        onclick={page.on::<MouseEvent>(Action::Ask(true))}
-                    >
-                        { page.language.author(AuthorWord::Ask) }
-                    </button>
-                    <span class="hint">{ asked(run, page.language) }</span>
-                }
+            <div class="foot-row author-tools">
+                { tools }
                 <button
                     class="button undo"
                     aria-disabled={author.undo.is_empty().to_string()}
@@ -169,7 +179,19 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>) -> Html {
                     { icon(paths::UNDO) }
                     { page.language.author(AuthorWord::Undo) }
                 </button>
+                { button(page, "button", AuthorWord::New, Action::New) }
             </div>
         </div>
     }
+}
+
+/// Draws a button with a fixed label.
+pub(crate) fn button(
+    page: &Page<Action>,
+    class: &'static str,
+    word: AuthorWord,
+    action: Action,
+) -> Html {
+    let onclick = page.on::<MouseEvent>(action);
+    html! { <button {class} {onclick}>{ page.language.author(word) }</button> }
 }

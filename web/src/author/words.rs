@@ -7,7 +7,15 @@ use crate::words::{Language, choose, say};
 pub enum AuthorWord {
     /// A button: the form opens.
     Write,
-    /// The same, from the preview.
+    /// A button: the form opens on an empty run.
+    New,
+    /// How to inject a fault.
+    FaultHint,
+    /// In place of the questions of a received story.
+    AnswersHidden,
+    /// A button: the form shows the answers after all.
+    ShowAnswers,
+    /// A button: the form opens again, from the preview.
     WriteOn,
     /// A button: the story as the class will see it.
     Preview,
@@ -59,6 +67,20 @@ impl Language {
     pub const fn author(self, word: AuthorWord) -> &'static str {
         match word {
             AuthorWord::Write => choose!(self, "Write", "Tulis"),
+            AuthorWord::New => choose!(self, "New story", "Cerita baru"),
+            AuthorWord::FaultHint => choose!(
+                self,
+                "Tap a node to crash it, pause it or cut it off.",
+                "Ketuk node untuk mematikan, menjeda, atau memutuskannya.",
+            ),
+            AuthorWord::AnswersHidden => choose!(
+                self,
+                "The answers are hidden, so that you can guess first. Show the answers to edit \
+                 the questions.",
+                "Jawaban disembunyikan agar Anda bisa menebak dulu. Tampilkan jawaban untuk \
+                 menyunting pertanyaan.",
+            ),
+            AuthorWord::ShowAnswers => choose!(self, "Show the answers", "Tampilkan jawaban"),
             AuthorWord::WriteOn => choose!(self, "Back to writing", "Kembali menulis"),
             AuthorWord::Preview => choose!(self, "Preview", "Pratinjau"),
             AuthorWord::Ask => choose!(self, "Ask the class", "Tanya kelas"),

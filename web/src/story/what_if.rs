@@ -22,24 +22,40 @@ pub(crate) fn row(
     signs: &'static str,
     offer: Option<Html>,
 ) -> Html {
-    let does = |word, what| button(page.word(word), command.reform(move |_| what));
-    let heal = (!run.scene.view.cuts.is_empty()).then(|| does(Word::Heal, Command::Heal));
-    let Some(selection) = run.selection else {
+    let look = button(page.language.telling(TellWord::LookInside), page.on(Action::Tell(false)));
+    selected(run, page, command, Some(look)).unwrap_or_else(|| {
         let hint = page.language.telling(TellWord::Hint);
         // A phone has room for one of them: first for what one can do, then for what one sees.
         let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
-        return html! {
+        html! {
             <>
                 <span class={classes!("hint", later.then_some("known"))}>{ hint }</span>
-                { for heal }
+                { for heal(run, page, command) }
                 { for others(telling, run, page) }
                 { for offer }
                 <span class="hint letters">{ signs }</span>
             </>
-        };
-    };
+        }
+    })
+}
+
+/// Draws the button that heals all links, if any is cut.
+fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
+    let is_cut = !run.scene.view.cuts.is_empty();
+    is_cut.then(|| button(page.word(Word::Heal), command.reform(|_| Command::Heal)))
+}
+
+/// Draws the faults that can be injected into the selection, followed by `extra`. Returns `None` if
+/// nothing is selected.
+pub(crate) fn selected(
+    run: &Run,
+    page: &Page<Action>,
+    command: &Callback<Command>,
+    extra: Option<Html>,
+) -> Option<Html> {
+    let does = |word, what| button(page.word(word), command.reform(move |_| what));
     let names = run.session.names();
-    let (name, buttons) = match selection {
+    let (name, buttons) = match run.selection? {
         Selection::Node(node) => {
             let cut_off = page.on(Action::CutOff(node));
             let cut_off = button(page.language.telling(TellWord::CutOff), cut_off);
@@ -57,17 +73,16 @@ pub(crate) fn row(
         }
         Selection::Event(_) => (String::new(), Vec::new()),
     };
-    let look = page.on(Action::Tell(false));
     let clear = page.act(run::Action::Select(None));
-    html! {
+    Some(html! {
         <>
             <b class="chosen-name">{ name }</b>
             { for buttons }
-            { for heal }
-            { button(page.language.telling(TellWord::LookInside), look) }
+            { for heal(run, page, command) }
+            { for extra }
             { button(page.word(Word::ClearSelection), clear) }
         </>
-    }
+    })
 }
 
 /// At its end, a story leads to its other branches: what would have been, had something else been

@@ -1,12 +1,18 @@
 //! Writing on the page: what it asks for, done.
 
+use std::mem::take;
+
+use lockstep_core::lab::Choice;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 
 use crate::app::effect::Effect;
-use crate::app::model::Model;
+use crate::app::model::{Model, Notice};
+use crate::app::update::{open, say};
 use crate::author;
 use crate::author::{Action, Request, SENTENCE_FIELD, Stage};
+use crate::playback::update as playback;
+use crate::run::{Origin, Selection};
 use crate::story;
 
 /// Something about what is written.
@@ -23,8 +29,39 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             (model.branches.listing, model.dialog, model.notice) = (false, None, None);
         }
         Request::Focus => return vec![Effect::Focus(SENTENCE_FIELD)],
+        Request::Open(scenario) => {
+            let mut effects = open::install(model, &scenario, Origin::Own);
+            effects.extend(update(model, Action::Write(true)));
+            return effects;
+        }
+        Request::Replace(scenario) => return replace(model, &scenario),
     }
     Vec::new()
+}
+
+/// Makes `choice` a part of the story that is being written.
+pub(crate) fn inject(model: &mut Model, choice: Choice) -> Vec<Effect> {
+    match author::update::inject(&mut model.author, &model.run, choice) {
+        Ok(scenario) => replace(model, &scenario),
+        Err(problem) => say(model, Notice::CannotShare(problem)),
+    }
+}
+
+/// Replaces the run of the story that is being written. The form and a selected node stay.
+fn replace(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
+    let (author, name) = (take(&mut model.author), take(&mut model.saved.name));
+    let node = model.run.selection.filter(|selection| matches!(selection, Selection::Node(_)));
+    let effects = open::install(model, scenario, Origin::Own);
+    (model.author, model.saved.name, model.run.selection) = (author, name, node);
+    // It is still the same story, so it keeps its entry in the browser's history.
+    (model.trail.opened, model.trail.is_behind) = (None, true);
+    while model.run.session.is_travelling() {
+        playback::travel(&mut model.run);
+    }
+    if !model.author.hides_answers() {
+        author::update::look_ahead(&mut model.run);
+    }
+    effects
 }
 
 /// What somebody shares who has just written it begins with its first sentence, wherever they are.

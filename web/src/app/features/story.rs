@@ -6,7 +6,6 @@ use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::author::Author;
 use crate::find;
 use crate::futures;
 use crate::story;
@@ -22,7 +21,8 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// A node is touched: in a story that may be an answer.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
-    let answer = model.story.as_ref()?.answered_by(&model.run, node)?;
+    let telling = model.story.as_ref().filter(|_| !model.author.writes())?;
+    let answer = telling.answered_by(&model.run, node)?;
     Some(update(model, Action::Guess(answer)))
 }
 
@@ -66,7 +66,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::PreferLaboratory(laboratory) => {
             model.preferences.laboratory = laboratory;
-            model.author = Author::default();
+            model.author.close();
             let mut effects = vec![Effect::Prefer(model.preferences, model.theme())];
             // The laboratory is not for a room.
             if laboratory && std::mem::take(&mut model.run.window.projector) {
