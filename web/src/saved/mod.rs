@@ -8,10 +8,14 @@
 //! - `update`: what an action does, and what the page is asked for;
 //! - `view`: what is in the dialogs;
 //! - `export`: the run as a file for other programs;
+//! - `received`: what the sender of a link did by hand;
 //! - `words`: what is said, in every language.
 
 pub(crate) mod export;
 pub mod link;
+#[cfg(test)]
+mod link_tests;
+pub(crate) mod received;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod trail;

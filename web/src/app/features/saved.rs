@@ -1,11 +1,15 @@
 //! Saved runs on the page: what is asked for them, done.
 
+use lockstep_core::scenario::Scenario;
+
 use crate::app::effect::Effect;
 use crate::app::features::timeline;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say, share};
+use crate::author::Answers;
+use crate::labs;
 use crate::saved;
-use crate::saved::{Action, Memory, Request, Said, export};
+use crate::saved::{Action, Memory, Request, Said, export, received};
 use crate::timeline::picture;
 
 /// Something about saved runs.
@@ -13,6 +17,27 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let here = model.trail.here.as_ref();
     let asked = saved::update::update(&mut model.saved, &mut model.run, here, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+}
+
+/// Restores the view that a scenario was saved with. A story keeps its own picture.
+pub(crate) fn restore_view(model: &mut Model, scenario: &Scenario) {
+    if model.story.is_some() {
+        return;
+    }
+    model.metrics.is_open |= scenario.metrics;
+    if let Some(layer) = scenario.layer {
+        labs::page(model.run.scene.lab).show_layer(&mut model.run, layer);
+    }
+}
+
+/// Shows a received link as its sender saw it, and says what the sender did by hand.
+pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
+    model.metrics.is_open = scenario.metrics;
+    // A warning matters more, and an embedding page explains its own run.
+    if model.notice.is_none() && model.run.window.embed.is_none() {
+        let changes = received::changes(scenario, &model.run.session);
+        model.notice = (!changes.is_empty()).then_some(Notice::Received(changes));
+    }
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
@@ -38,6 +63,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             let effects = open::decoded(model, &link, origin);
             if let (None, Some(name)) = (&model.notice, name) {
                 model.saved.name = name;
+                // A run that was saved in this browser is the user's own draft.
+                model.author.answers = Answers::Shown;
             }
             effects
         }

@@ -1,0 +1,39 @@
+//! The changes that the sender of a link made by hand, which its receiver is told about.
+
+use lockstep_core::lab::{Names, Session, Timed};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::time::Moment;
+
+use crate::words::{Language, say};
+
+/// The number of changes that are spelled out. The timeline shows all of them.
+const MAX_LISTED: usize = 3;
+
+/// Returns the choices made by hand that lead to the cursor of `scenario`, which `session` has
+/// opened. Later ones are left out, because a story may ask about them.
+pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
+    let Some(cursor) = scenario.cursor else { return Vec::new() };
+    let is_by_hand =
+        |at: Moment| session.has_acted(at, Moment { taken: at.taken.saturating_add(1), ..at });
+    let before = session.choices().iter().take_while(|(at, _)| *at < cursor.at);
+    before.filter(|(at, _)| is_by_hand(*at)).cloned().collect()
+}
+
+impl Language {
+    /// Says what the sender did, and when.
+    #[must_use]
+    pub fn received(self, names: Names, changes: &[Timed]) -> String {
+        let mut text =
+            say!(self, "The sender changed this run.", "Pengirim mengubah simulasi ini.");
+        for (at, choice) in changes.iter().take(MAX_LISTED) {
+            let (time, change) = (self.brief(at.time_us), self.choice(names, choice));
+            text += &say!(self, " At {time} s: {change}", " Di {time} s: {change}");
+        }
+        let more = changes.len().saturating_sub(MAX_LISTED);
+        if more > 0 {
+            text +=
+                &say!(self, " The timeline shows {more} more.", " Ada {more} lagi di lini masa.");
+        }
+        text
+    }
+}
