@@ -143,3 +143,42 @@ test("what was opened and closed again is not on the way back, and takes nothing
     await tells(page, "smallest-cluster");
     assert.equal((await state(page)).digest, digest);
   }));
+
+test("the lists show which stories were seen and how the guesses went, until that is cleared", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#story=first-election", told: true });
+    await page.locator('[data-node="n5"]').click();
+    await page.locator(".sentence .right").waitFor();
+    await page.locator(".dots .dot").last().click();
+    await button(page, "Next story").waitFor();
+    await page.goto("about:blank");
+    await open(page, { fragment: "#find=election", told: true });
+    assert.equal(await page.locator("#first-election .seen-mark").innerText(), "✓ seen, 1 of 1 right");
+    assert.equal(await page.locator(".seen-mark").count(), 1);
+    await assertAccessible(page);
+    await shoot(page, "find-seen");
+    await button(page, "Clear the search").click();
+    await page.getByText(/^You have seen 1 of \d+ stories\. Right guesses: 1 of 1\.$/).waitFor();
+    await shoot(page, "find-progress");
+    await button(page, "Clear my progress").click();
+    await page.locator(".seen-summary").waitFor({ state: "detached" });
+    assert.equal(await page.evaluate(() => localStorage.getItem("lockstep/progress")), null);
+  }));
+
+test("the end of the tour says whether every part was seen", () =>
+  withPage(laptop, async (page) => {
+    const finish = async (part) => {
+      await page.evaluate((part) => (location.hash = `#tour=${part}`), part);
+      await waitFor(page, (part) => globalThis.lockstep.state().origin.endsWith(`-${part}`), part);
+      await page.locator(".dots .dot").last().click();
+      await button(page, "Next story").waitFor();
+    };
+    await open(page, { told: true });
+    await finish("10");
+    assert.equal(await page.locator(".tour-result").innerText(), "The tour ends here. You have seen 1 of its 12 parts.");
+    for (const part of "1 2 3 4 5 6a 6b 6c 7 8 9 10".split(" ")) await finish(part);
+    assert.equal(await page.locator(".tour-result").innerText(), "✓ You have finished the tour.");
+    await shoot(page, "find-tour-finished");
+    await button(page, "Stories").click();
+    await page.locator(".seen-summary", { hasText: "You have finished the tour." }).waitFor();
+  }));

@@ -1,5 +1,6 @@
 //! What the browser remembers: the person's preferences, the runs that they keep, the last ones
-//! that they did not, where they are in the tour, and what they have seen of a lab's tables.
+//! that they did not, where they are in the tour, their progress in the stories, and what they have
+//! seen of a lab's tables.
 //!
 //! Other pages of the same host share this memory, so each key begins with the project's name.
 //! Earlier versions left it out. What they kept is read all the same, and stays where it is, for
@@ -15,6 +16,7 @@ use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
 use crate::app::model::{Preferences, Theme};
+use crate::find::progress::Progress;
 use crate::labs::page;
 use crate::saved::trail::{Last, MAX_LAST, Place, Step};
 use crate::saved::{Kept, Memory};
@@ -28,6 +30,7 @@ const VIEW: &str = "view";
 const LABORATORY: &str = "laboratory";
 const CELLS: &str = "cells";
 const TOUR: &str = "tour";
+const PROGRESS: &str = "progress";
 const RUN: &str = "run:";
 const LAST: &str = "last:";
 
@@ -81,6 +84,27 @@ pub fn recall_tour() -> String {
 pub fn remember_tour(number: &str) {
     let Some(storage) = storage() else { return };
     let _ = storage.set_item(&key(TOUR), number);
+}
+
+/// Adds the stored progress to `progress`, whose own records are newer.
+pub(crate) fn recall_progress(progress: &mut Progress) {
+    let newer = progress.line();
+    progress.add(&recalled(PROGRESS).next().unwrap_or_default());
+    progress.add(&newer);
+}
+
+/// Adds `records` to the stored progress, which other windows also add to. An empty text removes
+/// it. If the browser refuses, the progress lasts until the page is closed.
+pub(crate) fn remember_progress(records: &str) {
+    let Some(storage) = storage() else { return };
+    if records.is_empty() {
+        let _ = storage.remove_item(&key(PROGRESS));
+        return;
+    }
+    let mut progress = Progress::default();
+    progress.add(records);
+    recall_progress(&mut progress);
+    let _ = storage.set_item(&key(PROGRESS), &progress.line());
 }
 
 /// What was seen of a lab's tables, in a text for each version of the page that has kept some.

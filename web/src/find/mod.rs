@@ -8,6 +8,7 @@
 //! - `query`: the typed query, and the texts that it matches;
 //! - `hits`: the search results and their order;
 //! - `hints`: suggestions for a search without results;
+//! - `progress`: the stories that the reader has seen, and their guesses;
 //! - `update`: action handling;
 //! - `view`: rendering;
 //! - `words`: the texts, in every language.
@@ -15,6 +16,7 @@
 mod catalogue;
 mod hints;
 mod hits;
+pub mod progress;
 mod query;
 mod register;
 #[cfg(test)]
@@ -26,6 +28,7 @@ mod words;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::hits::Hits;
+use crate::find::progress::Progress;
 
 /// The id of the search field.
 pub(crate) const FIELD: &str = "find";
@@ -45,6 +48,8 @@ pub struct Find {
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.
     played: Option<Story>,
+    /// The stories that the reader has seen, and their guesses.
+    pub progress: Progress,
 }
 
 /// One of the three views.
@@ -120,6 +125,10 @@ pub enum Action {
     CopyCourse,
     /// What is shown is to be printed.
     Print,
+    /// A new story is to be written.
+    Write,
+    /// The reader's progress is to be forgotten.
+    Forget,
 }
 
 /// What only the page can do.
@@ -133,4 +142,8 @@ pub enum Request {
     Copy(Vec<(String, Option<Story>)>),
     /// Print the page.
     Print,
+    /// Open the editor on an empty run.
+    Write,
+    /// Remove the reader's progress from the browser.
+    Forget,
 }

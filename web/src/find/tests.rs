@@ -3,11 +3,13 @@
 use lockstep_core::scenario::gallery::Story;
 
 use crate::app::action::{Action, Open, Page};
+use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
 use crate::find::catalogue::{Group, after};
 use crate::find::hints::hints;
 use crate::find::hits::{FORMER_HEADINGS, Hits};
+use crate::find::progress::{Progress, Score};
 use crate::find::register::{SHELVES, WEEKS};
 use crate::find::{self, Shown};
 use crate::run::Origin;
@@ -223,4 +225,43 @@ fn the_next_question_is_the_one_that_one_learns_next() {
         }
     }
     assert_eq!(model.find.shown, Some(Shown::Overview), "after the last one");
+}
+
+/// Performs a story's action, and adds what the browser is asked to store to `stored`.
+fn reads(model: &mut Model, action: story::Action, stored: &mut Progress) {
+    for effect in act(model, [Action::Story(action)]) {
+        if let Effect::RememberProgress(records) = effect {
+            stored.add(&records);
+        }
+    }
+}
+
+#[test]
+fn progress_has_the_stories_seen_to_their_end_and_the_latest_guess_at_each_question() {
+    let (first, mut stored) = (Story::ALL[0], Progress::default());
+    let mut model = visited(&format!("story={}", first.name()));
+    model.run.window.reduced_motion = true;
+    let score = |model: &Model| model.find.progress.score(Story::ALL);
+    reads(&mut model, story::Action::Next, &mut stored);
+    assert_eq!(score(&model), Score::default(), "going on is no guess");
+    for (guess, right) in [("n1", 0), ("n5", 1)] {
+        reads(&mut model, story::Action::To(0), &mut stored);
+        reads(&mut model, story::Action::Guess(guess.to_owned()), &mut stored);
+        assert_eq!(score(&model), Score { seen: 0, guesses: 1, right });
+    }
+    let last = model.run.told_on(0).len() - 1;
+    reads(&mut model, story::Action::To(last), &mut stored);
+    assert_eq!(stored.score([first]), Score { seen: 1, guesses: 1, right: 1 });
+    let forgets =
+        [Action::Find(find::Action::Show(Shown::Overview)), Action::Find(find::Action::Forget)];
+    assert!(act(&mut model, forgets).contains(&Effect::RememberProgress(String::new())));
+    assert_eq!(score(&model), Score::default());
+}
+
+#[test]
+fn progress_tells_stories_with_similar_names_apart_and_keeps_unknown_records() {
+    let (name, mut progress) = (Story::SplitVote.name(), Progress::default());
+    let line = format!("{name}-again {name}-again:1=right = ü:");
+    progress.add(&line);
+    assert_eq!((progress.score([Story::SplitVote]), progress.line()), (Score::default(), line));
 }

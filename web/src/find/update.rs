@@ -1,6 +1,7 @@
 //! What an action does to the search for a story.
 
 use crate::find::hits::Hits;
+use crate::find::progress::Progress;
 use crate::find::register::WEEKS;
 use crate::find::{Action, BODY, Find, Request, Shown, catalogue};
 use crate::words::Language;
@@ -59,6 +60,11 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             vec![Request::Copy(lines)]
         }
         Action::Print => vec![Request::Print],
+        Action::Write => vec![Request::Write],
+        Action::Forget => {
+            find.progress = Progress::default();
+            vec![Request::Forget, Request::Focus(BODY)]
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::catalogue::{Both, Group, Shelf, is_rule};
+use crate::find::progress::Score;
 use crate::find::register::INCIDENTS;
 use crate::paper::words::PaperWord;
 use crate::saved::link::is_local;
@@ -49,6 +50,12 @@ pub(super) enum FindWord {
     Questions,
     /// Below the course.
     Books,
+    /// A button: the editor opens on an empty run.
+    Write,
+    /// Before the reader's progress, once every part of the tour was seen.
+    TourFinished,
+    /// A button: the reader's progress is forgotten.
+    Forget,
 }
 
 impl Language {
@@ -81,6 +88,11 @@ impl Language {
             FindWord::Course => {
                 choose!(self, "A course in distributed systems", "Kuliah sistem terdistribusi")
             }
+            FindWord::Write => choose!(self, "New story", "Cerita baru"),
+            FindWord::TourFinished => {
+                choose!(self, "✓ You have finished the tour.", "✓ Anda telah menyelesaikan tur.")
+            }
+            FindWord::Forget => choose!(self, "Clear my progress", "Hapus kemajuan saya"),
             FindWord::Week => choose!(self, "Week", "Minggu"),
             FindWord::Topic => choose!(self, "Topic", "Topik"),
             FindWord::Questions => choose!(self, "Stories", "Cerita"),
@@ -181,6 +193,60 @@ impl Language {
 
     pub(super) fn and_more(self, stories: usize) -> String {
         say!(self, "and {stories} more", "dan {stories} lagi")
+    }
+
+    /// Says briefly whether a story was seen, and how the guesses in it went.
+    pub(super) fn seen_mark(self, Score { seen, guesses, right }: Score) -> String {
+        let state = if seen > 0 {
+            choose!(self, "✓ seen", "✓ sudah dilihat")
+        } else {
+            choose!(self, "started", "sudah dimulai")
+        };
+        match guesses {
+            0 => state.to_owned(),
+            _ => say!(
+                self,
+                "{state}, {right} of {guesses} right",
+                "{state}, {right} dari {guesses} benar"
+            ),
+        }
+    }
+
+    /// Says how many of `all` stories were seen, and how the guesses went.
+    pub(super) fn seen_stories(self, score: Score, all: usize) -> String {
+        let seen = score.seen;
+        say!(
+            self,
+            "You have seen {seen} of {all} stories.",
+            "Anda sudah melihat {seen} dari {all} cerita."
+        ) + &self.right_guesses(score)
+    }
+
+    /// Says how many of the tour's `parts` were seen, and how the guesses went.
+    pub(super) fn tour_result(self, score: Score, parts: usize) -> String {
+        let seen = score.seen;
+        let result = if seen == parts {
+            self.find(FindWord::TourFinished).to_owned()
+        } else {
+            say!(
+                self,
+                "The tour ends here. You have seen {seen} of its {parts} parts.",
+                "Tur berakhir di sini. Anda sudah melihat {seen} dari {parts} bagiannya.",
+            )
+        };
+        result + &self.right_guesses(score)
+    }
+
+    /// Returns a sentence to append, with its leading space; nothing if there was no guess.
+    fn right_guesses(self, Score { guesses, right, .. }: Score) -> String {
+        match guesses {
+            0 => String::new(),
+            _ => say!(
+                self,
+                " Right guesses: {right} of {guesses}.",
+                " Tebakan benar: {right} dari {guesses}."
+            ),
+        }
     }
 
     /// How long a story is, and how often its reader is asked to guess.

@@ -5,9 +5,11 @@ use lockstep_core::scenario::gallery::{ShortLink, Story};
 use crate::app;
 use crate::app::action::{Open, Page};
 use crate::app::effect::Effect;
+use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{arrival, open};
+use crate::author;
 use crate::find::{self, Action, Request};
 use crate::geometry::Form;
 use crate::playback::update as playback;
@@ -38,14 +40,31 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             vec![Effect::Copy(lines.into_iter().map(line).collect::<Vec<_>>().join("\n"))]
         }
         Request::Print => app::update::update(model, app::action::Action::Page(Page::Print)),
+        Request::Write => features::author::update(model, author::Action::New),
+        Request::Forget => vec![Effect::RememberProgress(String::new())],
     }
 }
 
-/// After every action: the chosen hit is opened for its preview, once its lab has come.
+/// Records the reader's progress and opens the preview, after every action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     if model.story.is_none() {
         model.find.shown = None;
     }
+    record_progress(model).into_iter().chain(open_preview(model)).collect()
+}
+
+/// Records what is read: not a story that is covered by the list, edited, or in another page.
+fn record_progress(model: &mut Model) -> Option<Effect> {
+    let is_read = model.find.shown.is_none()
+        && model.author.stage == author::Stage::Closed
+        && model.run.origin != Origin::Own
+        && model.run.window.embed.is_none();
+    let telling = model.story.as_ref().filter(|_| is_read)?;
+    model.find.progress.observe(telling, &model.run).map(Effect::RememberProgress)
+}
+
+/// Opens the chosen hit for its preview, once its lab has loaded.
+fn open_preview(model: &mut Model) -> Vec<Effect> {
     let has_preview = model.find.shown.is_some() && model.run.window.broad;
     let chosen = model.find.chosen.filter(|_| has_preview);
     model.preview.take_if(|preview| Some(preview.run.origin) != chosen.map(Origin::Gallery));

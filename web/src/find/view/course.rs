@@ -5,7 +5,9 @@ use yew::prelude::*;
 
 use crate::find::Action;
 use crate::find::catalogue::Week;
+use crate::find::progress::Progress;
 use crate::find::register::{BOOKS, WEEKS};
+use crate::find::view::progress::mark;
 use crate::find::view::{address, button, item, to_story};
 use crate::find::words::FindWord;
 use crate::ui::Page;
@@ -20,12 +22,12 @@ pub(super) fn head(page: &Page<Action>) -> Html {
     }
 }
 
-pub(super) fn table(page: &Page<Action>) -> Html {
+pub(super) fn table(progress: &Progress, page: &Page<Action>) -> Html {
     let own = [FindWord::Week, FindWord::Topic, FindWord::Questions];
     let columns =
         own.map(|word| page.language.find(word)).into_iter().chain(BOOKS.map(|book| book.0));
     let column = |name: &'static str| html! { <th key={name} scope="col">{ name }</th> };
-    let rows = (1..).zip(&WEEKS).map(|(number, week)| row(number, week, page));
+    let rows = (1..).zip(&WEEKS).map(|(number, week)| row(number, week, progress, page));
     html! {
         <div class="syllabus">
             <table>
@@ -38,12 +40,14 @@ pub(super) fn table(page: &Page<Action>) -> Html {
     }
 }
 
-fn row(number: usize, week: &Week, page: &Page<Action>) -> Html {
+fn row(number: usize, week: &Week, progress: &Progress, page: &Page<Action>) -> Html {
     let language = page.language;
     let stories: Vec<Story> = week.stories().collect();
     let (first, more) = stories.split_first().expect("every week has stories");
-    let link =
-        |story: &Story| to_story(page, "week-story", *story, language.in_list(*story).into());
+    let link = |story: &Story| {
+        let seen = mark(progress, *story, language);
+        to_story(page, "week-story", *story, html! { <>{ language.in_list(*story) }{ seen }</> })
+    };
     // A browser prints nothing of what is folded, so paper has a list of its own.
     let printed = |story: &Story| {
         item(story.name(), html! { <a href={address(*story)}>{ language.in_list(*story) }</a> })

@@ -7,6 +7,7 @@ use crate::find::catalogue::{Group, is_rule};
 use crate::find::hints::hints;
 use crate::find::hits::{Hits, Listed, count, nearest};
 use crate::find::query::Query;
+use crate::find::view::progress::mark;
 use crate::find::view::{address, button, follow, item, overview, to_search};
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
@@ -66,7 +67,10 @@ fn hit(find: &Find, group: Group, story: Story, page: &Page<Action>) -> Html {
             onfocus={page.on::<FocusEvent>(Action::Choose(story))}
             {onpointermove}
         >
-            <b>{ marked(language.in_list(story), query) }</b>
+            <b>
+                { marked(language.in_list(story), query) }
+                { mark(&find.progress, story, language) }
+            </b>
             <small>{ marked(language.both(group.terms_of(story)), query) }</small>
         </a>
     }

@@ -7,6 +7,7 @@
 mod course;
 mod hits;
 mod overview;
+pub(crate) mod progress;
 
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use web_sys::HtmlInputElement;
@@ -38,11 +39,11 @@ pub(crate) struct Additions {
 pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Additions) -> Html {
     let Additions { tour, picture, notice, address } = added;
     let (head, body) = match shown {
-        Shown::Overview => (head(find, "", page, tour), overview::overview(page)),
+        Shown::Overview => (head(find, "", page, tour), overview::overview(&find.progress, page)),
         Shown::Search(text) => {
             (head(find, text, page, tour), hits::hits(find, text, page, picture))
         }
-        Shown::Course => (course::head(page), course::table(page)),
+        Shown::Course => (course::head(page), course::table(&find.progress, page)),
     };
     html! {
         <main class="finder">
@@ -97,6 +98,7 @@ fn head(find: &Find, text: &str, page: &Page<Action>, tour: Html) -> Html {
             </div>
             <div class={classes!("finder-ways", is_typed.then_some("aside"))}>
                 { to_view(page, "button", Shown::Course, course.into()) }
+                { button(page, "button", FindWord::Write, Action::Write) }
                 { tour }
             </div>
         </div>

@@ -4,7 +4,9 @@ use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
 use crate::find::catalogue::{Group, Shelf};
+use crate::find::progress::Progress;
 use crate::find::register::SHELVES;
+use crate::find::view::progress::{mark, summary};
 use crate::find::view::{address, item, to_search, to_story, to_view};
 use crate::find::words::FindWord;
 use crate::find::{Action, Shown};
@@ -14,13 +16,14 @@ use crate::ui::icons::{icon, paths};
 use crate::ui::licenses;
 use crate::words::Language;
 
-pub(super) fn overview(page: &Page<Action>) -> Html {
+pub(super) fn overview(progress: &Progress, page: &Page<Action>) -> Html {
     html! {
         <>
             <div class="overview">
+                { summary(progress, page) }
                 { shelves(page) }
                 { other_labs(page) }
-                { incidents(page) }
+                { incidents(progress, page) }
                 { licenses::link(page.language) }
             </div>
             { printed(page.language) }
@@ -71,11 +74,13 @@ fn other_labs(page: &Page<Action>) -> Html {
     html! { <ul class="other-labs">{ for Group::unshelved().map(link) }</ul> }
 }
 
-fn incidents(page: &Page<Action>) -> Html {
+fn incidents(progress: &Progress, page: &Page<Action>) -> Html {
     let language = page.language;
     let card = |story: Story| {
         let date = report(story).map(|report| language.date(report.date)).unwrap_or_default();
-        let content = html! { <><small>{ date }</small><b>{ language.story(story) }</b></> };
+        let seen = mark(progress, story, language);
+        let content =
+            html! { <><small>{ date }{ seen }</small><b>{ language.story(story) }</b></> };
         item(story.name(), to_story(page, "incident", story, content))
     };
     html! {

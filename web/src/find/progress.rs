@@ -1,0 +1,86 @@
+//! The reader's progress: which stories they have seen to the end, and how their guesses went.
+//!
+//! Progress is a list of records, which the browser stores as one line: `split-vote` for a story
+//! that was seen, and `split-vote:2=right` or `split-vote:2=wrong` for the latest guess at a step.
+//! Records of unknown stories are kept, because another version of the page may have written them.
+
+use lockstep_core::scenario::gallery::Story;
+
+use crate::run::Run;
+use crate::story::Telling;
+
+const RIGHT: &str = "=right";
+const WRONG: &str = "=wrong";
+
+/// The records of one reader.
+#[derive(Clone, Debug, Default)]
+pub struct Progress {
+    records: Vec<String>,
+}
+
+/// The progress in some stories.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Score {
+    /// The number of stories that were seen to the end.
+    pub(crate) seen: usize,
+    /// The number of questions with a guess.
+    pub(crate) guesses: usize,
+    /// The number of those whose latest guess was right.
+    pub(crate) right: usize,
+}
+
+/// Returns the part of a record that says which story or question it is about.
+fn subject(record: &str) -> &str {
+    record.split('=').next().unwrap_or(record)
+}
+
+impl Progress {
+    /// Adds the records of a stored line. Each replaces an earlier one on the same subject.
+    pub(crate) fn add(&mut self, line: &str) {
+        for record in line.split_whitespace() {
+            self.records.retain(|other| subject(other) != subject(record));
+            self.records.push(record.to_owned());
+        }
+    }
+
+    /// Returns the line to be stored.
+    pub(crate) fn line(&self) -> String {
+        self.records.join(" ")
+    }
+
+    /// Records what the reader has reached in a built-in story. Returns the new records as a line.
+    pub(crate) fn observe(&mut self, telling: &Telling, run: &Run) -> Option<String> {
+        let is_moving = telling.way.is_some() || run.session.is_travelling();
+        if is_moving || telling.branch != 0 || telling.is_left(run) {
+            return None;
+        }
+        let (name, step) = (telling.of_gallery(run)?.name(), telling.step(run)?);
+        let guess = telling.verdict.as_ref().filter(|verdict| !verdict.said.is_empty());
+        let is_at_step = telling.moment_of(run, step) == Some(run.scene.moment);
+        let guess = guess.filter(|_| is_at_step).map(|verdict| {
+            // A verdict appears at the step after its question, unless no step follows.
+            let number = if telling.answered == Some(step) { step + 1 } else { step };
+            format!("{name}:{number}{}", if verdict.said == verdict.found { RIGHT } else { WRONG })
+        });
+        let seen = telling.is_at_end(run).then(|| name.to_owned());
+        let records = guess.into_iter().chain(seen);
+        let new: Vec<_> = records.filter(|record| !self.records.contains(record)).collect();
+        let line = Some(new.join(" ")).filter(|line| !line.is_empty())?;
+        self.add(&line);
+        Some(line)
+    }
+
+    /// Adds up the progress in `stories`.
+    pub(crate) fn score(&self, stories: impl IntoIterator<Item = Story>) -> Score {
+        let mut score = Score::default();
+        for story in stories {
+            for rest in self.records.iter().filter_map(|record| record.strip_prefix(story.name())) {
+                let is_guess = rest.starts_with(':');
+                score.seen += usize::from(rest.is_empty());
+                score.guesses += usize::from(is_guess);
+                score.right += usize::from(is_guess && rest.ends_with(RIGHT));
+            }
+        }
+        score
+    }
+}
