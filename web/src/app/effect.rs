@@ -56,6 +56,8 @@ pub enum Effect {
     RememberSeen(Lab, String),
     /// Remember the number of the tour's part that is told.
     RememberTour(&'static str),
+    /// Add these records to the reader's progress; an empty text: forget it.
+    RememberProgress(String),
     /// Termination of the web worker, even if it is busy.
     DismissWorker,
     /// Have no more futures counted.

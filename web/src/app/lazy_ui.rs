@@ -279,10 +279,12 @@ impl LazyUi for WholeLazyUi {
         let (names, language) = (run.session.names(), page.language);
         let say = |choice: &Choice| Some(language.choice_label(names, choice));
         let asking = author.asking.as_ref();
+        let command = page.dispatch.reform(Action::from);
+        let faults = crate::story::what_if::selected(run, &page.of(Action::Story), &command, None);
         Some(Form {
             strip: author::view::strip(author, run, &own),
             panel: asking.map(|asking| author::panel::panel(author, asking, run, &own)),
-            foot: author::view::foot(author, run, &own),
+            foot: author::view::foot(author, run, &own, faults),
             course: author::course::course(author, run, &own, &say),
         })
     }
@@ -294,7 +296,13 @@ impl LazyUi for WholeLazyUi {
         let offer = view::story_futures::offer(model, telling, page);
         let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
-        html! { <>{ of_tour.unwrap_or_default() }{ row }</> }
+        let result = crate::find::view::progress::tour_result(
+            &model.find,
+            telling,
+            &model.run,
+            page.language,
+        );
+        html! { <>{ of_tour.or(result).unwrap_or_default() }{ row }</> }
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {
@@ -323,8 +331,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn right(&self, model: &Model, page: &Context) -> Option<Html> {
-        let asking = model.author.asking.as_ref()?;
-        author::panel::mark(asking, &model.run, &page.of(Action::Author))
+        author::panel::mark(&model.author, &model.run, &page.of(Action::Author))
     }
 
     fn menu(&self, model: &Model, page: &Context) -> Html {

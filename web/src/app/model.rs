@@ -3,7 +3,7 @@
 //! The run itself is a [`Session`] of the core; what is drawn of it is a [`Scene`]. Both change in
 //! [`update`](crate::app::update) and nowhere else.
 
-use lockstep_core::lab::Session;
+use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown, first};
 use lockstep_core::scenario::{Problem, Scenario};
 
@@ -164,6 +164,8 @@ pub enum Notice {
     Search(Finding),
     /// Something about saved runs.
     Saved(Said),
+    /// The changes that the sender of the opened link made by hand.
+    Received(Vec<Timed>),
 }
 
 impl Notice {
@@ -175,6 +177,7 @@ impl Notice {
             Self::Broken
                 | Self::OlderRules
                 | Self::Counting
+                | Self::Received(_)
                 | Self::Search(Finding::Stopped(..) | Finding::Searching { .. })
         );
         !self.is_trouble() && !stays
@@ -198,6 +201,7 @@ impl Notice {
             | Self::Broken
             | Self::OlderRules
             | Self::Counting
+            | Self::Received(_)
             | Self::Search(_) => false,
         }
     }
@@ -311,8 +315,11 @@ impl Model {
         let is_whole = self.run.scene.moment.time_us >= self.run.until_us;
         // A story shows one branch at a time.
         let compared = self.branches.compared.as_ref().filter(|_| self.story.is_none());
+        let (shown, is_laboratory) = (self.run.scene.layout.lab, self.story.is_none());
         Scenario {
             compare: compared.map(|compared| compared.other),
+            metrics: is_laboratory && self.metrics.is_open,
+            layer: (is_laboratory && shown != self.run.scene.lab).then_some(shown),
             captions: self.run.captions.to_vec(),
             title: self.run.title.clone(),
             source: self.run.source.clone(),

@@ -30,6 +30,7 @@ impl Language {
                 "Tautan disalin: {characters} karakter yang memutar ulang momen ini di mana saja.",
             ),
             Notice::Search(finding) => self.finding(lab, names, finding),
+            Notice::Received(changes) => self.received(names, changes),
             Notice::CannotDo(reason) => self.reason(*reason).to_owned(),
             Notice::BadLink(problem) => {
                 let problem = self.problem(problem);

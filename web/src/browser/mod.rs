@@ -60,6 +60,7 @@ impl Chores for AllChores {
     fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
         let address = surroundings::for_others(surroundings::plain_address() + "#");
         address.trim_end_matches('#').clone_into(&mut model.borrow_mut().saved.address);
+        memory::recall_progress(&mut model.borrow_mut().find.progress);
         api::publish(model, dispatch);
     }
 }

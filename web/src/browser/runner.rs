@@ -173,6 +173,7 @@ impl Runner {
                 self.rest = Some(Timeout::new(wait_ms, call));
             }
             Effect::RememberTour(number) => memory::remember_tour(number),
+            Effect::RememberProgress(records) => memory::remember_progress(&records),
             Effect::RememberSeen(lab, text) => memory::remember_seen(lab, &text),
             Effect::Download { name, text } => {
                 // A browser that refuses says so itself.

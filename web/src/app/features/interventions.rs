@@ -62,6 +62,9 @@ pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
+    if model.author.writes() {
+        return features::author::inject(model, choice);
+    }
     let Model { story, run, .. } = model;
     if let Some(telling) = story {
         story::update::keep(telling, run);

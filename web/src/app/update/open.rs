@@ -101,6 +101,7 @@ pub(super) fn show(
     match link {
         Ok(scenario) => {
             let effects = install(model, &scenario, origin);
+            features::saved::restore_view(model, &scenario);
             if let Some(problem) = lazy_ui().and_then(|lazy_ui| lazy_ui.warning(&scenario)) {
                 let is_older = model.notice == Some(Notice::OlderRules);
                 model.notice = Some(Notice::Warning { problem, is_older });

@@ -73,10 +73,15 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
 fn shared(model: &mut Model, link: &str) -> Vec<Effect> {
     let scenario = Scenario::decode(link);
     let is_embedded = model.run.window.embed.is_some();
-    // Two branches are compared in the laboratory.
+    // Only the laboratory shows a comparison, metrics or a chosen layer.
     let is_told = |run: &Scenario| {
-        is_story(run) && run.compare.is_none() && (!is_embedded || begins_at_a_step(run))
+        let needs_laboratory = run.compare.is_some() || run.metrics || run.layer.is_some();
+        is_story(run) && !needs_laboratory && (!is_embedded || begins_at_a_step(run))
     };
     model.story = scenario.as_ref().is_ok_and(is_told).then(Telling::default);
-    show(model, scenario, Origin::Link)
+    let effects = show(model, scenario.clone(), Origin::Link);
+    if let Ok(scenario) = &scenario {
+        features::saved::receive(model, scenario);
+    }
+    effects
 }

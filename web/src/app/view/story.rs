@@ -86,8 +86,9 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
 fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html {
     let Form { strip, panel, foot, course } = form;
     let asks = panel.is_some().then_some("asks-class");
+    let is_open = model.author.hides_answers() && telling.asked(&model.run).is_some();
     html! {
-        <div class="page told">
+        <div class={classes!("page", "told", is_open.then_some("asking"))}>
             { bar(model, telling, page) }
             <main class={classes!("telling", "writing", asks)}>
                 { strip }

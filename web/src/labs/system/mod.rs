@@ -106,6 +106,10 @@ impl LabPage for SystemPage {
         view::switch(run, page)
     }
 
+    fn show_layer(&self, run: &mut Run, layer: Lab) {
+        update::look(run, update::Sight::Alone(layer));
+    }
+
     fn signs(&self, language: Language) -> &'static str {
         language.system(SystemWord::Signs)
     }
