@@ -171,7 +171,8 @@ test("the end of the tour says whether every part was seen", () =>
       await page.evaluate((part) => (location.hash = `#tour=${part}`), part);
       await waitFor(page, (part) => globalThis.lockstep.state().origin.endsWith(`-${part}`), part);
       await page.locator(".dots .dot").last().click();
-      await button(page, "Next story").waitFor();
+      await page.locator(".dots li:last-child .dot.now").waitFor();
+      await waitFor(page, () => !globalThis.lockstep.state().travelling);
     };
     await open(page, { told: true });
     await finish("10");

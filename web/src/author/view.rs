@@ -152,6 +152,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
         let fault = || page.language.author(AuthorWord::FaultHint).to_owned();
         asked(run, page.language).unwrap_or_else(fault)
     };
+    let has_selection = faults.is_some();
     let tools = match faults {
         _ if author.asking.is_some() => Html::default(),
         Some(faults) => faults,
@@ -179,7 +180,9 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                     { icon(paths::UNDO) }
                     { page.language.author(AuthorWord::Undo) }
                 </button>
-                { button(page, "button", AuthorWord::New, Action::New) }
+                if !has_selection {
+                    { button(page, "button", AuthorWord::New, Action::New) }
+                }
             </div>
         </div>
     }

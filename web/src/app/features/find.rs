@@ -6,7 +6,7 @@ use crate::app;
 use crate::app::action::{Open, Page};
 use crate::app::effect::Effect;
 use crate::app::features;
-use crate::app::model::Model;
+use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{arrival, open};
 use crate::author;
@@ -19,6 +19,8 @@ use crate::story;
 /// Something that a person does to find a story.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let asked = find::update::update(&mut model.find, model.preferences.language, action);
+    // That notice is about the run, which the list covers.
+    model.notice.take_if(|notice| matches!(notice, Notice::Received(_)));
     // It is shown in place of a story, and leads back to one.
     if model.find.shown.is_some() && model.story.is_none() {
         story::update::tell_here(&mut model.story, &mut model.run);
