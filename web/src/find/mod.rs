@@ -8,6 +8,7 @@
 //! - `query`: the typed query, and the texts that it matches;
 //! - `hits`: the search results and their order;
 //! - `hints`: suggestions for a search without results;
+//! - `progress`: the stories that the reader has seen, and their guesses;
 //! - `update`: action handling;
 //! - `view`: rendering;
 //! - `words`: the texts, in every language.
@@ -15,6 +16,7 @@
 mod catalogue;
 mod hints;
 mod hits;
+pub mod progress;
 mod query;
 mod register;
 #[cfg(test)]
@@ -26,6 +28,7 @@ mod words;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::hits::Hits;
+use crate::find::progress::Progress;
 use crate::words::Language;
 
 /// The id of the search field.
@@ -51,6 +54,8 @@ pub struct Find {
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.
     played: Option<Story>,
+    /// The stories that the reader has seen, and their guesses.
+    pub progress: Progress,
 }
 
 /// One of the three views.
@@ -126,6 +131,10 @@ pub enum Action {
     CopyCourse,
     /// What is shown is to be printed.
     Print,
+    /// A new story is to be written.
+    Write,
+    /// The reader's progress is to be forgotten.
+    Forget,
 }
 
 /// What only the page can do.
@@ -139,4 +148,8 @@ pub enum Request {
     Copy(Vec<(String, Option<Story>)>),
     /// Print the page.
     Print,
+    /// Open the editor on an empty run.
+    Write,
+    /// Remove the reader's progress from the browser.
+    Forget,
 }

@@ -124,6 +124,10 @@ impl LabPage for SystemPage {
         language.scripted_fault(run)
     }
 
+    fn show_layer(&self, run: &mut Run, layer: Lab) {
+        update::look(run, update::Sight::Alone(layer));
+    }
+
     fn signs(&self, language: Language) -> &'static str {
         language.system(SystemWord::Signs)
     }
