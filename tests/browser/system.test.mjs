@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, state, unfold, withPage } from "./harness.mjs";
 
 const load = async (page) => {
   await open(page);
@@ -12,6 +12,12 @@ const load = async (page) => {
 };
 
 const node = (page, name) => page.locator(`.stage [data-node=${name}]`);
+
+// Opens the menu of layers, and returns its buttons.
+async function layers(page) {
+  await unfold(page, "Layer:");
+  return page.locator(".layers .dropdown-panel button");
+}
 
 test("a crash is seen in every row, and in each layer alone", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
@@ -25,7 +31,7 @@ test("a crash is seen in every row, and in each layer alone", () =>
     await assertAccessible(page);
     const { digest } = await state(page);
     for (const [place, drawn] of [".system", ".server", ".locker", ".coherence", ".queue-card", ".detector-card"].entries()) {
-      await page.locator(".layers button").nth(place).click();
+      await (await layers(page)).nth(place).click();
       await page.waitForSelector(`.stage ${drawn}`);
       assert.equal((await state(page)).digest, digest);
     }
@@ -62,10 +68,10 @@ test("the shop goes on while each machine is stopped in turn", () =>
       await page.locator("textarea.script").press("Enter");
       await seek(page, start + 5);
       assert.match(await node(page, "c1").textContent(), new RegExp(`c1-${turn + 1} book.*shipped`), machine);
-      await page.locator(".layers button", { hasText: "Cache" }).click();
+      await (await layers(page)).getByText("Cache").click();
       await page.waitForSelector(".stage .coherence");
       assert.doesNotMatch(await node(page, "c1").textContent(), /lease expired/, "its lines have moved");
-      await page.locator(".layers button").first().click();
+      await (await layers(page)).first().click();
       await node(page, machine).click();
       await page.getByRole("button", { name: /^Restart/ }).click();
     }

@@ -14,21 +14,29 @@ use crate::labs::system::update::Sight;
 use crate::labs::system::words::SystemWord;
 use crate::run::Run;
 use crate::ui::Page;
+use crate::ui::dropdown::Dropdown;
 
-/// The switch between the table and each layer alone.
+/// Draws the menu that switches between the table and each layer's own picture.
 pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
-    let button = |lab: Lab| {
-        let (name, sight) = match lab {
-            Lab::System => (page.language.system(SystemWord::All), Sight::Table(None)),
-            _ => (page.language.lab(lab), Sight::Alone(lab)),
-        };
-        let pressed = (run.scene.layout.lab == lab).to_string();
-        let onclick = page.on::<MouseEvent>(Action::System(sight));
-        html! { <button class="lab" aria-pressed={pressed} {onclick}>{ name }</button> }
+    let (language, shown) = (page.language, run.scene.layout.lab);
+    let name = |lab| match lab {
+        Lab::System => language.system(SystemWord::All),
+        _ => language.lab(lab),
     };
+    let button = |lab: Lab| {
+        let sight = if lab == Lab::System { Sight::Table(None) } else { Sight::Alone(lab) };
+        let pressed = (lab == shown).to_string();
+        let onclick = page.on::<MouseEvent>(Action::System(sight));
+        html! {
+            <button key={lab.name()} class="button" aria-pressed={pressed} {onclick}>
+                { name(lab) }
+            </button>
+        }
+    };
+    let label = format!("{}: {}", language.system(SystemWord::Layers), name(shown));
     html! {
-        <div class="layers" role="group" aria-label={page.language.system(SystemWord::Layers)}>
+        <Dropdown class="layers" {label}>
             { for [Lab::System].into_iter().chain(ROWS).map(button) }
-        </div>
+        </Dropdown>
     }
 }

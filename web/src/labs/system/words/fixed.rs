@@ -34,8 +34,8 @@ impl Language {
     /// A fixed text of the whole system.
     pub(crate) const fn system(self, word: SystemWord) -> &'static str {
         match word {
-            SystemWord::All => choose!(self, "All layers", "Semua"),
-            SystemWord::Layers => choose!(self, "Layers", "Lapisan"),
+            SystemWord::All => choose!(self, "all", "semua"),
+            SystemWord::Layers => choose!(self, "Layer", "Lapisan"),
             SystemWord::Shop => choose!(self, "Shop", "Toko"),
             SystemWord::Item => choose!(self, "Item", "Barang"),
             SystemWord::Line => choose!(self, "Cache line", "Baris cache"),
