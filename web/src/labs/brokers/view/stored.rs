@@ -172,8 +172,12 @@ mod tests {
     #[test]
     fn cards_say_what_a_node_is_waiting_for() {
         let english = Language::English;
-        let model = story("queue-bug-never-reclaimed", 1_000_000);
-        assert_eq!(english.queue_broker(&own(&model.run.scene.view).brokers[0], 1), "awaits ack");
+        let broker = |time_us| {
+            let model = story("queue-bug-never-reclaimed", time_us);
+            english.queue_broker(&own(&model.run.scene.view).brokers[0], 1)
+        };
+        assert_eq!(broker(250_000), "awaits ack", "its consumer has crashed");
+        assert_eq!(broker(350_000), "", "the timeout has expired");
         let model = story("queue-bug-own-hash-seed", 1_000_000);
         let shown = english.queue_producer(&own(&model.run.scene.view).producers[0]);
         assert!(shown.starts_with("try "), "{shown}");
