@@ -167,18 +167,17 @@ test("the lists show which stories were seen and how the guesses went, until tha
 
 test("the end of the tour says whether every part was seen", () =>
   withPage(laptop, async (page) => {
-    const finish = async (part) => {
-      await page.evaluate((part) => (location.hash = `#tour=${part}`), part);
-      await waitFor(page, (part) => globalThis.lockstep.state().origin.endsWith(`-${part}`), part);
+    const finish = async () => {
+      await page.goto("about:blank");
+      await open(page, { fragment: "#tour=10", told: true });
       await page.locator(".dots .dot").last().click();
-      await page.locator(".dots li:last-child .dot.now").waitFor();
-      await waitFor(page, () => !globalThis.lockstep.state().travelling);
+      return page.locator(".tour-result").innerText();
     };
-    await open(page, { told: true });
-    await finish("10");
-    assert.equal(await page.locator(".tour-result").innerText(), "The tour ends here. You have seen 1 of its 12 parts.");
-    for (const part of "1 2 3 4 5 6a 6b 6c 7 8 9 10".split(" ")) await finish(part);
-    assert.equal(await page.locator(".tour-result").innerText(), "✓ You have finished the tour.");
+    assert.equal(await finish(), "The tour ends here. You have seen 1 of its 12 parts.");
+    // An earlier visit has shown the other parts.
+    const others = "1 2 3 4 5 6a 6b 6c 7 8 9".split(" ").map((part) => `system-tour-${part}`);
+    await page.evaluate((seen) => localStorage.setItem("lockstep/progress", seen), others.join(" "));
+    assert.equal(await finish(), "✓ You have finished the tour.");
     await shoot(page, "find-tour-finished");
     await button(page, "Stories").click();
     await page.locator(".seen-summary", { hasText: "You have finished the tour." }).waitFor();
