@@ -198,6 +198,8 @@ fn drawn_bands(bands: &[Band], Extent { end_us, seen_us, .. }: Extent) -> Vec<(&
         let next_us = band.from_us + if is_sampled { end_us.div_ceil(MAX_BANDS) } else { 0 };
         place += 1 + seen[place + 1..].partition_point(|band| band.from_us < next_us);
     }
+    // A band of no length has the same start, and so the same key, as the next one.
+    drawn.retain(|(band, to_us)| band.from_us < *to_us);
     drawn
 }
 
@@ -306,6 +308,13 @@ mod tests {
     #[test]
     fn a_short_lane_is_drawn_whole_up_to_what_has_been_seen() {
         assert_eq!(drawn(5, 25), [(0, 10), (10, 20), (20, 25)]);
+    }
+
+    #[test]
+    fn of_two_bands_that_start_together_only_the_later_is_drawn() {
+        let bands = [0, 1].map(|step| Band { from_us: 10, step, state: 0 });
+        let drawn = drawn_bands(&bands, Extent { end_us: 20, seen_us: 20, pitch: None });
+        assert_eq!(drawn.iter().map(|(band, _)| band.step).collect::<Vec<_>>(), [1]);
     }
 
     #[test]
