@@ -147,7 +147,7 @@ impl Language {
                     self,
                     "Watch the messages queue up on the link to n1. Then switch to branch “Two \
                      connections” and delay a message there: the heartbeats overtake it.",
-                    "Amati pesan yang mengantre di jalur ke n1. Lalu buka cabang “Dua sambungan” \
+                    "Amati pesan yang mengantre di jalur ke n1. Lalu buka cabang “Dua koneksi” \
                      dan tunda sebuah pesan di sana: heartbeat menyalipnya.",
                 ),
             ],
