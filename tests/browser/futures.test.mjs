@@ -112,3 +112,10 @@ test("a search that finds nothing says so, can be stopped, and goes on", () =>
     await press(page, "Keep looking");
     await says(page, '.decided[aria-busy="false"]', /Not found in [34]\s\d{3} futures/);
   }));
+
+test("after an answer that is no failure, a story does not ask when it went wrong", () =>
+  withPage({ ...projector, fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#story=first-election&step=3" });
+    await page.locator(".dot").nth(1).click();
+    await says(page, ".from-when-on", "When was it decided?");
+  }));

@@ -34,6 +34,11 @@ pub(crate) fn from_when(outcome: Outcome, page: &Page<Action>) -> Html {
     button("button from-when-on", FutureWord::FromWhenOn, Action::FromWhen(outcome), page)
 }
 
+/// Draws the same button for an outcome that is no failure.
+pub(crate) fn when_decided(outcome: Outcome, page: &Page<Action>) -> Html {
+    button("button from-when-on", FutureWord::WhenDecided, Action::FromWhen(outcome), page)
+}
+
 /// Opens the side panel's page of futures, or closes it.
 pub(crate) fn opener(is_open: bool, page: &Page<Action>) -> Html {
     let action = if is_open { Action::Close } else { Action::Open };

@@ -19,23 +19,21 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let (view, layout, names) = (&*run.scene.view, &run.scene.layout, run.session.names());
     let partition = partition(view, names, layout);
     let faults = html! {
-        <>
-            <Faults
-                layout={Rc::clone(layout)}
-                {names}
-                page={page.clone()}
-                cuts={pairs(&view.cuts, names, layout)}
-                clogged={pairs(&view.clogged, names, layout)}
-                broken={pairs(&view.broken, names, layout)}
-                opening={pairs(&view.opening, names, layout)}
-                is_parted={partition.is_some()}
-            />
-            <g>{ for partition.iter().map(|partition| partition.draw(layout, page.language)) }</g>
-        </>
+        <Faults
+            layout={Rc::clone(layout)}
+            {names}
+            page={page.clone()}
+            cuts={pairs(&view.cuts, names, layout)}
+            clogged={pairs(&view.clogged, names, layout)}
+            broken={pairs(&view.broken, names, layout)}
+            opening={pairs(&view.opening, names, layout)}
+            is_parted={partition.is_some()}
+        />
     };
     Details {
         divide: partition.as_ref().and_then(Partition::line),
         faults,
+        partition: partition.map(|it| it.draw(layout, page.language)).unwrap_or_default(),
         log_table: log_table::view::table(run, page.language),
         labels: labels::labels(run, page.language, is_asking),
     }

@@ -29,8 +29,10 @@ use crate::words::number::{fraction, tenths};
 pub struct Details {
     /// The line between the two sides of a partition.
     pub(crate) divide: Option<Lane>,
-    /// The marks of faulty links and of a partition.
+    /// The marks of faulty links, which lie below the nodes.
     pub(crate) faults: Html,
+    /// The border of a partition, which lies above them so that its label can be read.
+    pub(crate) partition: Html,
     /// The log table, which replaces the lab's backdrop.
     pub(crate) log_table: Option<Html>,
     /// The servers' labels, which replace the plain ones.
@@ -90,8 +92,11 @@ pub(crate) fn drawing(
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
     let lifts = lifts(&chips);
-    let marks = apart.into_iter().zip(lifts);
-    let marks = marks.map(|(message, lift)| stage.message(message, lift));
+    let marks = apart.into_iter().zip(lifts).zip(&chips);
+    // A message with a label is drawn last, so that no other message covers the label.
+    let (plain, labelled): (Vec<_>, Vec<_>) = marks.partition(|(_, (.., half))| *half == 0.0);
+    let marks = plain.into_iter().chain(labelled);
+    let marks = marks.map(|((message, lift), _)| stage.message(message, lift));
     html! {
         <svg
             {class}
@@ -113,6 +118,7 @@ pub(crate) fn drawing(
             <g>{ for servers.map(|server| stage.server(server)) }</g>
             <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
+            <g class="partition">{ own.details.partition.clone() }</g>
             <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />
             { crowded(run, &page.run, &|message| stage.is_apart(message)) }
             <g>{ for marks }</g>

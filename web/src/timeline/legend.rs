@@ -40,7 +40,11 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
     };
     html! {
         <p class="lane-legend" aria-hidden="true">
-            <span class="intro">{ language.timeline(TimelineWord::LinePerNode) }</span>
+            <span class="intro">
+                if !states.is_empty() {
+                    { language.timeline(TimelineWord::LinePerNode) }
+                }
+            </span>
             <span>{ for states.into_iter().map(entry) }</span>
         </p>
     }

@@ -9,7 +9,7 @@ use crate::app::features::futures::here;
 use crate::app::lazy_ui::Instead;
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::futures::form::from_when;
+use crate::futures::form::{from_when, when_decided};
 use crate::futures::told::{self, Lines};
 use crate::futures::update::failure;
 use crate::search::compose::fact;
@@ -51,7 +51,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
     Some(Instead { sentence: is_revealed.then_some(sentence), foot, course })
 }
 
-/// "From when on?", where the run has just answered the story's question, or a check has failed.
+/// Draws the button that asks when a failed check, or the answer just given, was decided.
 pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
     let run = &model.run;
     if run.selection.is_some() || telling.is_on_its_way() {
@@ -62,5 +62,7 @@ pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<
         let query = telling.steps(run)[before].ask.as_ref()?.query()?;
         Some(Outcome::of(fact(&run.session, query.to_owned()), false))
     };
-    Some(from_when(failure(&run.session).or_else(answered)?, &page.of(Action::Futures)))
+    let page = page.of(Action::Futures);
+    let failed = failure(&run.session).map(|outcome| from_when(outcome, &page));
+    failed.or_else(|| Some(when_decided(answered()?, &page)))
 }

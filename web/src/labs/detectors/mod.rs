@@ -74,6 +74,11 @@ impl LabPage for DetectorsPage {
         language.detector_situation(&own(view).situation)
     }
 
+    /// Colours the timeline by the detector that the cards show.
+    fn show_step(&self, run: &mut Run, step: usize) {
+        update::deal(run, update::Regard::By(subject::sole(&run.captions, step)));
+    }
+
     fn legend(&self, page: &Page<Action>) -> Html {
         view::legend(page)
     }

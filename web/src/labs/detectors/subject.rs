@@ -53,6 +53,12 @@ pub(super) fn of_step(shown: &Shown<'_>) -> Vec<Detector> {
     some.filter(|some| some.len() == 1).unwrap_or_else(|| of_run(shown))
 }
 
+/// Returns the detector that a step of a story is about, if it or its whole story names only one.
+pub(super) fn sole(captions: &[Caption], step: usize) -> Option<Detector> {
+    let only = |captions| <[Detector; 1]>::try_from(named(captions)).ok();
+    captions.get(step..=step).and_then(only).or_else(|| only(captions)).map(|[by]| by)
+}
+
 /// Tells whether incarnation numbers matter in a run: it stores them, or has a bug about them.
 pub(super) fn shows_incarnations(session: &Session) -> bool {
     let is_about_numbers = |bug: &Bug| {

@@ -5,7 +5,7 @@ use lockstep_core::labs::detectors::protocol::message::Order;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::sim::process::NodeId;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
@@ -14,7 +14,7 @@ use crate::app::update::update;
 use crate::interventions::{Command, Deed};
 use crate::labs;
 use crate::labs::detectors::own;
-use crate::labs::detectors::subject::{chosen, shows_incarnations};
+use crate::labs::detectors::subject::{chosen, of_step, shows_incarnations};
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::cards::tile_text;
 use crate::labs::sweep::SweepAction;
@@ -136,4 +136,13 @@ fn the_chart_has_the_stale_heartbeat_that_a_bug_counted() {
     let thought = &n1.thinks[0];
     assert_eq!(thought.last_beat, Some(9));
     assert_eq!(thought.trace.last().map(|last| n1.now_us - last.came_us), Some(thought.silent_us));
+}
+
+#[test]
+fn a_story_about_one_detector_colours_the_timeline_by_it() {
+    let mut model = page();
+    update(&mut model, Action::Open(Open::Link("story=detector-dead-slow-cut".to_owned())));
+    let shown = of_step(&model.shown());
+    assert_eq!(shown.len(), 1);
+    assert_eq!(chosen(&model.shown()), Some(shown[0]));
 }
