@@ -45,7 +45,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
       await assertAccessible(page);
       await shoot(page, `author-asks-${form}`);
       const at = await page.getByLabel("When the run answers").inputValue();
-      await page.getByRole("button", { name: "Done" }).click();
+      await page.getByRole("button", { name: "Done", exact: true }).click();
       await page.locator(".hung-note").last().click();
       assert.equal(await now(page), at / 1e6);
       await page.locator("#write-sentence").fill("Nobody was.");

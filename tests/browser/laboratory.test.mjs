@@ -98,7 +98,7 @@ test("the header names a planted bug, and the checks show failures and a count",
     await seek(page, (await state(page)).until_us / 1e6);
     const failed = await page.locator(".checks li").count();
     assert.ok(failed > 0);
-    assert.match(await page.locator(".tally").innerText(), new RegExp(`^${failed} fails? · \\d+ hold`));
+    assert.match(await page.locator(".check-count").innerText(), new RegExp(`^${failed} fails? · \\d+ hold`));
     await page.getByLabel("Scenario").selectOption("quiz");
     await page.locator(".planted").waitFor({ state: "detached" });
   }));

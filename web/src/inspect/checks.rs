@@ -116,7 +116,7 @@ fn Summary(props: &SummaryProps) -> Html {
         <div class="check-summary">
             <h3 class="section">{ page.word(Word::Checks) }</h3>
             <ul class="checks">{ for failed }</ul>
-            <p class="tally">{ tally }</p>
+            <p class="check-count">{ tally }</p>
         </div>
     }
 }
@@ -214,7 +214,7 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
     html! {
         <div class="check-reports">
             <p class="nothing">{ page.word(Word::ChecksIntro) }</p>
-            <p class="tally">{ tally }</p>
+            <p class="check-count">{ tally }</p>
             <ul class="reports">{ for failed }</ul>
             <details open={run.window.prints}>
                 <summary>{ page.language.other_checks(others.len()) }</summary>

@@ -55,8 +55,8 @@ pub(crate) fn Faults(props: &Props) -> Html {
     let marks = cuts.iter().map(|cut| cut_icon(page, layout, *names, *cut));
     let clogs = clogged.iter().map(|link| clog_icon(page, layout, *names, *link));
     let joint = |link: &CutLink, opens: bool| joint_icon(page, layout, *names, *link, opens);
-    // In a story or a partition it goes without saying that a cut link carries no connection.
-    let is_news = |link: &&CutLink| !(layout.told || *is_parted) || !cuts.contains(link);
+    // In a story it goes without saying that a cut link carries no connection.
+    let is_news = |link: &&CutLink| !layout.told || !cuts.contains(link);
     let joints = broken.iter().filter(is_news).map(|link| joint(link, false));
     let joints = joints.chain(opening.iter().filter(is_news).map(|link| joint(link, true)));
     let name = |number: usize| names.name(NodeId(u8::try_from(number).unwrap_or(u8::MAX)));

@@ -14,9 +14,10 @@ use crate::words::Language;
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
 /// The planted bugs whose stories are about who voted for whom.
-const VOTE_BUGS: [Bug; 5] = [
+const VOTE_BUGS: [Bug; 6] = [
     Bug::VoteTwice,
     Bug::VoteNotPersisted,
+    Bug::VoteForStaleLog,
     Bug::AnswerBeforeSync,
     Bug::VoteDespiteLeader,
     Bug::NoStepDown,
@@ -30,6 +31,8 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
     let is_raft_story = run.scene.lab == Lab::Raft && run.is_told() && !run.captions.is_empty();
     let shows_votes =
         is_raft_story && run.session.config().bugs.iter().any(|bug| VOTE_BUGS.contains(bug));
+    // A leader keeps track of its lease even if no read relies on it.
+    let shows_lease = run.session.features().reads.uses_leases();
     let label = |server: &ServerView| {
         // Where the table shows that servers disagree on the members, the label takes no side.
         let is_disputed = lists_members && server.members.standing(server.name) == Standing::Voter;
@@ -39,7 +42,8 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         };
         let plain = label_as(language, &run.scene.layout, server, standing);
         let role = language.lane_state(state(server));
-        let detail = detail(language, server, shows_votes).filter(|_| run.scene.lab == Lab::Raft);
+        let detail = detail(language, server, shows_votes, shows_lease)
+            .filter(|_| run.scene.lab == Lab::Raft);
         let weakness = weakness(view, server).filter(|it| !is_asking || *it == Weakness::Stale);
         let text = match (weakness, detail) {
             (Some(Weakness::Stale), None) => language.stale_leader().to_owned(),
@@ -60,10 +64,15 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
 }
 
 /// Returns a running server's lease, wrong clock or vote.
-fn detail(language: Language, server: &ServerView, shows_votes: bool) -> Option<String> {
+fn detail(
+    language: Language,
+    server: &ServerView,
+    shows_votes: bool,
+    shows_lease: bool,
+) -> Option<String> {
     if !server.up {
         None
-    } else if server.lease_left_us.is_some_and(|left_us| left_us > 0) {
+    } else if shows_lease && server.lease_left_us.is_some_and(|left_us| left_us > 0) {
         Some("lease".to_owned())
     } else if server.clock_rate_ppm.abs_diff(TRUE_RATE_PPM) >= TRUE_RATE_PPM / 10 {
         Some(language.clock_rate(server.clock_rate_ppm))
@@ -149,9 +158,13 @@ mod tests {
     #[test]
     fn a_lease_a_fast_clock_and_a_forgotten_vote_are_named() {
         let said = |name, step, server: usize| {
-            detail(Language::English, &at_step(name, step).servers[server], true)
+            detail(Language::English, &at_step(name, step).servers[server], true, true)
         };
         assert_eq!(said("stale-lease", 2, 0).as_deref(), Some("lease"));
+        assert_eq!(
+            detail(Language::English, &at_step("stale-lease", 2).servers[0], false, false),
+            None
+        );
         assert_eq!(said("stale-lease", 2, 1).as_deref(), Some("clock ×10"));
         assert_eq!(said("bug-vote-not-persisted", 1, 2).as_deref(), Some("voted n1"));
         assert_eq!(said("bug-vote-not-persisted", 2, 2).as_deref(), Some("no vote"));

@@ -24,7 +24,14 @@ fn states_seen(lanes: &[Lane<'_>], now_us: u64) -> Vec<LaneState> {
         }
     }
     let is_named = |state: &LaneState| !matches!(state, LaneState::Client | LaneState::Serving);
-    LaneState::ALL.into_iter().filter(|state| is_seen[*state as usize]).filter(is_named).collect()
+    // A phone has room for only a few. Raft's roles come last, because the picture names them too.
+    let seen = LaneState::ALL.into_iter().filter(|state| is_seen[*state as usize]).filter(is_named);
+    let (roles, mut others): (Vec<_>, Vec<_>) = seen.partition(|state| {
+        use LaneState::{Candidate, Follower, Leader, PreCandidate};
+        matches!(state, Follower | PreCandidate | Candidate | Leader)
+    });
+    others.extend(roles);
+    others
 }
 
 /// Draws the legend. It names no state that lies ahead, which could answer an open question.

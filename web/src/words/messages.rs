@@ -79,9 +79,8 @@ impl Language {
     #[must_use]
     pub const fn message_word(self, kind: MessageKind) -> Option<&'static str> {
         Some(match kind {
-            MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
-                choose!(self, "vote?", "suara?")
-            }
+            MessageKind::VoteRequest => choose!(self, "vote?", "suara?"),
+            MessageKind::PreVoteRequest => "pre-vote?",
             MessageKind::VoteGranted | MessageKind::PreVoteGranted => choose!(self, "yes", "ya"),
             MessageKind::VoteRefused | MessageKind::PreVoteRefused | MessageKind::Refused => {
                 choose!(self, "no", "tidak")

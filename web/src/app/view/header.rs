@@ -128,7 +128,7 @@ fn more(page: &Context, theme: Theme) -> Html {
     };
     let (wide_only, key) = (Some("wide-only"), html! { <kbd>{ "?" }</kbd> });
     html! {
-        <Dropdown class="more" name={choose!(page.language, "More", "Lainnya")} label={icon(MORE)}>
+        <Dropdown class="page-menu" name={choose!(page.language, "More", "Lainnya")} label={icon(MORE)}>
             { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
             { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
             { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }

@@ -101,14 +101,14 @@ pub(crate) const fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
 pub(crate) fn emblem(lab: Lab) -> Html {
     let shapes: &[(&str, &str)] = match lab {
         Lab::Raft => &[
-            ("line", "M24 9 10 31h28z"),
+            ("drawn", "M24 9 10 31h28z"),
             ("green", "M16 9a8 8 0 1 0 16 0 8 8 0 1 0-16 0"),
             ("blue", "M3 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0M31 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
         ],
         Lab::Generals => &[
-            ("line", "M4 3v35M44 3v35"),
+            ("drawn", "M4 3v35M44 3v35"),
             ("blue", "M4 3l15 6-15 6zM44 3 29 9l15 6z"),
-            ("line red", "M14 22h20v14H14zM14 22l10 8 10-8"),
+            ("drawn red", "M14 22h20v14H14zM14 22l10 8 10-8"),
         ],
         Lab::Locks => &[
             ("ink", "M14 17v-5a10 10 0 0 1 20 0v5h4v22H10V17zm4 0h12v-5a6 6 0 0 0-12 0z"),
@@ -126,17 +126,17 @@ pub(crate) fn emblem(lab: Lab) -> Html {
         ],
         Lab::Brokers => &[
             ("green", "M1 10h9v20H1zM12 10h9v20h-9zM23 10h9v20h-9z"),
-            ("line", "M35 20h11m-5-5 5 5-5 5"),
+            ("drawn", "M35 20h11m-5-5 5 5-5 5"),
         ],
         Lab::Detectors => &[
-            ("line green", "M1 22h6l4-15 6 27 4-12h8"),
-            ("line red", "M34 14a6 6 0 1 1 8 5.6Q40 21 40 25M40 30v2"),
+            ("drawn green", "M1 22h6l4-15 6 27 4-12h8"),
+            ("drawn red", "M34 14a6 6 0 1 1 8 5.6Q40 21 40 25M40 30v2"),
         ],
         Lab::System => {
             &[("amber", "M5 3h38v9H5z"), ("blue", "M5 15h38v9H5z"), ("green", "M5 27h38v9H5z")]
         }
         #[allow(unreachable_patterns, reason = "there may be no declared lab")]
-        _ => &[("line", "M14 20h20"), ("blue", "M2 13h14v14H2zM32 13h14v14H32z")],
+        _ => &[("drawn", "M14 20h20"), ("blue", "M2 13h14v14H2zM32 13h14v14H32z")],
     };
     let path = |(class, shape): &(&'static str, &'static str)| {
         html! { <path key={*shape} class={*class} d={*shape} /> }

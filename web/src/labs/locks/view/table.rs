@@ -140,8 +140,11 @@ impl Row<'_> {
             _ => format!("{}·{}", shortened(&resource.name, room - 2), resource.group + 1),
         };
         let lines = ((places.row - 4.0) / LINE).max(1.0);
-        let holders = resource.holders.iter().enumerate();
-        let holders = holders.map(|(nth, one)| self.holder(one, nth == 0)).collect();
+        // Only a bug lets holders differ in their mode, and then each mode is named.
+        let holders = resource.holders.iter().enumerate().map(|(nth, one)| {
+            self.holder(one, resource.holders[..nth].iter().all(|other| other.mode != one.mode))
+        });
+        let holders = holders.collect();
         let waiters = resource.queue.iter().map(|one| self.waiter(one)).collect();
         let holders = laid_out(holders, Point::new(held, *top), waiting - held - 6.0, lines);
         let waiters = laid_out(waiters, Point::new(waiting, *top), right - waiting, lines);
@@ -173,7 +176,7 @@ impl Row<'_> {
     }
 
     /// All holders have the same mode: where room is short, only the first one says it.
-    fn holder(&self, one: &HolderView, is_first: bool) -> Pill {
+    fn holder(&self, one: &HolderView, names_mode: bool) -> Pill {
         let HolderView { client, mode, token, believed } = one;
         let on_cycle = self.locks.edges.iter().any(|edge| {
             edge.on_cycle && edge.to == *client && !edge.soft && self.is_awaited_by(edge.from)
@@ -183,7 +186,7 @@ impl Row<'_> {
         let title = unaware.map_or("", doubt);
         let brief = match unaware {
             Some(_) => format!("{client} #{token} {title}"),
-            None if is_first => format!("{client} {} #{token}", mode_name(mode)),
+            None if names_mode => format!("{client} {} #{token}", mode_name(mode)),
             None => format!("{client} #{token}"),
         };
         Pill {
@@ -193,7 +196,7 @@ impl Row<'_> {
                 brief,
                 match unaware {
                     Some(_) => format!("{client} {title}"),
-                    None if is_first => format!("{client} {}", mode_name(mode)),
+                    None if names_mode => format!("{client} {}", mode_name(mode)),
                     None => client.to_string(),
                 },
                 client.to_string(),
