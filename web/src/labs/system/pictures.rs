@@ -13,7 +13,7 @@ use crate::run::Run;
 
 /// For each story that shows a layer: the time of each step in milliseconds, and its picture.
 /// The steps of other branches come last.
-pub(super) const PICTURES: [&[(u16, Lab)]; 14] = [
+pub(super) const PICTURES: [&[(u16, Lab)]; 13] = [
     // Tour 1
     &[(500, System), (800, System), (860, Cache), (4_500, System), (8_000, System)],
     // Tour 2
@@ -34,8 +34,6 @@ pub(super) const PICTURES: [&[(u16, Lab)]; 14] = [
     &[(620, Brokers), (1_500, Brokers), (1_750, Brokers), (4_000, Brokers), (1_500, Brokers)],
     // Tour 6C
     &[(500, Cache), (560, Cache), (600, Cache), (800, Cache), (900, Cache)],
-    // Tour 7
-    &[(1_005, System), (1_385, Raft), (2_200, System), (4_000, System), (6_000, System)],
     // Tour 8
     &[(500, System), (4_000, Cache), (4_605, System), (7_070, System)],
     // post_forgets

@@ -79,7 +79,7 @@ impl Card<'_> {
             }
         }
         if lines.is_empty() {
-            lines.push(Text("", say!(language, "all free", "semua bebas")));
+            lines.push(Text("", say!(language, "all free", "bebas")));
         }
         lines.push(entry);
         Some(lines)
@@ -150,7 +150,7 @@ impl Card<'_> {
         }
         lines.extend(
             self.homed()
-                .map(|item| Text("busy", say!(language, "{item} home down", "home {item} mati"))),
+                .map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
         );
         lines
     }
