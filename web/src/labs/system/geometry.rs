@@ -157,12 +157,7 @@ fn machines_first(names: Names, room: Area) -> Vec<Area> {
         Area::new(2.0, room.bottom() + FOOT + f64::from(nth) * (height + GAP), width, height)
     };
     let (workers, in_row) = (clients - shops, (clients - shops + 2).min(4));
-    // The small cards have a second line, where the store shows its stock.
-    let small = |nth: u8| {
-        let row = below(shops + nth / in_row);
-        let top = row.top + f64::from(nth / in_row) * LINE;
-        column(Area { top, height: height + LINE, ..row }, nth % in_row, in_row, GAP)
-    };
+    let small = |nth: u8| column(below(shops + nth / in_row), nth % in_row, in_row, GAP);
     let gap = if servers > 4 { GAP / 2.0 } else { GAP };
     let mut cards: Vec<Area> = (0..servers).map(|nth| column(room, nth, servers, gap)).collect();
     cards.extend((0..workers).map(small));

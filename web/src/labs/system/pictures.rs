@@ -13,7 +13,7 @@ use crate::run::Run;
 
 /// For each story that shows a layer: the time of each step in milliseconds, and its picture.
 /// The steps of other branches come last.
-pub(super) const PICTURES: [&[(u16, Lab)]; 13] = [
+pub(super) const PICTURES: [&[(u16, Lab)]; 12] = [
     // Tour 1
     &[(500, System), (800, System), (860, Cache), (4_500, System), (8_000, System)],
     // Tour 2
@@ -42,8 +42,6 @@ pub(super) const PICTURES: [&[(u16, Lab)]; 13] = [
     &[(750, Cache), (900, Cache), (1_300, Cache)],
     // home_never_moves
     &[(500, Cache), (750, Cache), (6_000, System)],
-    // removals_forgotten
-    &[(2_500, Brokers), (2_800, Brokers), (4_800, System)],
     // home_moves_early
     &[(750, Cache), (950, Cache), (1_650, Cache)],
 ];

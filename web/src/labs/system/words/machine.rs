@@ -149,8 +149,7 @@ impl Card<'_> {
             lines.push(Text("", say!(language, "no copies", "kosong")));
         }
         lines.extend(
-            self.homed()
-                .map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
+            self.homed().map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
         );
         lines
     }

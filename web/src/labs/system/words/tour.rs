@@ -100,7 +100,7 @@ impl Language {
                 choose!(
                     self,
                     "Part 6C: Which cache has the latest price?",
-                    "Bagian 6C: Cache mana yang punya harga terbaru?"
+                    "Bagian 6C: Di cache mana harga terbaru?"
                 ),
                 choose!(
                     self,
