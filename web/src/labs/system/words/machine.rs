@@ -79,7 +79,7 @@ impl Card<'_> {
             }
         }
         if lines.is_empty() {
-            lines.push(Text("", say!(language, "all free", "semua bebas")));
+            lines.push(Text("", say!(language, "all free", "bebas")));
         }
         lines.push(entry);
         Some(lines)
@@ -149,8 +149,7 @@ impl Card<'_> {
             lines.push(Text("", say!(language, "no copies", "kosong")));
         }
         lines.extend(
-            self.homed()
-                .map(|item| Text("busy", say!(language, "{item} home down", "home {item} mati"))),
+            self.homed().map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
         );
         lines
     }
