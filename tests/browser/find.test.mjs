@@ -21,7 +21,7 @@ async function tells(page, story) {
 test("the overview fits a projector, and a topic leads to its stories", () =>
   withPage(laptop, async (page) => {
     await open(page, { told: true });
-    await button(page, "Stories").click();
+    await page.getByRole("button", { name: "All stories" }).click();
     await at(page, "#find");
     assert.ok(await page.locator("#found").evaluate((all) => all.scrollHeight <= all.clientHeight), "nothing scrolls");
     await assertAccessible(page);
@@ -98,7 +98,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
   withPage(phone, async (page) => {
     await open(page, { told: true });
     const views = [".home", ".reported", ".syllabus", ".telling:not(.home *)", ".stage-card"];
-    await button(page, "Stories").tap();
+    await page.getByRole("button", { name: "All stories" }).tap();
     await link(page, "For a course").tap();
     await page.locator("#lock-opposite-order").tap();
     await tells(page, "lock-opposite-order");

@@ -64,7 +64,7 @@ fn on_a_branch(run: &Run, choice: Choice) -> Scenario {
     scenario
 }
 
-/// Moves a caption to a moment that exists: the changed run may take fewer steps in its microsecond.
+/// Moves a caption to a moment that exists: the changed run may take fewer steps at its time.
 fn anchor(caption: &mut Caption, session: &mut Session) {
     if caption.at.taken > 0 {
         session.go(Goal::Moment(caption.at));

@@ -126,9 +126,10 @@ fn more(page: &Context, theme: Theme) -> Html {
             </button>
         }
     };
+    let name = choose!(page.language, "More", "Lainnya");
     let (wide_only, key) = (Some("wide-only"), html! { <kbd>{ "?" }</kbd> });
     html! {
-        <Dropdown class="page-menu" name={choose!(page.language, "More", "Lainnya")} label={icon(MORE)}>
+        <Dropdown class="page-menu" {name} label={icon(MORE)}>
             { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
             { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
             { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }

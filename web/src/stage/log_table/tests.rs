@@ -1,3 +1,5 @@
+//! Tests of the log table's cells, and of the runs that open with it.
+
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 

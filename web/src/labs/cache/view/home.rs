@@ -296,10 +296,11 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     let letters = |room: f64| usize::try_from(whole(room / 7.2)).unwrap_or(4);
     let [who_x, memory_x, wait_x] = columns(width);
     let memory = |x: f64, y: f64, room: usize| {
+        let room = room.saturating_sub(label.len());
         html! {
             <text key="memory" class="words" x={tenths(x)} y={tenths(y)}>
                 <tspan class="label">{ label.clone() }</tspan>
-                { words(page.language, &line.memory, &line.stale, room.saturating_sub(label.len())) }
+                { words(page.language, &line.memory, &line.stale, room) }
             </text>
         }
     };
