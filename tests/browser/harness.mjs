@@ -213,12 +213,17 @@ export async function unfold(page, name) {
   if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
 }
 
+// Asks for a lab in the laboratory's chooser.
+export async function chooseLab(page, lab) {
+  await unfold(page, "Lab:");
+  await page.locator(".lab-choice b").getByText(lab, { exact: true }).click();
+}
+
 // Opens each lab with the laboratory's chooser, and gives `use` its name.
 export async function inEachLab(page, use) {
   await unfold(page, "Lab:");
   for (const lab of await page.locator(".lab-choice b").allInnerTexts()) {
-    await unfold(page, "Lab:");
-    await page.locator(".lab-choice b").getByText(lab, { exact: true }).click();
+    await chooseLab(page, lab);
     await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
     await use(lab);
   }

@@ -286,7 +286,9 @@ test("the clients' history is judged as it grows, off the frame, and found linea
     await judged(page, "linearizable");
     const { linearizability } = await state(page);
     assert.ok(linearizability.completed > 20);
-    await page.locator(".check-summary").getByText("Linearizability").waitFor();
+    await page.locator("#tab-checks").click();
+    await page.locator(".check-reports summary").click();
+    await page.locator(".reports .holds").getByText("Linearizability").waitFor();
     await page.locator("#tab-clients").click();
     await page.getByText(/^Linearizable: \d+ operations/).waitFor();
     assert.ok((await page.locator(".operation-bar.ok").count()) > 5);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -72,7 +72,7 @@ test("Back brings a run back at its moment, and Forward the next one", () =>
     await story(page).selectOption("leader-crash");
     await seek(page, 0.7);
     const second = await here(page);
-    await page.getByRole("button", { name: "Locks", exact: true }).click();
+    await chooseLab(page, "Locks");
     await waitFor(page, () => globalThis.lockstep.state().origin !== "leader-crash");
     await seek(page, 0.2);
     const third = await here(page);
@@ -129,7 +129,7 @@ test("in another window the last runs are offered, the newest first", () =>
     const run = await actTwice(page);
     await story(page).selectOption("leader-crash");
     await seek(page, 0.7);
-    await page.getByRole("button", { name: "Cache", exact: true }).click();
+    await chooseLab(page, "Cache");
     await page.keyboard.press("n");
     await dialog(page).locator("button.primary").click();
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");

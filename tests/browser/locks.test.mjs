@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
@@ -42,15 +42,14 @@ async function until(page, kind) {
 
 const client = (page, name) => page.locator(`.locker[data-node=${name}]`);
 
-test("the switch of labs leads to the lock lab and back", () =>
+test("the lab chooser leads to the lock lab and back", () =>
   withPage({}, async (page) => {
     await open(page);
-    const labs = page.getByRole("group", { name: "Laboratory" });
-    await labs.getByRole("button", { name: "Locks" }).click();
+    await chooseLab(page, "Locks");
     await page.waitForSelector(".lock-table");
-    assert.equal(await labs.getByRole("button", { name: "Locks" }).getAttribute("aria-pressed"), "true");
+    await page.getByRole("button", { name: "Lab: Locks" }).waitFor();
     assert.match(await page.locator("#headline").innerText(), /No leader/);
-    await labs.getByRole("button", { name: "Raft" }).click();
+    await chooseLab(page, "Raft");
     await page.waitForSelector(".lock-table", { state: "detached" });
   }));
 

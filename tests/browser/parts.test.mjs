@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { fromStreams, toStreams } from "../../web/streams.js";
-import { open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
 
 // Keeps files back until the function that it gives is called.
@@ -78,7 +78,7 @@ test("a part that does not come is said, and can be asked for again", () =>
   withPage({ serviceWorkers: "block" }, async (page, complaints) => {
     await page.route(/_split_locks/, (route) => route.abort());
     await open(page);
-    await page.getByRole("button", { name: "Locks", exact: true }).click();
+    await chooseLab(page, "Locks");
     const again = page.getByRole("button", { name: "Try again" });
     await again.waitFor();
     await shoot(page, "part-missing");
@@ -100,9 +100,9 @@ test("where the host has a new version instead of the part, the page is loaded a
       await open(page, { url: host.url });
       assert.deepEqual(await builds(page), ["one", "one"]);
       host.files = two;
-      await page.getByRole("button", { name: "Locks", exact: true }).click();
+      await chooseLab(page, "Locks");
       await waitFor(page, () => globalThis.startedBy === "two" && globalThis.lockstep);
-      await page.getByRole("button", { name: "Locks", exact: true }).click();
+      await chooseLab(page, "Locks");
       await waitFor(page, () => globalThis.lockstep.state().origin.startsWith("lock-"));
       complaints.length = 0;
     }),

@@ -52,6 +52,15 @@ impl Partition {
         }
     }
 
+    fn label(&self, language: Language) -> &'static str {
+        match &self.border {
+            // Separate outlines would suggest that these nodes cannot reach each other.
+            Border::Fences(areas) if areas.len() > 1 => language.cut_off_together(),
+            _ if self.spares_clients => language.servers_cut_off(),
+            _ => language.cut_off(),
+        }
+    }
+
     /// Draws the border with its label.
     pub(crate) fn draw(&self, layout: &Layout, language: Language) -> Html {
         let is_upright = self.line().is_none_or(|Lane { from, to, .. }| {
@@ -73,8 +82,7 @@ impl Partition {
                 (html! { <path class="divide-line" d={path} /> }, near)
             }
         };
-        let text =
-            if self.spares_clients { language.servers_cut_off() } else { language.cut_off() };
+        let text = self.label(language);
         html! { <g>{ border }{ beside(layout, "beside-mark bad", near, is_upright, text) }</g> }
     }
 }
@@ -259,7 +267,9 @@ mod tests {
 
     #[test]
     fn the_smaller_group_is_fenced_where_no_line_fits() {
-        let border = servers_parted(&[2, 5]).expect("it is a partition").border;
+        let partition = servers_parted(&[2, 5]).expect("it is a partition");
+        assert_eq!(partition.label(Language::English), "cut off together");
+        let border = partition.border;
         assert!(matches!(&border, Border::Fences(areas) if areas.len() == 2), "{border:?}");
     }
 }

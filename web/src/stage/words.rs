@@ -12,6 +12,12 @@ impl Language {
         choose!(self, "cut off", "terputus")
     }
 
+    /// Returns the label of several outlined nodes that reach only each other.
+    #[must_use]
+    pub const fn cut_off_together(self) -> &'static str {
+        choose!(self, "cut off together", "terputus bersama")
+    }
+
     /// Returns the label of a partition between servers that clients can still cross.
     #[must_use]
     pub const fn servers_cut_off(self) -> &'static str {
