@@ -217,6 +217,7 @@ test("Space plays after a click or the choice of a story, and presses what was r
 test("after nodes were clicked to be cut off, Enter confirms", () =>
   withPage({}, async (page) => {
     await open(page);
+    await unfold(page, "Inject fault");
     await page.getByRole("button", { name: /^Partition/ }).click();
     for (const name of ["n1", "n2"]) await server(page, name).click();
     await page.keyboard.press("Enter");
@@ -242,14 +243,17 @@ test("on a Russian or a Greek keyboard a letter's place counts, on a French one 
     await page.getByRole("dialog").getByRole("button", { name: "Timeline (SVG)" }).waitFor();
   }));
 
-test("a button that makes no sense now says why", () =>
+test("a key or a button that makes no sense now says why", () =>
   withPage({}, async (page) => {
     await open(page);
-    const crash = page.getByRole("button", { name: /^Crash/ });
-    assert.equal(await crash.getAttribute("aria-disabled"), "true");
-    // Playwright takes such a button for one that cannot be clicked; a person can.
-    await crash.click({ force: true });
+    await page.keyboard.press("k");
     await page.getByRole("status").getByText("Select a server or a client first.").waitFor();
+    // The only client crashes.
+    for (const key of ["0", "k"]) await page.keyboard.press(key);
+    const operation = page.getByRole("button", { name: /^Operation/, disabled: true });
+    // Playwright takes such a button for one that cannot be clicked; a person can.
+    await operation.click({ force: true });
+    await page.getByRole("status").getByText(/is down/).waitFor();
   }));
 
 test("the language is switched and remembered", () =>

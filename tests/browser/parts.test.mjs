@@ -116,7 +116,7 @@ test("an address of the tour asks for its labs before the lazy UI has come, and 
     const release = await hold(page, /_split_lazy_ui/);
     await Promise.all([page.waitForRequest(/_split_system/), page.goto(`${site.url}#tour=1`)]);
     release();
-    await page.locator(".system").waitFor();
+    await page.locator(".system").first().waitFor();
     const parts = asked.filter((address) => address.endsWith(".wasm"));
     assert.deepEqual(parts, [...new Set(parts)]);
   }));

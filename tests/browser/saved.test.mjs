@@ -240,9 +240,10 @@ test("embedded, it plays by itself where asked, and interventions can be let in"
   withPage({ width: 700, height: 520 }, async (page) => {
     await open(page, { url: `${site.url}?embed&play&controls=act` });
     await waitFor(page, () => globalThis.lockstep.state().time_us > 50_000);
-    assert.equal(await page.getByRole("button", { name: "Pause", exact: true }).count(), 1, "the intervention");
     await page.evaluate(() => globalThis.lockstep.pause());
     await page.keyboard.press("1");
+    await page.getByRole("button", { name: /^Pause/ }).waitFor();
+    assert.equal(await page.getByRole("button", { name: /^Pause/ }).count(), 1, "the intervention, and no control of playback");
     await page.keyboard.press("k");
     await page.waitForSelector(".server.down[data-node=n1]");
     await shoot(page, "embed-act");
