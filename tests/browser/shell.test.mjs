@@ -7,7 +7,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { assertAccessible, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { assertNoComplaints, build, withHost } from "./host.mjs";
 
 const isProgram = (url) => url.pathname.endsWith(".wasm");
@@ -135,7 +135,8 @@ for (const lab of ["Raft", "Locks", "Cache"]) {
   test(`printed, there is all of stage, timeline and checks, in black on white: ${lab}`, () =>
     withPage({ theme: "dark" }, async (page) => {
       await open(page);
-      await page.getByRole("button", { name: lab, exact: true }).click();
+      await chooseLab(page, lab);
+      await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
       await seek(page, 0.9);
       const { checks } = await state(page);
       await page.emulateMedia({ media: "print" });
@@ -146,7 +147,7 @@ for (const lab of ["Raft", "Locks", "Cache"]) {
         await page.setViewportSize({ width, height: 800 });
         const paper = await page.evaluate(() => {
           const box = (path) => document.querySelector(path).getBoundingClientRect();
-          const [stage, lanes, names, reports] = [".stage", ".lanes", ".lane-names", ".reports"].map(box);
+          const [stage, lanes, names, reports] = [".stage", ".lanes", ".lane-names", ".check-reports"].map(box);
           const inner = [...document.querySelectorAll(".stage *, .lanes *, .reports *")].map((one) => one.getBoundingClientRect());
           const { color, backgroundColor } = getComputedStyle(document.body);
           return {
