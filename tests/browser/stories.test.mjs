@@ -69,10 +69,8 @@ for (const [form, window] of Object.entries({ projector, phone })) {
     test(`whoever comes for the first time elects a leader and crashes it (${form}, ${language})`, () =>
       withPage({ ...window, language, fresh: true }, async (page) => {
         await open(page, { told: true });
-        const [controls, headlines] = await Promise.all(
-          ["button:visible", ".event-title:visible"].map((path) => page.locator(path).count()),
-        );
-        assert.ok(controls - headlines <= 9 + 1, "nine controls, and the handle of the timeline");
+        const controls = await page.locator("button:visible:not(.doors *)").count();
+        assert.ok(controls <= 4, "the question has one button, and the bar three");
         await assertAccessible(page);
         await shoot(page, `story-home-${form}-${language}`);
         await next(page).click();

@@ -86,6 +86,7 @@ test("heartbeats are folded until they are asked for, and kinds can be left out"
     await seek(page, 1);
     assert.equal(await pieces(page, ".flight.heartbeat"), 0);
     const acks = await pieces(page, ".flight.accepted");
+    await unfold(page, "Zoom and filter");
     await chip(page, "heartbeats").click();
     assert.ok((await pieces(page, ".flight.heartbeat")) > 10);
     assert.ok((await pieces(page, ".flight.accepted")) > acks, "what answers them, too");
@@ -149,7 +150,7 @@ test("the wheel zooms where the pointer is, dragging with Shift pans, a button s
   }));
 
 test("where there is nothing to zoom, the wheel scrolls the page", () =>
-  withPage({ width: 1280, height: 560 }, async (page) => {
+  withPage({ width: 1280, height: 520 }, async (page) => {
     await open(page);
     const scrolled = () => page.evaluate(() => scrollY);
     const whole = chip(page, "Whole run");
