@@ -19,7 +19,7 @@ use crate::timeline::ruler::horizon_us;
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths, state_class};
 use crate::words::number::{fraction, real, tenths, whole};
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, choose};
 
 /// From a node's line to the next, in pixels, where there are few.
 const PITCH: f64 = 7.0;
@@ -229,12 +229,12 @@ fn phases(
     asked: Option<(u64, String)>,
 ) -> Vec<Phase> {
     let now_us = run.scene.moment.time_us;
-    let leads = language.word(Word::Leader);
+    let was_elected = choose!(language, "elected", "terpilih");
     let servers = if run.scene.lab.has_raft() { run.session.names().servers } else { 0 };
     let elected = lanes.iter().take(servers.into()).flat_map(|lane| {
         let leading = lane.bands.iter().filter(|band| Lane::state(band) == LaneState::Leader);
         leading.map(move |band| {
-            let text = format!("{}: {leads}", lane.name);
+            let text = format!("{} {was_elected}", lane.name);
             Phase { at_us: band.from_us, text, came_to: None, class: "elected" }
         })
     });

@@ -276,6 +276,6 @@ fn the_view_survives_links_and_files_and_names_a_layer_of_the_lab() {
     assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario));
     for wrong in [text.replace("system", "raft"), text.replace("cache", "generals")] {
         let problem = Scenario::from_json(&wrong).expect_err("no such layer").to_string();
-        assert!(problem.starts_with("layer"), "{problem}");
+        assert!(problem.ends_with("layer: must be something that this lab has"), "{problem}");
     }
 }

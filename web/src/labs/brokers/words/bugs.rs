@@ -286,7 +286,7 @@ impl Language {
                 choose!(
                     self,
                     "Do not tell the new owner which messages are done",
-                    "Jangan beri tahu pemilik baru pesan mana yang sudah selesai",
+                    "Jangan berikan daftar pesan yang selesai kepada pemilik baru",
                 ),
                 choose!(
                     self,
@@ -335,7 +335,7 @@ impl Language {
                 choose!(
                     self,
                     "Keep delivering to a silent consumer after each timeout",
-                    "Terus kirim pesan ke consumer yang diam setiap timeout habis",
+                    "Setiap kali timeout, kirim ulang meski consumer tidak merespons",
                 ),
                 choose!(
                     self,
