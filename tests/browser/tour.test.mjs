@@ -1,6 +1,5 @@
 // The tour: found on the first page, each part at its own address, continued at the next visit.
 
-import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, waitFor, withPage } from "./harness.mjs";
 
