@@ -306,8 +306,8 @@ impl Language {
             Bug::NumberKeptOnce => [
                 choose!(
                     self,
-                    "Write only the first incarnation to disk",
-                    "Tulis hanya inkarnasi pertama ke disk",
+                    "Write the incarnation to disk only at startup",
+                    "Tulis inkarnasi ke disk hanya saat mulai",
                 ),
                 choose!(
                     self,
