@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
 import { assertAccessible, open, publishAt, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const HOME = "https://a.example/course/";
 
@@ -27,6 +28,8 @@ async function scanned(page, path) {
 
 // Prints, and gives what `read` finds in the page at the moment at which the browser lays it out for paper.
 async function printed(page, read) {
+  // After a long render Yew pauses until its next task, and would draw the handout too late.
+  await settled(page);
   await page.evaluate(`addEventListener("beforeprint", () => (globalThis.onPaper = (${read})()), { once: true })`);
   await page.pdf();
   return page.evaluate(() => globalThis.onPaper);

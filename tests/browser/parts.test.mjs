@@ -88,7 +88,7 @@ test("a part that does not come is said, and can be asked for again", () =>
     assert.equal((await state(page)).origin, "first-election");
     await page.unroute(/_split_locks/);
     await again.click();
-    await waitFor(page, () => globalThis.lockstep.state().origin.startsWith("lock-"));
+    await page.locator(".lock-table").waitFor();
     await again.waitFor({ state: "detached" });
     complaints.length = 0;
   }));
@@ -103,7 +103,7 @@ test("where the host has a new version instead of the part, the page is loaded a
       await chooseLab(page, "Locks");
       await waitFor(page, () => globalThis.startedBy === "two" && globalThis.lockstep);
       await chooseLab(page, "Locks");
-      await waitFor(page, () => globalThis.lockstep.state().origin.startsWith("lock-"));
+      await page.locator(".lock-table").waitFor();
       complaints.length = 0;
     }),
   );
