@@ -145,6 +145,12 @@ await seek(LONG_S);
 await page.getByRole("tab", { name: "Clients" }).click();
 print("playing at 1×, with the list of operations", await play(1));
 
+async function toggleHeartbeats() {
+  await page.getByRole("button", { name: "Zoom and filter" }).click();
+  await page.getByRole("button", { name: "heartbeats" }).click();
+  await page.keyboard.press("Escape");
+}
+
 await open(crowded);
 await seek(60);
 const rate = (await page.evaluate(() => globalThis.lockstep.state().steps)) / 60;
@@ -153,7 +159,7 @@ const edge_s = await describe();
 print("playing at 0.1×, the whole run in view", await play(0.1));
 print("scrubbing over the whole run", await scrub());
 await seek(edge_s);
-await page.getByRole("button", { name: "heartbeats" }).click();
+await toggleHeartbeats();
 while (await page.locator(".lanes .density").count()) {
   await page.keyboard.press("Shift+ArrowUp");
   // What the window holds is read first.
@@ -164,6 +170,6 @@ const lines = await page.evaluate(() => [...document.querySelectorAll(".flight")
 print(`playing at 0.1×, zoomed, ${lines} lines`, await play(0.1));
 print(`playing at 1×, zoomed`, await play(1));
 print(`scrubbing, zoomed`, await scrub());
-await page.getByRole("button", { name: "heartbeats" }).click();
+await toggleHeartbeats();
 print(`playing at 1×, zoomed, heartbeats folded`, await play(1));
 await browser.close();
