@@ -1,4 +1,5 @@
-//! The row below the stage: interventions, or what the one in hand still needs to know.
+//! The row below the stage, with the interventions or the form of the one in progress, and the
+//! menu at a message.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::node_set::NodeSet;

@@ -19,7 +19,7 @@ const CLOG: f64 = 0.36;
 const JOINT: f64 = 0.22;
 
 impl CutLink {
-    /// The line between the two, or the lane of its one direction.
+    /// Returns the line between the two nodes, or the lane of a one-way link.
     fn lane(self, layout: &Layout) -> Lane {
         if self.both_ways {
             layout.link(self.from, self.to)
@@ -40,8 +40,9 @@ pub(crate) struct Props {
     pub(crate) names: Names,
     pub(crate) cuts: Vec<CutLink>,
     pub(crate) clogged: Vec<CutLink>,
-    /// Whose connection is broken, and whose is being opened anew.
+    /// The links whose connection is broken.
     pub(crate) broken: Vec<CutLink>,
+    /// The links whose nodes are reconnecting.
     pub(crate) opening: Vec<CutLink>,
     /// Whether the cuts are drawn together as a partition, and so need no icons of their own.
     pub(crate) is_parted: bool,
@@ -111,7 +112,7 @@ pub(super) fn beside(
     word(class, Point::new(at.x, at.y + 4.5), text)
 }
 
-/// A thick line with an hourglass on it.
+/// Draws a slow or lossy link as a thick line with an hourglass.
 fn clog_icon(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) -> Html {
     let CutLink { from, to, both_ways } = link;
     let lane = link.lane(layout);
@@ -126,8 +127,8 @@ fn clog_icon(page: &Page<Action>, layout: &Layout, names: Names, link: CutLink) 
     }
 }
 
-/// A connection that is broken: a ring, struck out; one that is being opened anew: a dotted ring.
-/// Where the link is cut, too, it is beside that sign.
+/// Draws a struck-out ring for a broken connection, or a dotted ring while it reconnects.
+/// If the link is also cut, the ring stands beside the cut's icon.
 fn joint_icon(
     page: &Page<Action>,
     layout: &Layout,
@@ -154,8 +155,8 @@ fn joint_icon(
     }
 }
 
-/// A dotted line, broken by two strokes across it. One that is cut one way only ends at its
-/// strokes: nothing goes on from there. A click heals it.
+/// Draws a cut link as a dotted line with two strokes across it. A one-way cut ends at the strokes.
+/// A click heals the link.
 fn cut_icon(page: &Page<Action>, layout: &Layout, names: Names, cut: CutLink) -> Html {
     let CutLink { from, to, both_ways } = cut;
     let lane = cut.lane(layout);

@@ -49,7 +49,7 @@ pub(crate) struct Additions<'a> {
     pub(crate) cast: Html,
     /// What nodes are marked with.
     pub(crate) marks: Html,
-    /// What stands open at a message.
+    /// The open menu of a message or a node.
     pub(crate) menu: Html,
     /// How wide it is drawn, in ems, where it is larger than its room.
     pub(crate) width: Option<String>,

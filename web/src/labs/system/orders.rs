@@ -21,9 +21,9 @@ pub(super) fn followed(run: &Run) -> Option<&OrderView> {
     own(&run.scene.view).shop.orders.iter().find(|order| id(run, order) == Some(followed))
 }
 
-/// Returns the order whose time is shown: the one that is followed, or the last one of the shop
-/// that is selected or asked about. Otherwise it is the shops' last order that has waited longest,
-/// or has finished last.
+/// Returns the order for the bars: the followed order, or else the latest order of the shop that
+/// the selection or a question names. Failing that, it takes each shop's latest order and picks the
+/// longest waiting, or else the last to finish.
 pub(super) fn featured<'a>(shown: &Shown<'a>) -> Option<&'a OrderView> {
     let run = shown.run;
     let by_shop = own(&run.scene.view).shop.orders.chunk_by(|one, other| one.shop == other.shop);

@@ -71,8 +71,8 @@ struct Props {
     armed: bool,
 }
 
-/// A client: its name and what it is doing, what it believes to hold, and the step that it is at.
-/// Its name for who listens is all that. (Spaces that end texts keep words apart.)
+/// Draws a client's name, activity, locks and current step. Screen readers read these texts as its
+/// name, so each ends with a space.
 #[component]
 fn LockerCard(props: &Props) -> Html {
     let Props { page, client, layout, on_cycle, badge, is_listed, victim, selected, armed } = props;
@@ -128,7 +128,7 @@ fn LockerCard(props: &Props) -> Html {
     }
 }
 
-/// What it believes to hold. What the table does not say too is struck out.
+/// Draws the locks that the client believes it holds, striking out those not in the table.
 fn beliefs(
     page: &Page<Action>,
     client: &LockerView,
@@ -180,7 +180,7 @@ const fn class(client: &LockerView) -> &'static str {
     }
 }
 
-/// What a client is doing, in a word.
+/// Returns a word for the client's current activity.
 pub(crate) const fn doing(language: Language, client: &LockerView) -> &'static str {
     match (client.up, client.paused) {
         (false, _) => language.word(Word::Down),
