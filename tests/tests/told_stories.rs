@@ -78,7 +78,7 @@ fn says(incident: Incident, english: &str, indonesian: &str) -> bool {
 #[test]
 fn the_cloudflare_story_says_that_it_lacks_check_quorum_which_would_keep_its_leader() {
     let incident = Incident::Cloudflare2020;
-    assert!(says(incident, "Unlike etcd, this run has no CheckQuorum", "tanpa CheckQuorum"));
+    assert!(says(incident, "CheckQuorum option (off here)", "Andai opsi CheckQuorum aktif"));
     let with = r#""servers": 3, "features": { "check_quorum": true }"#;
     let text = incident.json().replace(r#""servers": 3"#, with);
     let mut session = Scenario::from_json(&text).expect("a scenario").open();
@@ -90,5 +90,6 @@ fn the_cloudflare_story_says_that_it_lacks_check_quorum_which_would_keep_its_lea
 
 #[test]
 fn the_aws_story_says_that_its_lease_is_not_from_the_report() {
-    assert!(says(Incident::Aws2025, "lease are our addition", "lease-nya tambahan kami"));
+    let (english, indonesian) = ("We added the lock and its lease", "hanya ada di model ini");
+    assert!(says(Incident::Aws2025, english, indonesian));
 }
