@@ -10,9 +10,9 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 11] = [
+pub const ORDER: [&str; 13] = [
     "encoding", "sim", "raft", "registry", "check", "format", "lab", "analysis", "labs",
-    "scenario", "bench",
+    "scenario", "exercise", "marking", "bench",
 ];
 
 /// The modules that may import upwards: the registry of labs, and the released paths.
@@ -37,12 +37,16 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 28] = [
+pub const PAGE_ORDER: [&str; 32] = [
     "root",
     "browser",
     "app",
+    "marking",
+    "exercise_editor",
+    "practice",
     "author",
     "find",
+    "exercise",
     "tour",
     "paper",
     "story",

@@ -18,6 +18,8 @@ mod checks;
 mod conditions;
 mod declared;
 mod digests;
+mod exercise_files;
+mod exercise_rules;
 mod faults;
 mod figure_3;
 mod gallery;

@@ -4,6 +4,7 @@
 //! - [`mod@compare`]: the first difference between two branches.
 //! - [`condition`]: conditions to wait for, search for or assert.
 //! - [`futures`]: how often something happens when a run continues with other seeds.
+//! - [`goal`]: the conditions that decide an exercise.
 //! - [`landmark`]: events to jump to or to stop at.
 //! - [`silence`]: what an expired timer was waiting for, and why it did not arrive.
 //! - [`mod@switch`]: the same run with one setting changed.
@@ -16,6 +17,7 @@ pub mod causality;
 pub mod compare;
 pub mod condition;
 pub mod futures;
+pub mod goal;
 pub mod landmark;
 mod queries;
 pub mod silence;

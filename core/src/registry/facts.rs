@@ -110,6 +110,30 @@ pub(crate) enum Fact {
     Metrics,
     /// The page shows one layer of the run: the index of that layer's lab.
     Layer(u8),
+    /// A part of an exercise or a hand-in.
+    Exercise(ExerciseFact),
+}
+
+/// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum ExerciseFact {
+    Task(String, String),
+    /// The greatest number of moves, and their earliest time in microseconds.
+    Limits(u8, u64),
+    /// The name of a kind of move, and the nodes that it may name.
+    Allow(String, Vec<NodeId>),
+    /// A line of the goal: its condition, and its description in both languages.
+    Goal(String, String, String),
+    FewestMoves(u8),
+    /// A group of nodes whose roles a variant shuffles.
+    Roles(Vec<NodeId>),
+    /// The longest delay of a variant, and the time from which it applies, in microseconds.
+    Delay(u64, u64),
+    Value(u32),
+    CommonSeed,
+    /// The student number, the reason and the number of tries.
+    HandIn(String, String, u16),
+    NamedSetting(#[serde(with = "compact")] u16, u64),
 }
 
 /// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and

@@ -17,6 +17,7 @@
 //! - [`numbered`]: the bugs and settings of all protocols.
 //! - [`numbering`]: the unique numbers and names of checks, bugs and settings.
 //! - `releases`: the contents of each released version, and the checks that have changed since.
+//! - [`requests`]: requests to nodes as one line of text.
 //! - [`view`]: the lab-specific part of a view.
 
 pub mod checks;
@@ -29,6 +30,7 @@ pub mod messages;
 pub mod numbered;
 pub mod numbering;
 pub(crate) mod releases;
+pub mod requests;
 pub mod view;
 
 pub use config::OwnConfig;

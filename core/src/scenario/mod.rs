@@ -11,6 +11,7 @@
 mod asking;
 mod bookmark;
 pub mod breakpoint;
+pub mod exercise;
 mod expectations;
 pub mod export;
 mod future;
@@ -113,6 +114,10 @@ pub struct Scenario {
     pub source: Option<Source>,
     /// What it is called; empty if nobody has given it a title.
     pub title: Wording,
+    /// The task, allowed moves and goal, if the scenario is an exercise.
+    pub exercise: Option<Box<exercise::Exercise>>,
+    /// The student's number and reason, if the scenario is one student's variant of its exercise.
+    pub hand_in: Option<Box<exercise::HandIn>>,
 }
 
 /// A branch.
@@ -245,6 +250,8 @@ impl Default for Scenario {
             quiz: false,
             source: None,
             title: Wording::default(),
+            exercise: None,
+            hand_in: None,
         }
     }
 }
@@ -281,6 +288,7 @@ impl Scenario {
             return Err(Problem::new("expect", Wrong::OutOfBounds(Must::NameEachOnce)));
         }
         self.source.as_ref().map_or(Ok(()), Source::check)?;
+        self.check_exercise()?;
         self.title.check("title", LONGEST_TITLE)
     }
 

@@ -58,7 +58,7 @@ pub struct Find {
     pub progress: Progress,
 }
 
-/// One of the three views.
+/// A view that takes the place of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shown {
     /// The labs with their topics.
@@ -67,6 +67,12 @@ pub enum Shown {
     Search(String),
     /// The weeks of a course.
     Course,
+    /// The exercises, with the ways to practice and marking.
+    Exercises,
+    /// Practice questions.
+    Practice,
+    /// The marking of hand-ins.
+    Marking,
 }
 
 impl Shown {
@@ -91,6 +97,9 @@ impl Shown {
                 )
             }
             Self::Course => "course".to_owned(),
+            Self::Exercises => "exercises".to_owned(),
+            Self::Practice => "practice".to_owned(),
+            Self::Marking => "marking".to_owned(),
         }
     }
 
@@ -101,6 +110,9 @@ impl Shown {
         match &*key {
             "find" => Some(Self::search(&text)),
             "course" => Some(Self::Course),
+            "exercises" => Some(Self::Exercises),
+            "practice" => Some(Self::Practice),
+            "marking" => Some(Self::Marking),
             _ => None,
         }
     }

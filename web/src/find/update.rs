@@ -26,6 +26,9 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             find.shown = None;
             Vec::new()
         }
+        Action::Leave if matches!(find.shown, Some(Shown::Practice | Shown::Marking)) => {
+            update(find, language, Action::Show(Shown::Exercises))
+        }
         Action::Leave => update(find, language, Action::Show(Shown::Overview)),
         Action::Choose(story) => {
             find.chosen = Some(story);
@@ -71,7 +74,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
 fn show(find: &mut Find, shown: Shown) {
     find.hits = match &shown {
         Shown::Search(text) => Hits::of(text),
-        Shown::Overview | Shown::Course => Hits::default(),
+        _ => Hits::default(),
     };
     find.chosen = find.hits.first();
     find.shown = Some(shown);

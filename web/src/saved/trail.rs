@@ -84,19 +84,28 @@ pub enum View {
     Search,
     /// The weeks of a course.
     Course,
+    /// The list of exercises.
+    Exercises,
+    /// Practice questions.
+    Practice,
+    /// The marking of hand-ins.
+    Marking,
     /// A dialog, over any other.
     Dialog,
 }
 
 impl View {
     /// The views by their names in an entry's state. The first page has no state.
-    const NAMES: [(Self, &'static str); 7] = [
+    const NAMES: [(Self, &'static str); 10] = [
         (Self::Story, "story"),
         (Self::Laboratory, "laboratory"),
         (Self::TimelineData, "sheet"),
         (Self::Questions, "questions"),
         (Self::Search, "search"),
         (Self::Course, "course"),
+        (Self::Exercises, "exercises"),
+        (Self::Practice, "practice"),
+        (Self::Marking, "marking"),
         (Self::Dialog, "dialog"),
     ];
 }

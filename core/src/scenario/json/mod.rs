@@ -9,6 +9,7 @@
 //! its line. Files are read generously and written in one canonical form.
 
 mod choice;
+mod exercise;
 mod place;
 mod read;
 mod settings;
@@ -61,6 +62,9 @@ impl Scenario {
         let tree = syntax::parse(text)?;
         let scenario = read::scenario(&tree).and_then(|(scenario, origin)| {
             scenario.check()?;
+            if scenario.exercise.is_some() {
+                scenario.goal()?;
+            }
             Ok((scenario, origin))
         });
         scenario.map_err(|problem| place::located(problem, &tree, text))

@@ -44,6 +44,7 @@ pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Add
             (head(find, text, page, tour), hits::hits(find, text, page, picture))
         }
         Shown::Course => (course::head(page), course::table(&find.progress, page)),
+        Shown::Exercises | Shown::Practice | Shown::Marking => (Html::default(), Html::default()),
     };
     html! {
         <main class="finder">

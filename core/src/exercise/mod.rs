@@ -1,0 +1,251 @@
+//! Exercises: a student reaches a goal with a few allowed moves, and hands the run in as a link.
+//!
+//! An [`Assignment`] is a checked exercise, as handed out or as one student's variant. It tells
+//! which moves are allowed, and judges an [`Attempt`].
+//!
+//! - `built_in`: the exercises that come with Lockstep.
+//! - `review`: the comparison of a hand-in with the lecturer's exercise.
+//! - `variant`: a student's own roles, times, value and seed.
+//!
+//! The parts of an exercise are in [`scenario::exercise`](crate::scenario::exercise), and the
+//! language of goals in [`analysis::goal`](crate::analysis::goal).
+
+mod built_in;
+mod review;
+mod variant;
+
+pub use built_in::BuiltIn;
+pub use review::{Difference, Objection, Review};
+pub use variant::{Variant, student_key};
+
+use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate, value_names};
+use crate::lab::numbered::AnySetting;
+use crate::lab::session::Excess;
+use crate::lab::{Choice, LabConfig, NodeName, Timed};
+use crate::scenario::exercise::{Exercise, HandIn, MoveKind, Permission};
+use crate::scenario::{Problem, Scenario};
+use crate::sim::history::keep_ascending;
+use crate::sim::process::NodeId;
+use crate::sim::time::Moment;
+
+/// A checked exercise without any moves.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// The configuration, seed, script, end and title.
+    start: Scenario,
+    exercise: Exercise,
+    goal: Vec<GoalLine>,
+}
+
+/// A student's answer to an exercise.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Attempt {
+    /// The moves. Those at the same moment are made in this order.
+    pub moves: Vec<Timed>,
+    /// The setting and value that the student names, if the goal asks for one.
+    pub setting: Option<(AnySetting, u64)>,
+}
+
+/// A broken rule of an exercise. Moves are given by their index in the attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Breach {
+    /// This move's kind is not allowed.
+    Kind(usize),
+    /// This move names a node that its kind may not name.
+    Node(usize, NodeId),
+    /// This move comes before the earliest time.
+    TooEarly(usize),
+    /// The attempt has more moves than are allowed.
+    TooMany,
+    /// The named setting is not among [`Assignment::settings`].
+    Setting,
+}
+
+/// The result of an attempt: one finding for each line of the goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    /// The findings, in the order of the goal.
+    pub lines: Vec<Finding>,
+}
+
+impl Verdict {
+    /// Tells whether every line of the goal is met.
+    #[must_use]
+    pub fn is_reached(&self) -> bool {
+        self.lines.iter().all(|line| line.is_met)
+    }
+}
+
+impl Attempt {
+    /// Returns the moves that a scenario marks as made by hand, and the setting that it names.
+    /// Marking does not rely on these marks: see [`Assignment::review`].
+    #[must_use]
+    pub fn claimed(scenario: &Scenario) -> Self {
+        let moves = scenario.by_hand.iter().filter_map(|index| scenario.choices.get(*index));
+        let setting = scenario.hand_in.as_ref().and_then(|hand_in| hand_in.setting);
+        Self { moves: moves.cloned().collect(), setting }
+    }
+}
+
+impl Assignment {
+    /// Takes the exercise from a scenario. Everything that could hold a solution is left out: the
+    /// choices made by hand, branches, captions, bookmarks, breakpoints and the hand-in.
+    ///
+    /// # Errors
+    /// If the scenario is no exercise, or a part of it cannot be meant.
+    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
+        scenario.check()?;
+        let goal = scenario.goal()?;
+        let script = scenario.choices.iter().enumerate();
+        let script = script.filter(|(index, _)| scenario.by_hand.binary_search(index).is_err());
+        let start = Scenario {
+            config: scenario.config.clone(),
+            seed: scenario.seed,
+            until_us: scenario.until_us,
+            choices: script.map(|(_, timed)| timed.clone()).collect(),
+            title: scenario.title.clone(),
+            ..Scenario::default()
+        };
+        let exercise = scenario.exercise.as_deref().cloned().unwrap_or_default();
+        Ok(Self { start, exercise, goal })
+    }
+
+    /// Returns the run without moves: configuration, seed, script, end and title.
+    #[must_use]
+    pub const fn start(&self) -> &Scenario {
+        &self.start
+    }
+
+    /// Returns the configuration.
+    #[must_use]
+    pub const fn config(&self) -> &LabConfig {
+        &self.start.config
+    }
+
+    /// Returns the task, the allowed moves and the goal's texts.
+    #[must_use]
+    pub const fn exercise(&self) -> &Exercise {
+        &self.exercise
+    }
+
+    /// Returns the parsed lines of the goal.
+    #[must_use]
+    pub fn goal(&self) -> &[GoalLine] {
+        &self.goal
+    }
+
+    /// Returns the scenario to hand out. It holds no moves.
+    #[must_use]
+    pub fn handout(&self) -> Scenario {
+        Scenario { exercise: Some(Box::new(self.exercise.clone())), ..self.start.clone() }
+    }
+
+    /// Returns the scenario to hand in: this variant with the moves and the student's own part.
+    #[must_use]
+    pub fn hand_in(&self, moves: &[Timed], hand_in: HandIn) -> Scenario {
+        let (choices, by_hand) = merge(&self.start.choices, moves);
+        Scenario { choices, by_hand, hand_in: Some(Box::new(hand_in)), ..self.handout() }
+    }
+
+    /// Lists the settings that a student may name, each with a value other than its present one.
+    /// The list is empty unless the goal asks for a setting. Plain numbers are not offered.
+    #[must_use]
+    pub fn settings(&self) -> Vec<(AnySetting, u64)> {
+        if self.goal.iter().all(|line| line.replay != Replay::WithYours) {
+            return Vec::new();
+        }
+        let others = |setting: AnySetting| {
+            let values = 0..value_names(setting).len() as u64;
+            let present = self.config().setting(setting);
+            values.filter(move |value| Some(*value) != present).map(move |value| (setting, value))
+        };
+        AnySetting::of_lab(self.config().lab()).flat_map(others).collect()
+    }
+
+    /// Lists the nodes that a move with this permission can name.
+    #[must_use]
+    pub fn nodes(&self, permission: &Permission) -> Vec<NodeId> {
+        let fits = |(node, name): &(NodeId, NodeName)| match permission.kind {
+            MoveKind::Timeout => matches!(name, NodeName::Server(_)) && permission.covers(*node),
+            _ => permission.covers(*node),
+        };
+        self.config().names().nodes().filter(fits).map(|(node, _)| node).collect()
+    }
+
+    /// Checks an attempt against the exercise's rules, without running it.
+    ///
+    /// # Errors
+    /// The first rule that it breaks.
+    pub fn check(&self, attempt: &Attempt) -> Result<(), Breach> {
+        let allow = &self.exercise.allow;
+        for (index, (at, choice)) in attempt.moves.iter().enumerate() {
+            let kind = MoveKind::of(choice, self.config());
+            let permission = allow.moves.iter().find(|it| Some(&it.kind) == kind.as_ref());
+            let permission = permission.ok_or(Breach::Kind(index))?;
+            if let Some(node) = choice.nodes().into_iter().find(|node| !permission.covers(*node)) {
+                return Err(Breach::Node(index, node));
+            }
+            if at.time_us < allow.from_us {
+                return Err(Breach::TooEarly(index));
+            }
+        }
+        if attempt.moves.len() > allow.max_moves.into() {
+            return Err(Breach::TooMany);
+        }
+        match attempt.setting {
+            Some(named) if !self.settings().contains(&named) => Err(Breach::Setting),
+            _ => Ok(()),
+        }
+    }
+
+    /// Plays an attempt to the exercise's end and evaluates the goal. The moves must be valid in
+    /// the configuration; whether they are allowed is for [`Self::check`] to say.
+    ///
+    /// # Errors
+    /// If a run is too large to be judged.
+    pub fn judge(&self, attempt: &Attempt) -> Result<Verdict, Excess> {
+        let Scenario { config, seed, until_us, .. } = &self.start;
+        let mut findings = vec![Finding::default(); self.goal.len()];
+        for (first, GoalLine { replay, .. }) in self.goal.iter().enumerate() {
+            if self.goal[..first].iter().any(|earlier| earlier.replay == *replay) {
+                continue;
+            }
+            let setting = match (*replay, attempt.setting) {
+                (Replay::None, _) => None,
+                (Replay::With(setting, value), _) => Some((setting, value)),
+                // Without a named setting, its lines are not met.
+                (Replay::WithYours, None) => continue,
+                (Replay::WithYours, named) => named,
+            };
+            let (indexes, lines): (Vec<usize>, Vec<&GoalLine>) =
+                self.goal.iter().enumerate().filter(|(_, line)| line.replay == *replay).unzip();
+            let choices = self.replayed(&attempt.moves, setting);
+            let found = evaluate(config, *seed, &choices, Moment::after(*until_us), &lines)?;
+            indexes.into_iter().zip(found).for_each(|(index, finding)| findings[index] = finding);
+        }
+        Ok(Verdict { lines: findings })
+    }
+
+    /// Returns the choices of a run with these moves. A setting changes when the student may first
+    /// act: any earlier, and the run that the moves were chosen for might not come about.
+    #[must_use]
+    pub fn replayed(&self, moves: &[Timed], setting: Option<(AnySetting, u64)>) -> Vec<Timed> {
+        let at = Moment::before(self.exercise.allow.from_us);
+        let change =
+            setting.map(|(setting, value)| (at, Choice::Set { setting: setting.number(), value }));
+        let moves: Vec<Timed> = change.into_iter().chain(moves.iter().cloned()).collect();
+        merge(&self.start.choices, &moves).0
+    }
+}
+
+/// Merges moves into a script, and returns the choices and the indexes of the moves among them.
+/// Within one microsecond the script comes first, so moves never displace its choices.
+fn merge(script: &[Timed], moves: &[Timed]) -> (Vec<Timed>, Vec<usize>) {
+    let script = script.iter().map(|timed| (false, timed));
+    let mut all: Vec<_> = script.chain(moves.iter().map(|timed| (true, timed))).collect();
+    all.sort_by_key(|(is_move, (at, _))| (at.time_us, *is_move, at.taken));
+    let by_hand = (0..all.len()).filter(|index| all[*index].0).collect();
+    let mut choices: Vec<Timed> = all.into_iter().map(|(_, timed)| timed.clone()).collect();
+    keep_ascending(&mut choices);
+    (choices, by_hand)
+}

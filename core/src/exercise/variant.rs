@@ -1,0 +1,236 @@
+//! A student's variant of an exercise: other roles, times and values, and another seed.
+//!
+//! A seed alone does not stop copying, since most solutions work with any seed. **The draws here
+//! never change:** marking derives a hand-in's variant again from its student number.
+
+use super::Assignment;
+use crate::analysis::condition::{Occasion, Relation};
+use crate::analysis::futures::Outcome;
+use crate::analysis::goal::GoalLine;
+use crate::lab::machine::Ask;
+use crate::lab::renaming::with_nodes;
+use crate::lab::{Choice, LabConfig, Names, NodeName, Timed};
+use crate::scenario::Wording;
+use crate::scenario::exercise::Variation;
+use crate::sim::digest::Digest;
+use crate::sim::process::NodeId;
+use crate::sim::random::Luck;
+use crate::sim::time::{MILLISECOND_US, Moment};
+
+/// The least and greatest value that a variant draws. Two digits keep it apart from counts.
+const VALUES: (u64, u64) = (12, 99);
+
+/// Returns the part of a student number that counts: its letters, in ASCII upper case, and its
+/// digits without leading zeros. `a11.2021.007` and `A11 2021 007` are the same student.
+#[must_use]
+pub fn student_key(student: &str) -> String {
+    let kept =
+        student.chars().filter(|letter| !letter.is_ascii() || letter.is_ascii_alphanumeric());
+    let mut kept = kept.filter(|letter| !letter.is_whitespace()).peekable();
+    // A spreadsheet drops leading zeros.
+    let had_zero = kept.peek() == Some(&'0');
+    let key: String =
+        kept.skip_while(|letter| *letter == '0').map(|it| it.to_ascii_uppercase()).collect();
+    if key.is_empty() && had_zero { "0".to_owned() } else { key }
+}
+
+/// The differences between an exercise and one student's variant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Variant {
+    /// The variant's seed.
+    pub seed: u64,
+    /// The delay of the script, in microseconds.
+    pub delay_us: u64,
+    /// The exercise's value, and the variant's.
+    pub value: Option<(u32, u32)>,
+    /// For each node, the node that takes its role.
+    roles: Vec<NodeId>,
+    delay_from_us: u64,
+}
+
+impl Variant {
+    /// Returns the node that takes the role which `node` has in the exercise.
+    #[must_use]
+    pub fn node(&self, node: NodeId) -> NodeId {
+        self.roles[node.index()]
+    }
+
+    /// Translates a time of the exercise, in microseconds.
+    #[must_use]
+    pub const fn time_us(&self, time_us: u64) -> u64 {
+        if time_us >= self.delay_from_us { time_us + self.delay_us } else { time_us }
+    }
+
+    /// Translates a choice of the exercise: its time, its nodes and its value.
+    #[must_use]
+    pub fn choice(&self, (at, choice): &Timed, config: &LabConfig) -> Timed {
+        let renamed = with_nodes(choice, |node| Some(self.node(node)));
+        let mut choice = renamed.unwrap_or_else(|| choice.clone());
+        if let Choice::Operate { node, operation } = &choice
+            && let Some(operation) = self.request(operation, config)
+        {
+            let varied = Choice::Operate { node: *node, operation };
+            choice = if config.allows(&varied) { varied } else { choice };
+        }
+        (Moment { time_us: self.time_us(at.time_us), ..*at }, choice)
+    }
+
+    /// Replaces the value in a request. Returns `None` if the request's text does not say it all.
+    fn request(&self, ask: &Ask, config: &LabConfig) -> Option<Ask> {
+        let (lab, (verb, arguments)) = (config.lab(), ask.typed());
+        Ask::parse(lab, &verb, &arguments).filter(|same| same == ask)?;
+        Ask::parse(lab, &verb, &self.with_value(&arguments))
+    }
+
+    fn with_value(&self, text: &str) -> String {
+        let Some((old, new)) = self.value else { return text.to_owned() };
+        replace_words(text, |word| (word == old.to_string()).then(|| new.to_string()))
+    }
+
+    fn with_names(&self, text: &str, names: Names) -> String {
+        replace_words(text, |word| {
+            let node = names.id(word.parse::<NodeName>().ok()?)?;
+            Some(names.name(self.node(node)).to_string())
+        })
+    }
+
+    fn wording(&self, wording: &Wording, names: Names) -> Wording {
+        let text = |text: &str| self.with_value(&self.with_names(text, names));
+        Wording { english: text(&wording.english), indonesian: text(&wording.indonesian) }
+    }
+
+    /// Returns the text of a goal line in the variant. The value is replaced only as a whole
+    /// answer, since a bound or a count may happen to be the same number.
+    fn goal_text(&self, line: &GoalLine, names: Names) -> String {
+        let mut condition = line.outcome.condition();
+        if let Occasion::Fact(fact) = &mut condition.occasion {
+            if matches!(fact.relation, Relation::Is | Relation::IsNot) {
+                fact.answer = self.with_value(&fact.answer);
+            }
+            // A run lists nodes in order.
+            let mut words: Vec<&str> = fact.answer.split(' ').collect();
+            let node = |word: &str| names.id(word.parse().ok()?).map(|node| self.node(node));
+            if words.iter().all(|word| node(word).is_some()) {
+                words.sort_by_key(|word| node(word));
+                fact.answer = words.join(" ");
+            }
+        }
+        let outcome = Outcome::of(condition, line.outcome.is_fact_at_any_time());
+        self.with_names(&GoalLine { outcome, ..*line }.text(names), names)
+    }
+}
+
+/// Replaces the words for which `replace` returns a text. A word is a run of letters and digits,
+/// which may have a decimal point or comma between two digits.
+fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
+    let bytes = text.as_bytes();
+    let is_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
+    let is_in_word = |index: usize| match bytes[index] {
+        b'.' | b',' => is_digit(index.wrapping_sub(1)) && is_digit(index + 1),
+        byte => byte.is_ascii_alphanumeric() || byte == b'_' || !byte.is_ascii(),
+    };
+    let (mut replaced, mut start) = (String::new(), 0);
+    for end in (0..=bytes.len()).filter(|index| *index == bytes.len() || !is_in_word(*index)) {
+        let word = &text[start..end];
+        replaced.push_str(replace(word).as_deref().unwrap_or(word));
+        replaced.extend(bytes.get(end).map(|byte| char::from(*byte)));
+        start = end + 1;
+    }
+    replaced
+}
+
+impl Assignment {
+    /// Draws the variant of a student. Without a number, it is the exercise as handed out.
+    #[must_use]
+    pub fn variant(&self, student: &str) -> Variant {
+        let (vary, key) = (&self.exercise.vary, student_key(student));
+        let mut variant = Variant {
+            seed: self.start.seed,
+            delay_us: 0,
+            value: None,
+            roles: self.config().names().nodes().map(|(node, _)| node).collect(),
+            delay_from_us: vary.delay_from_us,
+        };
+        if key.is_empty() {
+            return variant;
+        }
+        let mut digest = Digest::new();
+        digest.text(&key);
+        let of_student = Luck::new(digest.value());
+        if !vary.has_common_seed {
+            // The same in every exercise, so that marking can tell whose seed a link has.
+            variant.seed = of_student.draw(0, 0) >> 32;
+        }
+        let rng = of_student.stream(self.start.seed);
+        variant.delay_us =
+            rng.between(0, 0, 0, vary.max_delay_us / MILLISECOND_US) * MILLISECOND_US;
+        let drawn = u32::try_from(rng.between(0, 1, VALUES.0, VALUES.1)).ok();
+        variant.value = vary.value.zip(drawn);
+        for (count, group) in (1..).zip(&vary.roles) {
+            let mut shuffled = group.clone();
+            shuffled.sort_by_key(|node| rng.stream(count).draw(node.0.into(), 0));
+            group.iter().zip(shuffled).for_each(|(from, to)| variant.roles[from.index()] = to);
+        }
+        variant
+    }
+
+    /// Returns a student's own exercise. It has no further variants. Without a student number, it
+    /// is this exercise.
+    #[must_use]
+    pub fn for_student(&self, student: &str) -> Self {
+        if student_key(student).is_empty() {
+            return self.clone();
+        }
+        let (variant, names) = (self.variant(student), self.config().names());
+        let mut own = self.clone();
+        own.start.seed = variant.seed;
+        own.start.until_us = variant.time_us(self.start.until_us);
+        for timed in &mut own.start.choices {
+            *timed = variant.choice(timed, self.config());
+        }
+        for (server, preset) in &mut own.start.config.presets {
+            *server = variant.node(*server);
+            preset.voted_for = preset.voted_for.map(|candidate| variant.node(candidate));
+        }
+        own.start.config.presets.sort_by_key(|(server, _)| *server);
+        let exercise = &mut own.exercise;
+        exercise.vary = Variation::default();
+        exercise.allow.from_us = variant.time_us(exercise.allow.from_us);
+        for permission in &mut exercise.allow.moves {
+            permission.nodes.iter_mut().for_each(|node| *node = variant.node(*node));
+            permission.nodes.sort();
+        }
+        exercise.task = variant.wording(&exercise.task, names);
+        own.start.title = variant.wording(&self.start.title, names);
+        for (requirement, line) in exercise.goal.iter_mut().zip(&mut own.goal) {
+            let text = variant.goal_text(line, names);
+            // A line that the new value makes impossible keeps the exercise's value.
+            let read = |text: &str| GoalLine::read(text, &own.start.config, &own.start.choices);
+            let plain = || read(&variant.with_names(&line.text(names), names));
+            *line = read(&text).or_else(|_| plain()).unwrap_or_else(|_| line.clone());
+            requirement.condition = line.text(names);
+            requirement.words = variant.wording(&requirement.words, names);
+        }
+        own
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn punctuation_case_and_leading_zeros_do_not_change_a_student() {
+        assert_eq!(student_key(" a11.2021.007 "), "A112021007");
+        assert_eq!(student_key("21/473210/TK"), student_key("21-473210-tk"));
+        assert_eq!(student_key("0012345"), student_key("12345"));
+        assert_eq!([student_key("000"), student_key(" ./")], ["0", ""]);
+    }
+
+    #[test]
+    fn only_whole_words_are_replaced() {
+        let replace = |word: &str| (word == "7").then(|| "42".to_owned());
+        let replaced = replace_words("x=7, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
+        assert_eq!(replaced, "x=42, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
+    }
+}

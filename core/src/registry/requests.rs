@@ -1,0 +1,142 @@
+//! Requests to nodes as one line of text, such as `put x 1`: a verb and its arguments.
+//!
+//! An exercise allows requests by their verbs, and a student types the arguments.
+
+use super::Lab;
+use super::commands::Ask;
+use crate::lab::LabConfig;
+use crate::lab::declared::Request;
+use crate::labs::brokers::protocol::message::Order as QueueOrder;
+use crate::labs::brokers::protocol::record::Draft;
+use crate::labs::cache::protocol::operation::Operation as Access;
+use crate::labs::locks::protocol::payload::Order as LockOrder;
+use crate::raft::store::Operation;
+
+/// A kind of request that can be typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RequestForm {
+    /// The verb, as in scenario files.
+    pub verb: &'static str,
+    /// An example of its arguments; empty if it has none.
+    pub example: String,
+}
+
+impl LabConfig {
+    /// Lists the requests that can be typed in this run.
+    #[must_use]
+    pub fn request_forms(&self) -> Vec<RequestForm> {
+        let form = |&(verb, example): &(&'static str, &str)| RequestForm {
+            verb,
+            example: example.to_owned(),
+        };
+        let typed: &[_] = match self.lab() {
+            Lab::Raft => {
+                &[("put", "x 1"), ("get", "x"), ("append", "x 1"), ("cas", "x 1 2"), ("add", "x 1")]
+            }
+            Lab::Cache => &[
+                ("read", "x"),
+                ("write", "x 1"),
+                ("cas", "x 0 1"),
+                ("own", "x"),
+                ("evict", "x"),
+                ("flush", "x"),
+            ],
+            Lab::Locks => &[("run", "lock orders x; work 100ms"), ("stop", "")],
+            Lab::System => &[("run", "lock book x; ask price book; write below 10; ask send")],
+            Lab::Brokers => &[("put", "job"), ("leave", ""), ("join", "")],
+            _ => &[],
+        };
+        let rows = self.lab().manifest().map_or(&[][..], |manifest| manifest.requests);
+        let declared = rows.iter().map(|row| {
+            let defaults: Vec<_> = row.arguments.iter().map(|it| it.default.to_string()).collect();
+            RequestForm { verb: row.name, example: defaults.join(" ") }
+        });
+        typed.iter().map(form).chain(declared).collect()
+    }
+}
+
+impl Ask {
+    /// Splits the request into its verb and the text of its arguments.
+    #[must_use]
+    pub fn typed(&self) -> (String, String) {
+        let text = self.to_string();
+        let (verb, arguments) = match self {
+            Self::Lock(LockOrder::Run(_)) => ("run", &*text),
+            _ => text.split_once(' ').unwrap_or((&text, "")),
+        };
+        (verb.to_owned(), arguments.to_owned())
+    }
+
+    /// Parses a typed request. Returns `None` if the lab has no such verb, or the arguments do not
+    /// fit it. [`LabConfig::allows`] checks the names and bounds.
+    #[must_use]
+    pub fn parse(lab: Lab, verb: &str, arguments: &str) -> Option<Self> {
+        let words: Vec<&str> = arguments.split_whitespace().collect();
+        Some(match (lab, verb, &words[..]) {
+            (Lab::Raft, ..) => operation(verb, &words)?.into(),
+            (Lab::Cache, ..) => access(verb, &words)?.into(),
+            (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
+            (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
+            (Lab::Brokers, "put", [_, ..]) => {
+                QueueOrder::Put(Draft { body: words.join(" "), ..Draft::default() }, 1).into()
+            }
+            (Lab::Brokers, "leave", []) => QueueOrder::Leave.into(),
+            (Lab::Brokers, "join", []) => QueueOrder::Join.into(),
+            _ => {
+                let kind = lab.manifest()?.requests.iter().position(|row| row.name == verb)?;
+                let arguments =
+                    words.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
+                Self::Declared(Request { lab: lab as u8, kind: kind.try_into().ok()?, arguments })
+            }
+        })
+    }
+}
+
+fn operation(verb: &str, words: &[&str]) -> Option<Operation> {
+    Some(match (verb, words) {
+        ("put", &[key, value]) => Operation::Put(key.into(), value.into()),
+        ("get", &[key]) => Operation::Get(key.into()),
+        ("append", &[key, value]) => Operation::Append(key.into(), value.into()),
+        ("cas", &[key, old, new]) => Operation::CompareAndSet(key.into(), old.into(), new.into()),
+        ("add", &[key, amount]) => Operation::Add(key.into(), amount.parse().ok()?),
+        _ => return None,
+    })
+}
+
+fn access(verb: &str, words: &[&str]) -> Option<Access> {
+    Some(match (verb, words) {
+        ("read", [address]) => Access::Read(address.parse().ok()?),
+        ("write", [address, value]) => Access::Write(address.parse().ok()?, value.parse().ok()?),
+        ("cas", [address, old, new]) => {
+            Access::CompareAndSwap(address.parse().ok()?, old.parse().ok()?, new.parse().ok()?)
+        }
+        ("own", [line]) => Access::Own(line.parse().ok()?),
+        ("evict", [line]) => Access::Evict(line.parse().ok()?),
+        ("flush", [line]) => Access::Flush(line.parse().ok()?),
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
+        for lab in Lab::ALL {
+            let config = LabConfig::usual(lab);
+            for RequestForm { verb, example } in config.request_forms() {
+                let ask = Ask::parse(lab, verb, &example).expect("the example parses");
+                assert!(lab.setup().has(&config, &ask), "{lab:?}: {verb} {example}");
+                assert_eq!(ask.typed(), (verb.to_owned(), example));
+            }
+        }
+    }
+
+    #[test]
+    fn arguments_that_do_not_fit_are_refused() {
+        assert_eq!(Ask::parse(Lab::Raft, "put", "x"), None);
+        assert_eq!(Ask::parse(Lab::Cache, "write", "x seven"), None);
+        assert_eq!(Ask::parse(Lab::Generals, "put", "x 1"), None);
+    }
+}

@@ -1,0 +1,68 @@
+//! Exercises and hand-ins as the facts of a link.
+
+use super::{Exercise, HandIn, MoveKind, Permission, Requirement};
+use crate::lab::numbered::AnySetting;
+use crate::registry::facts::ExerciseFact as Fact;
+use crate::scenario::link::{short, wording};
+use crate::scenario::{Scenario, Wrong};
+
+/// Lists the facts of a scenario's exercise and hand-in.
+pub(in crate::scenario) fn exercise_facts(scenario: &Scenario) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    if let Some(Exercise { task, allow, goal, fewest_moves, vary }) = scenario.exercise.as_deref() {
+        let (english, other) = short(&task.english, &task.indonesian);
+        facts.push(Fact::Task(english, other));
+        facts.push(Fact::Limits(allow.max_moves, allow.from_us));
+        for Permission { kind, nodes } in &allow.moves {
+            facts.push(Fact::Allow(kind.name(), nodes.clone()));
+        }
+        for Requirement { condition, words } in goal {
+            let (english, other) = short(&words.english, &words.indonesian);
+            facts.push(Fact::Goal(condition.clone(), english, other));
+        }
+        facts.extend(fewest_moves.map(Fact::FewestMoves));
+        facts.extend(vary.roles.iter().cloned().map(Fact::Roles));
+        if (vary.max_delay_us, vary.delay_from_us) != (0, 0) {
+            facts.push(Fact::Delay(vary.max_delay_us, vary.delay_from_us));
+        }
+        facts.extend(vary.value.map(Fact::Value));
+        facts.extend(vary.has_common_seed.then_some(Fact::CommonSeed));
+    }
+    if let Some(HandIn { student, reason, setting, tries }) = scenario.hand_in.as_deref() {
+        facts.push(Fact::HandIn(student.clone(), reason.clone(), *tries));
+        facts.extend(setting.map(|(setting, value)| Fact::NamedSetting(setting.number(), value)));
+    }
+    facts
+}
+
+/// Applies one fact to a scenario.
+pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> Result<(), Wrong> {
+    let exercise = scenario.exercise.get_or_insert_default();
+    match fact {
+        Fact::Task(english, other) => exercise.task = wording((english, other)),
+        Fact::Limits(max_moves, from_us) => {
+            (exercise.allow.max_moves, exercise.allow.from_us) = (max_moves, from_us);
+        }
+        Fact::Allow(name, nodes) => {
+            exercise.allow.moves.push(Permission { kind: MoveKind::named(&name), nodes });
+        }
+        Fact::Goal(condition, english, other) => {
+            exercise.goal.push(Requirement { condition, words: wording((english, other)) });
+        }
+        Fact::FewestMoves(count) => exercise.fewest_moves = Some(count),
+        Fact::Roles(group) => exercise.vary.roles.push(group),
+        Fact::Delay(max_delay_us, from_us) => {
+            (exercise.vary.max_delay_us, exercise.vary.delay_from_us) = (max_delay_us, from_us);
+        }
+        Fact::Value(value) => exercise.vary.value = Some(value),
+        Fact::CommonSeed => exercise.vary.has_common_seed = true,
+        Fact::HandIn(student, reason, tries) => {
+            scenario.hand_in = Some(Box::new(HandIn { student, reason, setting: None, tries }));
+        }
+        Fact::NamedSetting(setting, value) => {
+            let setting = AnySetting::numbered(setting).ok_or(Wrong::Newer)?;
+            scenario.hand_in.as_mut().ok_or(Wrong::Altered)?.setting = Some((setting, value));
+        }
+    }
+    Ok(())
+}
