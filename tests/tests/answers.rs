@@ -254,3 +254,39 @@ fn more_is_compared_by_the_count_behind_it() {
         assert_eq!(holds(&session, &format!("shipped c1 {said}")), is_so, "{said}");
     }
 }
+
+/// Returns the choices by which each client locks one resource, and a little later a second one.
+fn lock_pairs(start_ms: u64, pairs: &[(&str, &str)]) -> String {
+    let run = |(client, (first, second)): (u64, &(&str, &str))| {
+        let script = format!("lock {first} x; work 200ms; lock {second} x");
+        format!("{{ at: '{}ms', client: 'c{client}', run: '{script}' }},", start_ms + 20 * client)
+    };
+    (1..).zip(pairs).map(run).collect()
+}
+
+#[test]
+fn the_longest_deadlock_is_remembered_in_one_table_and_across_two() {
+    let two = [("orders", "stock"), ("stock", "orders")];
+    let three = [("orders", "stock"), ("stock", "ledger"), ("ledger", "orders")];
+    // c3 queues for a lock of the deadlock, and is not part of it.
+    let with_bystander = [two[0], two[1], ("orders", "ledger")];
+    let choices =
+        [lock_pairs(1_000, &with_bystander), lock_pairs(3_000, &three), lock_pairs(5_000, &two)];
+    for config in ["{}", "{ servers: 6, groups: 2 }"] {
+        let scenario = scenario("locks", config, &choices.concat());
+        for (time_ms, length) in [(1_100, "0"), (2_900, "2"), (4_900, "3"), (7_000, "3")] {
+            says(&at(&scenario, time_ms), &[("cycle", length)]);
+        }
+    }
+}
+
+#[test]
+fn the_hit_rate_is_rounded_down_and_outlasts_a_crash() {
+    let choices = "{ at: '10ms', client: 'n1', read: 'x' },
+        { at: '100ms', client: 'n1', write: ['x', 7] }, { at: '110ms', client: 'n1', read: 'x' },
+        { at: '120ms', client: 'n1', evict: 'x' }, { at: '200ms', crash: 'n1' }";
+    let scenario = scenario("cache", "{}", choices);
+    says(&at(&scenario, 5), &[("accesses", "0"), ("hit_rate", "nothing")]);
+    says(&at(&scenario, 50), &[("accesses", "1"), ("hit_rate", "0")]);
+    says(&at(&scenario, 300), &[("accesses", "3"), ("hit_rate", "66")]);
+}

@@ -17,12 +17,14 @@ pub(crate) const STATES: Values = Values::Words(&{
     names
 });
 
-static TOPICS: [Topic; 4] = [
+static TOPICS: [Topic; 6] = [
     Topic::new("state", &[Subject::Server, Subject::Name], Answers::OneOf(&["M", "E", "S", "I"]))
         .giving(STATES),
     Topic::open("copy", &[Subject::Server, Subject::Name], Values::Numbers).optional(),
     Topic::open("memory", &[Subject::Name], Values::Numbers),
     Topic::open("messages", &[], Values::Count),
+    Topic::open("hit_rate", &[], Values::Count).optional(),
+    Topic::open("accesses", &[], Values::Count),
 ];
 
 /// What can be asked in this lab.
@@ -53,6 +55,9 @@ pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<Strin
             words(&line.memory)
         }
         "messages" => view.messages.len().to_string(),
+        // Rounded down, so that `at least 85` is not met by 84.6 %.
+        "hit_rate" => (cache.metrics.hits * 100).checked_div(cache.metrics.accesses)?.to_string(),
+        "accesses" => cache.metrics.accesses.to_string(),
         _ => return None,
     })
 }

@@ -8,7 +8,7 @@ use crate::lab::cluster::answers::{OF_SERVERS, answer as of_servers, listed};
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness, one_of};
 use crate::labs::locks::protocol::Owner;
 
-static OF_LOCKS: [Topic; 8] = [
+static OF_LOCKS: [Topic; 9] = [
     Topic::new("holder", &[Subject::Name], Answers::Client).giving(Values::Clients),
     Topic::open("queue", &[Subject::Name], Values::Clients),
     Topic::open("token", &[Subject::Name], Values::Count).optional(),
@@ -17,6 +17,7 @@ static OF_LOCKS: [Topic; 8] = [
     Topic::open("waits", &[Subject::Client], Values::Name).optional(),
     Topic::open("lost", &[Subject::Name], Values::Count),
     Topic::open("value", &[Subject::Name], Values::Count),
+    Topic::open("cycle", &[], Values::Count),
 ];
 
 /// What can be asked in this lab.
@@ -78,6 +79,7 @@ pub(super) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
         "victim" if let Some(victim) = run.monitor().locks()?.last_victim() => {
             name(victim).to_string()
         }
+        "cycle" => run.monitor().locks()?.longest_cycle().to_string(),
         _ => return answer(run.view(), word, about),
     })
 }

@@ -72,20 +72,28 @@ pub(super) fn is_on_cycle<'a>(
     tables: impl Iterator<Item = &'a Shadow> + Clone,
     owner: Owner,
 ) -> bool {
-    // Whoever it waits for in the end; who stands before `looked` was looked at.
-    let (mut reached, mut looked) = (vec![owner], 0);
-    while let Some(next) = reached.get(looked).copied() {
+    cycle_length(tables, owner).is_some()
+}
+
+/// Returns the number of clients on the shortest wait-for cycle through `owner`, if there is one.
+pub(super) fn cycle_length<'a>(
+    tables: impl Iterator<Item = &'a Shadow> + Clone,
+    owner: Owner,
+) -> Option<usize> {
+    // A breadth-first search. Each client comes with the length of the path that reached it.
+    let (mut reached, mut looked) = (vec![(owner, 1)], 0);
+    while let Some((next, length)) = reached.get(looked).copied() {
         looked += 1;
         for other in tables.clone().flat_map(|table| table.waits_for(next)) {
             if other == owner {
-                return true;
+                return Some(length);
             }
-            if !reached.contains(&other) {
-                reached.push(other);
+            if reached.iter().all(|(known, _)| *known != other) {
+                reached.push((other, length + 1));
             }
         }
     }
-    false
+    None
 }
 
 /// Whether somebody is in a deadlock that goes through several of these tables, and that no one of

@@ -13,7 +13,7 @@
 use super::audit::{Audit, Setting};
 use super::calls::Meant;
 use super::clients::Clients;
-use super::cycles::{Broken, Deadlocks, do_span};
+use super::cycles::{Broken, Deadlocks, cycle_length, do_span};
 use super::fault_free::{Asker, FaultFree, Leader, Peace};
 use super::shadow::Shadow;
 use super::vault::Guard;
@@ -205,6 +205,8 @@ pub struct LockMonitor {
     victim: Option<Victim>,
     /// The client that was aborted last, in any cluster.
     last_victim: Option<Owner>,
+    /// The number of clients in the longest deadlock so far.
+    longest_cycle: usize,
     /// Whether readers were ever allowed to overtake.
     may_overtake: bool,
     /// Whether it has looked at the world at all.
@@ -234,6 +236,7 @@ impl LockMonitor {
             clients: Clients::default(),
             victim: None,
             last_victim: None,
+            longest_cycle: 0,
             may_overtake: false,
             has_begun: false,
             circumstances: Circumstances::default(),
@@ -281,6 +284,13 @@ impl LockMonitor {
     #[must_use]
     pub fn last_victim(&self) -> Option<Owner> {
         self.last_victim.filter(|_| self.groups.iter().all(|group| group.torn_us.is_none()))
+    }
+
+    /// Returns the number of clients in the longest deadlock so far, or 0. A deadlock counts as the
+    /// shortest cycle through the wait that closed it, so clients that only queue behind it do not.
+    #[must_use]
+    pub const fn longest_cycle(&self) -> usize {
+        self.longest_cycle
     }
 
     /// Why nobody can break a deadlock that there is now, if that is so.
@@ -565,6 +575,9 @@ impl LockMonitor {
             }
             let call = audit.call;
             let growth = audit.close();
+            let tables = others.iter().copied().chain(std::iter::once(&group.shadow));
+            let closed = growth.waits.iter().filter_map(|it| cycle_length(tables.clone(), *it));
+            self.longest_cycle = closed.fold(self.longest_cycle, usize::max);
             let now_us = look.now.moment.time_us;
             let peace = self
                 .circumstances

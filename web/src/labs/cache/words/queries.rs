@@ -43,6 +43,21 @@ impl Asked<'_> {
                 ),
                 say!(language, "memory has {of} = {answer}", "memori berisi {of} = {answer}"),
             ],
+            "hit_rate" => [
+                choose!(language, "What is the hit rate?", "Berapa rasio hit-nya?").to_owned(),
+                match answer {
+                    NOTHING => say!(language, "there is no hit rate yet", "belum ada rasio hit"),
+                    _ => say!(language, "the hit rate is {answer}%", "rasio hit {answer}%"),
+                },
+            ],
+            "accesses" => [
+                say!(
+                    language,
+                    "How many reads and writes have begun?",
+                    "Berapa akses baca dan tulis yang sudah dimulai?",
+                ),
+                self.how_many(["access has begun", "accesses have begun", "akses sudah dimulai"]),
+            ],
             _ => [
                 choose!(
                     language,

@@ -83,6 +83,24 @@ impl Asked<'_> {
                     say!(language, "{updates} of {of} {are} lost", "{updates} {of} hilang")
                 },
             ],
+            "cycle" => [
+                say!(
+                    language,
+                    "How many clients were in the longest deadlock?",
+                    "Berapa klien yang terlibat dalam deadlock terpanjang?",
+                ),
+                match answer {
+                    "0" => say!(language, "there has been no deadlock", "belum ada deadlock"),
+                    _ => {
+                        let clients = self.how_many(["client", "clients", "klien"]);
+                        say!(
+                            language,
+                            "the longest deadlock involved {clients}",
+                            "deadlock terpanjang melibatkan {clients}",
+                        )
+                    }
+                },
+            ],
             _ => self.of_servers(),
         }
     }
