@@ -123,18 +123,19 @@ impl Variant {
 /// Replaces the words for which `replace` returns a text. A word is a run of letters and digits,
 /// which may have a decimal point or comma between two digits.
 fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
-    let bytes = text.as_bytes();
-    let is_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
-    let is_in_word = |index: usize| match bytes[index] {
-        b'.' | b',' => is_digit(index.wrapping_sub(1)) && is_digit(index + 1),
-        byte => byte.is_ascii_alphanumeric() || byte == b'_' || !byte.is_ascii(),
+    let is_digit = |index: usize| text.as_bytes().get(index).is_some_and(u8::is_ascii_digit);
+    let is_in_word = |index: usize, letter: char| match letter {
+        '.' | ',' => is_digit(index.wrapping_sub(1)) && is_digit(index + 1),
+        _ => letter.is_alphanumeric() || letter == '_',
     };
+    let separators = text.char_indices().filter(|(index, letter)| !is_in_word(*index, *letter));
+    let ends = separators.map(|(index, letter)| (index, Some(letter))).chain([(text.len(), None)]);
     let (mut replaced, mut start) = (String::new(), 0);
-    for end in (0..=bytes.len()).filter(|index| *index == bytes.len() || !is_in_word(*index)) {
+    for (end, separator) in ends {
         let word = &text[start..end];
         replaced.push_str(replace(word).as_deref().unwrap_or(word));
-        replaced.extend(bytes.get(end).map(|byte| char::from(*byte)));
-        start = end + 1;
+        replaced.extend(separator);
+        start = end + separator.map_or(0, char::len_utf8);
     }
     replaced
 }
@@ -232,5 +233,6 @@ mod tests {
         let replace = |word: &str| (word == "7").then(|| "42".to_owned());
         let replaced = replace_words("x=7, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
         assert_eq!(replaced, "x=42, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
+        assert_eq!(replace_words("“pay 7”, 7’s, 7\u{a0}s", replace), "“pay 42”, 42’s, 42\u{a0}s");
     }
 }
