@@ -13,7 +13,7 @@ fn core() -> PathBuf {
 }
 
 /// Reads every lab's exercises. A file's name is its number, a dash and the exercise's name.
-fn files() -> Vec<(String, Scenario)> {
+pub(crate) fn files() -> Vec<(String, Scenario)> {
     let folders = fs::read_dir(core().join("labs")).unwrap().map(|lab| lab.unwrap().path());
     let entries = folders.filter_map(|lab| fs::read_dir(lab.join("exercises")).ok()).flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();

@@ -1,0 +1,93 @@
+//! The built-in exercises can be solved by every student, and only with the intended insight.
+//!
+//! - `class`: the students, and the marking of their attempts.
+//! - `rules`: a solution and a plausible wrong attempt for each exercise.
+//! - `cheats`: shortcuts that must not pass.
+//!
+//! `LOCKSTEP_STUDENTS` changes the size of the class, and `--nocapture` shows how often a copied
+//! solution passes.
+
+mod cheats;
+mod class;
+mod rules;
+
+use std::collections::BTreeSet;
+
+use lockstep_core::exercise::{Attempt, BuiltIn};
+
+use class::{Case, Student};
+
+/// Checks one exercise for a whole class. The previous student's moves may pass for at most
+/// `max_copied_percent` of the students.
+fn check(name: &str, rule: fn(&Student<'_>) -> rules::Attempts, max_copied_percent: usize) {
+    let case = Case::named(name);
+    let fewest_moves = case.exercise.exercise().fewest_moves.map(usize::from);
+    let (mut previous, mut copied) = (None::<Attempt>, 0);
+    let size = std::env::var("LOCKSTEP_STUDENTS").map_or(200, |size| size.parse().unwrap());
+    for student in (0..size).map(|index| case.student(index)) {
+        let (who, rules::Attempts { right, wrong }) = (&student.number, rule(&student));
+        assert_eq!(Some(right.moves.len()), fewest_moves, "{who}: the number of moves");
+        let verdict = student.verdict(&right);
+        assert!(verdict.is_reached(), "{who}: {right:?} gives {verdict:?}");
+        assert!(!student.verdict(&Attempt::default()).is_reached(), "{who}: doing nothing passes");
+        assert!(!student.verdict(&wrong).is_reached(), "{who}: the wrong attempt passes");
+        copied += usize::from(previous.replace(right).is_some_and(|it| student.passes(&it)));
+    }
+    println!("{name}: {copied} of {} copied solutions pass", size - 1);
+    assert!(copied * 100 <= max_copied_percent * (size - 1), "{copied} copied solutions pass");
+}
+
+/// Defines a test for each rule, with the greatest percentage of copies that may pass.
+macro_rules! exercises {
+    ($($rule:ident: $max_copied_percent:literal,)*) => {
+        const RULES: &[&str] = &[$(stringify!($rule)),*];
+        $(#[test]
+        fn $rule() {
+            check(&stringify!($rule).replace('_', "-"), rules::$rule, $max_copied_percent);
+        })*
+    };
+}
+
+exercises! {
+    two_leaders: 10,
+    no_majority: 15,
+    unknown_outcome: 5,
+    split_vote: 10,
+    vanishing_entry: 10,
+    disruptive_follower: 5,
+    applied_twice: 5,
+    lost_write: 15,
+    stale_lease: 5,
+    overwritten_majority: 5,
+    sleeping_holder: 10,
+    cycle_of_three: 15,
+    reach_a_state: 5,
+    silent_write: 5,
+    hit_rate: 15,
+    lost_word: 15,
+    worked_twice: 10,
+    false_suspicion: 10,
+    lone_general: 10,
+    sold_not_shipped: 15,
+    shipped_twice: 10,
+}
+
+#[test]
+fn every_built_in_exercise_has_a_rule_and_a_seed_of_its_own() {
+    let built_in: BTreeSet<_> = BuiltIn::all().map(|it| it.name.replace('-', "_")).collect();
+    assert_eq!(built_in, RULES.iter().map(|rule| (*rule).to_owned()).collect());
+    let seeds: BTreeSet<_> = BuiltIn::all().map(|it| it.scenario().seed).collect();
+    assert_eq!(seeds.len(), RULES.len(), "equal seeds give a student equal roles and delays");
+}
+
+#[test]
+fn every_text_is_written_in_both_languages() {
+    for built_in in BuiltIn::all() {
+        let assignment = built_in.assignment();
+        let lines = assignment.exercise().goal.iter().map(|line| &line.words);
+        for text in lines.chain([&assignment.start().title, &assignment.exercise().task]) {
+            let is_translated = !text.indonesian.is_empty() && text.indonesian != text.english;
+            assert!(!text.english.is_empty() && is_translated, "{}: {text:?}", built_in.name);
+        }
+    }
+}

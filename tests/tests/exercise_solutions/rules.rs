@@ -1,0 +1,243 @@
+//! A rule for each built-in exercise: it finds a student's solution, and a plausible wrong attempt.
+//!
+//! A rule uses only what a student sees: the roles, times and value of the variant, and the run.
+
+use lockstep_core::exercise::Attempt;
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+
+use super::class::Student;
+
+/// A solution in the fewest moves, and an allowed attempt that misses the point.
+pub(super) struct Attempts {
+    pub right: Attempt,
+    pub wrong: Attempt,
+}
+
+/// Returns two attempts that follow from the variant alone.
+fn translated(student: &Student<'_>, right: &str, wrong: &str) -> Attempts {
+    Attempts { right: student.attempt(right), wrong: student.attempt(wrong) }
+}
+
+/// Returns the first attempt that passes, as a student finds it by trying them in turn.
+fn first_passing(student: &Student<'_>, tries: impl IntoIterator<Item = String>) -> Attempt {
+    let mut attempts = tries.into_iter().map(|choices| student.attempt(&choices));
+    let passing = attempts.find(|attempt| student.passes(attempt));
+    passing.unwrap_or_else(|| panic!("{}: no try passes", student.number))
+}
+
+fn at(time_us: u64, choice: Choice) -> Timed {
+    (Moment::before(time_us), choice)
+}
+
+fn one_move(time_us: u64, choice: Choice) -> Attempt {
+    Attempt { moves: vec![at(time_us, choice)], setting: None }
+}
+
+/// Returns the time at which a query first has this answer in the run without moves.
+fn first_time_us(student: &Student<'_>, query: &str, answer: &str) -> u64 {
+    student.watch(&[], |session| (session.answer(query) == answer).then_some(())).1
+}
+
+/// Isolates the leader. A forced election instead deposes it within milliseconds.
+pub(super) fn two_leaders(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '400ms', partition: [['n1'], ['n2', 'n3', 'n4', 'n5']] }",
+        "{ at: '400ms', timeout: 'n2' }",
+    )
+}
+
+/// Makes three minorities that the repaired link does not join. Of two groups, one is a majority.
+pub(super) fn no_majority(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '400ms', partition: [['n1', 'n2'], ['n3', 'n4'], ['n5']] }",
+        "{ at: '400ms', partition: [['n1', 'n2'], ['n3', 'n4', 'n5']] }",
+    )
+}
+
+/// Loses the reply, and not the request.
+pub(super) fn unknown_outcome(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '450ms', cut: ['n1', 'c1'], one_way: true }",
+        "{ at: '450ms', cut: ['c1', 'n1'], one_way: true }",
+    )
+}
+
+/// Adds two rivals, such that the two voters disagree. Of two candidates, one gets three votes.
+pub(super) fn split_vote(student: &Student<'_>) -> Attempts {
+    let pairs = [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)];
+    let tries = ["200ms", "160ms", "240ms"].into_iter().flat_map(|time| {
+        let timeout = move |node| format!("{{ at: '{time}', timeout: 'n{node}' }},");
+        pairs.map(|(first, second)| timeout(first) + &timeout(second))
+    });
+    let wrong = student.attempt("{ at: '200ms', timeout: 'n2' }");
+    Attempts { right: first_passing(student, tries), wrong }
+}
+
+/// Isolates the leader until the others have elected a new one, and not only for a moment.
+pub(super) fn vanishing_entry(student: &Student<'_>) -> Attempts {
+    let isolated_until = |time: &str| {
+        student.attempt(&format!(
+            "{{ at: '490ms', partition: [['n1'], ['n2', 'n3']] }}, {{ at: '{time}', heal: 'all' }}"
+        ))
+    };
+    Attempts { right: isolated_until("1500ms"), wrong: isolated_until("560ms") }
+}
+
+/// Keeps the heartbeats from one follower. Pre-vote does not save a leader that is isolated.
+pub(super) fn disruptive_follower(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '400ms', cut: ['n1', 'n3'] }",
+        "{ at: '400ms', partition: [['n1'], ['n2', 'n3', 'n4', 'n5']] }",
+    )
+}
+
+/// Loses the first reply, and not the first request. Both attempts name client sessions.
+pub(super) fn applied_twice(student: &Student<'_>) -> Attempts {
+    let cut = |link: &str| Attempt {
+        setting: Some((AnySetting::named("sessions").unwrap(), 1)),
+        ..student.attempt(&format!(
+            "{{ at: '450ms', cut: {link}, one_way: true }}, {{ at: '750ms', heal: 'all' }}"
+        ))
+    };
+    Attempts { right: cut("['n1', 'c1']"), wrong: cut("['c1', 'n1']") }
+}
+
+/// Keeps the entry from a follower, which then campaigns. A crash does not wipe the leader's disk.
+pub(super) fn lost_write(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '480ms', cut: ['n1', 'n3'] }",
+        "{ at: '700ms', crash: 'n1' }, { at: '1s', restart: 'n1' }",
+    )
+}
+
+/// Isolates the leader with the reader, and slows its clock. With a true clock, its lease expires.
+pub(super) fn stale_lease(student: &Student<'_>) -> Attempts {
+    let partition =
+        |time| format!("{{ at: '{time}', partition: [['n1', 'c1'], ['n2', 'n3', 'c2']] }},");
+    let slowed = |time| partition(time) + &format!("{{ at: '{time}', clock: 'n1', rate: 0.1 }}");
+    // If the others' vote splits repeatedly, another moment gives them other timeouts.
+    let right = first_passing(student, ["600ms", "500ms", "700ms"].map(slowed));
+    Attempts { right, wrong: student.attempt(&partition("600ms")) }
+}
+
+/// Lets n1 spread the old entry, and n5 campaign as soon as it has learned n1's term (the paper's
+/// figure 8). If n5 waits, n1 overwrites the entry that would have won it the election.
+pub(super) fn overwritten_majority(student: &Student<'_>) -> Attempts {
+    let elect = "{ at: '600ms', timeout: 'n1' }, { at: '700ms', timeout: 'n1' }";
+    let restart = "{ at: '1200ms', restart: 'n5' }";
+    let timeout = "{ at: '1500ms', timeout: 'n5' }";
+    let mut right = student.attempt(&format!("{elect}, {restart}, {timeout}"));
+    let (_, campaign) = right.moves.pop().unwrap();
+    let term = format!("term {}", student.own.config().names().name(student.node("n5")));
+    let ((), heard_us) = student.watch(&right.moves, |it| (it.answer(&term) == "3").then_some(()));
+    right.moves.push(at(heard_us + 1, campaign));
+    let wrong = student.attempt(&format!("{elect}, {restart}, {timeout}"));
+    Attempts { right, wrong }
+}
+
+/// Pauses the holder for longer than its lease, and not for less.
+pub(super) fn sleeping_holder(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '350ms', pause: 'c1' }, { at: '1300ms', resume: 'c1' }",
+        "{ at: '350ms', pause: 'c1' }, { at: '550ms', resume: 'c1' }",
+    )
+}
+
+/// Closes the cycle through the third lock. Without it, only two clients deadlock.
+pub(super) fn cycle_of_three(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '300ms', client: 'c2', run: 'lock stock x; work 100ms; lock ledger x' },
+         { at: '300ms', client: 'c3', run: 'lock ledger x; lock orders x' }",
+        "{ at: '300ms', client: 'c2', run: 'lock stock x; work 100ms; lock orders x' },
+         { at: '300ms', client: 'c3', run: 'lock ledger x; lock orders x' }",
+    )
+}
+
+/// Writes first and reads second: the read brings memory up to date.
+pub(super) fn reach_a_state(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '100ms', client: 'n1', write: ['x', 7] }, { at: '200ms', client: 'n2', read: 'x' }",
+        "{ at: '100ms', client: 'n2', read: 'x' }, { at: '200ms', client: 'n1', write: ['x', 7] }",
+    )
+}
+
+/// Evicts the other copy, so that the writer's read ends in state E and not in S.
+pub(super) fn silent_write(student: &Student<'_>) -> Attempts {
+    let update =
+        "{ at: '250ms', client: 'n1', read: 'x' }, { at: '350ms', client: 'n1', write: ['x', 7] }";
+    translated(student, &format!("{{ at: '150ms', client: 'n2', evict: 'x' }}, {update}"), update)
+}
+
+/// Switches to MESI. Larger caches do not help, since no miss is for lack of room.
+pub(super) fn hit_rate(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '100ms', set: 'exclusive', to: true }",
+        "{ at: '100ms', set: 'capacity', to: 16 }",
+    )
+}
+
+/// Crashes the owner, and not the earlier reader.
+pub(super) fn lost_word(student: &Student<'_>) -> Attempts {
+    translated(student, "{ at: '350ms', crash: 'n1' }", "{ at: '350ms', crash: 'n3' }")
+}
+
+/// Crashes the job's consumer 40 ms after its work is done, and not 20 ms before.
+fn crash_after_work(student: &Student<'_>, job: &str) -> Attempts {
+    let holder = |session: &Session| {
+        session.names().id(session.answer(&format!("holder {job}")).parse().ok()?)
+    };
+    let (consumer, _) = student.watch(&[], holder);
+    let done_us = first_time_us(student, &format!("works {job}"), "1");
+    Attempts {
+        right: one_move(done_us + 40 * MILLISECOND_US, Choice::Crash(consumer)),
+        wrong: one_move(done_us - 20 * MILLISECOND_US, Choice::Crash(consumer)),
+    }
+}
+
+pub(super) fn worked_twice(student: &Student<'_>) -> Attempts {
+    crash_after_work(student, "p1-1")
+}
+
+pub(super) fn shipped_twice(student: &Student<'_>) -> Attempts {
+    crash_after_work(student, "c1-1")
+}
+
+/// Cuts one link. After a crash, both observers agree.
+pub(super) fn false_suspicion(student: &Student<'_>) -> Attempts {
+    translated(student, "{ at: '500ms', cut: ['n3', 'n1'] }", "{ at: '500ms', crash: 'n3' }")
+}
+
+/// Loses the last message. If the one before it is lost, nobody attacks.
+pub(super) fn lone_general(student: &Student<'_>) -> Attempts {
+    let lose = |sender: &str, count: u32| {
+        let in_flight = |session: &Session| {
+            let mut ids = session.view(0).messages.into_iter().map(|message| message.id);
+            ids.find(|id| (id.from, id.count) == (student.node(sender), count))
+        };
+        let (message, sent_us) = student.watch(&[], in_flight);
+        one_move(sent_us + 30 * MILLISECOND_US, Choice::Lose(message))
+    };
+    Attempts { right: lose("n1", 5), wrong: lose("n2", 4) }
+}
+
+/// Crashes the shop between the sale and the message, and not after the message.
+pub(super) fn sold_not_shipped(student: &Student<'_>) -> Attempts {
+    let shop = student.node("c1");
+    let sales = format!("sales {}", student.own.config().names().name(shop));
+    let sold_us = first_time_us(student, &sales, "1");
+    Attempts {
+        right: one_move(sold_us + 75 * MILLISECOND_US, Choice::Crash(shop)),
+        wrong: one_move(sold_us + 250 * MILLISECOND_US, Choice::Crash(shop)),
+    }
+}
