@@ -1,0 +1,3 @@
+//! Exercises.
+
+pub(crate) mod words;

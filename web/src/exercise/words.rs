@@ -1,0 +1,126 @@
+//! The wording of moves and goals, for the student's page, the editor and marking.
+
+use lockstep_core::analysis::futures::Outcome;
+use lockstep_core::analysis::goal::{Finding, GoalLine, Replay};
+use lockstep_core::exercise::Assignment;
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, LabConfig, Names, Timed};
+use lockstep_core::scenario::exercise::MoveKind;
+use lockstep_core::scenario::text::unscaled;
+
+use crate::words::{Language, Word, choose, say};
+
+/// Returns the name of a kind of move, as on its button.
+pub(crate) fn move_kind(language: Language, kind: &MoveKind) -> String {
+    let name = match kind {
+        MoveKind::Crash => language.word(Word::Crash),
+        MoveKind::Restart => language.word(Word::Restart),
+        MoveKind::Pause => language.word(Word::PauseNode),
+        MoveKind::Resume => choose!(language, "Resume", "Lanjutkan"),
+        MoveKind::Timeout => language.word(Word::TimeOut),
+        MoveKind::Cut => language.word(Word::CutLink),
+        MoveKind::Heal => language.word(Word::Heal),
+        MoveKind::Partition => language.word(Word::Partition),
+        MoveKind::Lose => choose!(language, "Lose a message", "Hilangkan pesan"),
+        MoveKind::Duplicate => choose!(language, "Duplicate a message", "Gandakan pesan"),
+        MoveKind::Delay => choose!(language, "Delay a message", "Tunda pesan"),
+        MoveKind::Clock => choose!(language, "Clock rate", "Laju jam"),
+        MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
+        MoveKind::Request(verb) => return capitalised(verb),
+        MoveKind::Set(setting) => language.setting(*setting),
+    };
+    name.to_owned()
+}
+
+/// Describes a move with its time: "0.490 s: n1 crashes."
+pub(crate) fn a_move(language: Language, names: Names, (at, choice): &Timed) -> String {
+    let what = match choice {
+        Choice::ClockRate { node, rate_ppm } => {
+            let (node, rate) = (names.name(*node), language.decimal(&unscaled(*rate_ppm, 6)));
+            say!(language, "{node}'s clock runs at {rate}×.", "Jam {node} berjalan {rate}×.")
+        }
+        _ => language.choice(names, choice),
+    };
+    format!("{} s: {what}", language.seconds(at.time_us))
+}
+
+/// Names a setting with a value: "PreVote: on".
+pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -> String {
+    format!("{}: {}", language.setting(setting), language.setting_value(setting, value))
+}
+
+/// Returns line `index` of a goal: the author's words, or else its condition as a sentence.
+pub(crate) fn goal_line(language: Language, assignment: &Assignment, index: usize) -> String {
+    match language.text(&assignment.exercise().goal[index].words) {
+        "" => condition(language, assignment.config(), &assignment.goal()[index]),
+        words => words.to_owned(),
+    }
+}
+
+/// Words the condition of a goal line as a sentence.
+pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine) -> String {
+    let what = language.condition(config.lab(), config.names(), &line.outcome.condition());
+    let sentence = match (&line.outcome, line.is_never) {
+        (Outcome::Fails(None), true) => {
+            say!(language, "No check fails.", "Tidak ada pemeriksaan yang gagal.")
+        }
+        (Outcome::Ends(_), _) => say!(language, "At the end, {what}.", "Pada akhirnya, {what}."),
+        (_, true) => say!(language, "At no time: {what}.", "Tidak pernah terjadi: {what}."),
+        (_, false) => say!(language, "At some time: {what}.", "Pada suatu saat: {what}."),
+    };
+    let changed = match line.replay {
+        Replay::None => return sentence,
+        Replay::With(name, value) => setting(language, (name, value)),
+        Replay::WithYours => say!(language, "your setting", "setelan pilihanmu"),
+    };
+    say!(
+        language,
+        "{sentence} (Replayed with {changed}.)",
+        "{sentence} (Diulang dengan {changed}.)"
+    )
+}
+
+/// Says what the run showed for a goal line, without saying how to change it.
+pub(crate) fn finding(
+    language: Language,
+    config: &LabConfig,
+    line: &GoalLine,
+    finding: &Finding,
+) -> String {
+    match (&line.outcome, &finding.answer, finding.seen_at) {
+        (Outcome::Ends(fact), Some(answer), _) => {
+            let found = language.statement(config.lab(), &fact.query, answer);
+            say!(language, "At the end, {found}.", "Pada akhirnya, {found}.")
+        }
+        // Only a replay without its setting has no answer.
+        (Outcome::Ends(_), None, _) => {
+            say!(language, "No setting is named.", "Belum ada setelan yang dipilih.")
+        }
+        (_, _, Some(at)) if line.is_never => {
+            let time = language.seconds(at.time_us);
+            say!(language, "This is broken at {time} s.", "Ini dilanggar pada {time} s.")
+        }
+        (_, _, Some(at)) => {
+            let time = language.seconds(at.time_us);
+            say!(language, "Met at {time} s.", "Terpenuhi pada {time} s.")
+        }
+        _ if finding.is_met => {
+            say!(language, "True for the whole run.", "Berlaku sepanjang simulasi.")
+        }
+        _ if line.is_never => {
+            say!(language, "No setting is named.", "Belum ada setelan yang dipilih.")
+        }
+        _ => say!(language, "This never happens.", "Ini tidak pernah terjadi."),
+    }
+}
+
+/// Counts moves: "1 move", "2 moves".
+pub(crate) fn moves(language: Language, count: usize) -> String {
+    let ending = if count == 1 { "" } else { "s" };
+    say!(language, "{count} move{ending}", "{count} langkah")
+}
+
+fn capitalised(word: &str) -> String {
+    let mut letters = word.chars();
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
