@@ -165,11 +165,17 @@ impl Assignment {
     /// Lists the nodes that a move with this permission can name.
     #[must_use]
     pub fn nodes(&self, permission: &Permission) -> Vec<NodeId> {
-        let fits = |(node, name): &(NodeId, NodeName)| match permission.kind {
-            MoveKind::Timeout => matches!(name, NodeName::Server(_)) && permission.covers(*node),
-            _ => permission.covers(*node),
+        let names = self.config().names();
+        let is_client = |name| matches!(name, NodeName::Client(_) | NodeName::Producer(_));
+        let has_clients = names.nodes().any(|(_, name)| is_client(name));
+        let fits = |name: NodeName| match permission.kind {
+            MoveKind::Request(_) if !permission.nodes.is_empty() => true,
+            MoveKind::Request(_) if has_clients => is_client(name),
+            MoveKind::Request(_) | MoveKind::Timeout => matches!(name, NodeName::Server(_)),
+            _ => true,
         };
-        self.config().names().nodes().filter(fits).map(|(node, _)| node).collect()
+        let nodes = names.nodes().filter(|(node, name)| permission.covers(*node) && fits(*name));
+        nodes.map(|(node, _)| node).collect()
     }
 
     /// Checks an attempt against the exercise's rules, without running it.

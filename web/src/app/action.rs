@@ -9,6 +9,7 @@ use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::author;
 use crate::branches;
+use crate::exercise;
 use crate::film;
 use crate::find;
 use crate::futures;
@@ -99,6 +100,8 @@ pub enum Action {
     NewRun(new_run::Action),
     /// Something about the bug that is to be found.
     Quiz(quiz::Action),
+    /// An input of a student who works on an exercise.
+    Exercise(exercise::Action),
     /// A story is looked for.
     Find(find::Action),
     /// A part of the tour leads into the laboratory.
@@ -227,7 +230,7 @@ impl Action {
             | Self::Timeline(_)
             | Self::Fetch(_)
             | Self::Saved(saved::Action::OpenAlone) => true,
-            Self::Interventions(_) => embed.has(Control::Act),
+            Self::Interventions(_) | Self::Exercise(_) => embed.has(Control::Act),
             _ => false,
         }
     }

@@ -7,6 +7,7 @@
 
 use std::fmt::Debug;
 
+use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, Names};
 use lockstep_core::scenario::Answer;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
@@ -165,6 +166,9 @@ pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
 
 /// The lab of a link's run. What cannot be opened opens no lab.
 fn in_link(link: &str) -> Option<Lab> {
+    if let Some(name) = crate::exercise::list::name_in(link) {
+        return BuiltIn::named(name).map(|exercise| exercise.lab);
+    }
     match ShortLink::read(link) {
         Some(Ok(ShortLink { story, .. }) | Err(Unknown::Step { story, .. })) => {
             Some(story.section().lab())
@@ -351,7 +355,7 @@ impl LazyUi for WholeLazyUi {
         let offer = |command| features::interventions::offer(model, command, page.language);
         let menu = interventions::view::menu(&model.interventions, &model.run, &own, offer);
         // A story has its own buttons for a selected node.
-        let acts = model.story.is_none()
+        let acts = !model.is_told()
             && model.dialog.is_none()
             && !model.run.window.prints
             && shows(model.run.window.embed, Control::Act);

@@ -5,13 +5,14 @@
 
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown, first};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{Cursor, Problem, Scenario};
 
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
 use crate::branches::Branches;
+use crate::exercise::Solving;
 use crate::film::Film;
 use crate::find::Find;
 use crate::futures::Futures;
@@ -72,6 +73,8 @@ pub struct Model {
     pub new_run: NewRun,
     /// The search for the planted bug, if there is one to be found.
     pub quiz: Option<Quiz>,
+    /// The exercise that a student works on. The run is then that of the attempt.
+    pub exercise: Option<Box<Solving>>,
     /// The film that is made of the run.
     pub film: Film,
     /// What is looked for in the run, and what was found.
@@ -295,6 +298,7 @@ impl Model {
             notice: None,
             new_run: NewRun::default(),
             quiz: None,
+            exercise: None,
             film: Film::default(),
             search: Search::default(),
             labs: Labs::default(),
@@ -311,6 +315,10 @@ impl Model {
     /// The scenario of this very moment.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
+        if let Some(solving) = &self.exercise {
+            let cursor = Some(Cursor { branch: 0, at: self.run.session.moment() });
+            return Scenario { cursor, ..solving.scenario() };
+        }
         // What is expected of a whole run is not expected of its beginning.
         let is_whole = self.run.scene.moment.time_us >= self.run.until_us;
         // A story shows one branch at a time.
@@ -328,6 +336,12 @@ impl Model {
             expect: if is_whole { self.branches.expect.clone() } else { Vec::new() },
             ..Scenario::capture(&self.run.session, self.run.until_us)
         }
+    }
+
+    /// Tells whether the picture is laid out large and plain, as for a story or an exercise.
+    #[must_use]
+    pub const fn is_told(&self) -> bool {
+        self.story.is_some() || self.exercise.is_some()
     }
 
     /// The theme that is shown. Paper is white.

@@ -1,3 +1,174 @@
-//! Exercises.
+//! The student's side of an exercise: make a few moves, check the goal, hand in a link.
+//!
+//! The run has no branches here. It is always the variant's script with the student's moves, and is
+//! opened again whenever they change.
+//!
+//! - `form`: a move that is being put together;
+//! - `list`: the built-in exercises;
+//! - `update`: action handling;
+//! - `view`: the parts of the student's page;
+//! - `words`: the wording of moves and goals, which the editor and marking share.
 
+mod form;
+pub(crate) mod list;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
 pub(crate) mod words;
+
+use lockstep_core::exercise::{Assignment, Attempt, BuiltIn, Verdict};
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::scenario::exercise::HandIn;
+use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+pub use crate::exercise::form::MoveForm;
+
+/// An exercise that a student works on.
+#[derive(Debug)]
+pub struct Solving {
+    /// The student's variant; before the start, the exercise as handed out.
+    assignment: Assignment,
+    /// The exercise as handed out, unless only a variant of it was opened.
+    handout: Option<Assignment>,
+    /// The built-in exercise that this is, if any.
+    built_in: Option<BuiltIn>,
+    stage: Stage,
+    /// The text of the field for the student number.
+    number: String,
+    /// The moves, in the order in which the student made them.
+    moves: Vec<Timed>,
+    own: HandIn,
+    form: Option<MoveForm>,
+    /// The result of the last check, until the attempt changes.
+    checked: Option<Checked>,
+}
+
+/// The part of the work that the page asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// The student number.
+    Number,
+    /// The moves.
+    Moves,
+    /// The reason, and then the link.
+    Reason,
+}
+
+/// The result of checking an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Checked {
+    Judged(Verdict),
+    /// The moves, which came in a link, break a rule.
+    NotAllowed,
+    TooLarge,
+}
+
+/// An input of the student.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// Changes the text of the student number.
+    Number(String),
+    /// Starts with the variant of that number.
+    Start,
+    /// Starts with the exercise as handed out.
+    StartWithoutNumber,
+    /// Asks for the student number again.
+    ChangeNumber,
+    /// Opens, changes or closes the form of a move.
+    Form(Option<MoveForm>),
+    /// Picks a node for the form.
+    Pick(NodeId),
+    /// Makes a move at the cursor.
+    Make(Choice),
+    /// Removes the move with this index.
+    Remove(usize),
+    /// Removes all moves.
+    StartAgain,
+    /// Names the setting that the goal asks for.
+    Name(Option<(AnySetting, u64)>),
+    /// Plays the attempt to the end and evaluates the goal.
+    Check,
+    /// Opens or closes the form for handing in.
+    HandingIn(bool),
+    /// Changes the text of the reason.
+    Reason(String),
+    /// Copies the hand-in's link.
+    CopyLink,
+}
+
+/// Work that an exercise needs from the rest of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// Show the attempt's run again, with the cursor at this moment.
+    Replay(Moment),
+    /// Record that the exercise with this name is solved.
+    Solved(&'static str),
+    /// Share this link.
+    Share(String),
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+}
+
+impl Solving {
+    /// Opens an exercise or a hand-in. `student` is the number that was last used on this page.
+    ///
+    /// # Errors
+    /// If a part of the exercise cannot be meant.
+    pub(crate) fn open(scenario: &Scenario, student: &str) -> Result<Self, Problem> {
+        let assignment = Assignment::new(scenario)?;
+        let handed_in = scenario.hand_in.as_deref().cloned();
+        let variant_of = handed_in.as_ref().map_or("", |own| &own.student);
+        let is_this = |other: &BuiltIn| {
+            other.lab == scenario.config.lab()
+                && other.assignment().for_student(variant_of) == assignment
+        };
+        let built_in = BuiltIn::all().find(is_this);
+        let handout = variant_of.is_empty().then(|| assignment.clone());
+        Ok(Self {
+            handout: handout.or_else(|| built_in.map(BuiltIn::assignment)),
+            number: if handed_in.is_some() { variant_of } else { student }.to_owned(),
+            built_in,
+            assignment,
+            stage: if handed_in.is_some() { Stage::Moves } else { Stage::Number },
+            moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
+            own: handed_in.unwrap_or_default(),
+            form: None,
+            checked: None,
+        })
+    }
+
+    /// Returns the student number.
+    pub(crate) fn student(&self) -> &str {
+        &self.number
+    }
+
+    /// Returns the work so far, as the browser keeps it and as it is handed in.
+    pub(crate) fn scenario(&self) -> Scenario {
+        let is_new = self.stage == Stage::Number && self.own.student.is_empty();
+        if is_new && self.moves.is_empty() {
+            return self.assignment.handout();
+        }
+        self.assignment.hand_in(&self.moves, self.own.clone())
+    }
+
+    /// Closes the form of a move. Returns whether it was open.
+    pub(crate) fn close_form(&mut self) -> bool {
+        self.form.take().is_some()
+    }
+
+    fn attempt(&self) -> Attempt {
+        Attempt { moves: self.moves.clone(), setting: self.own.setting }
+    }
+
+    fn moves_left(&self) -> usize {
+        usize::from(self.assignment.exercise().allow.max_moves).saturating_sub(self.moves.len())
+    }
+
+    fn is_reached(&self) -> bool {
+        matches!(&self.checked, Some(Checked::Judged(verdict)) if verdict.is_reached())
+    }
+}

@@ -71,7 +71,7 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
     let changed = match line.replay {
         Replay::None => return sentence,
         Replay::With(name, value) => setting(language, (name, value)),
-        Replay::WithYours => say!(language, "your setting", "setelan pilihanmu"),
+        Replay::WithYours => say!(language, "your setting", "setelan pilihan Anda"),
     };
     say!(
         language,

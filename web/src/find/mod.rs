@@ -25,6 +25,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::hits::Hits;
@@ -50,6 +51,8 @@ pub struct Find {
     pub shown: Option<Shown>,
     /// What the search has found.
     hits: Hits,
+    /// The names of the exercises that it has found.
+    exercises: Vec<&'static str>,
     /// The hit that is previewed, and that Enter plays.
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.
@@ -145,6 +148,10 @@ pub enum Action {
     Print,
     /// A new story is to be written.
     Write,
+    /// A new exercise is to be made.
+    MakeExercise,
+    /// The search for a planted bug is to begin in this lab.
+    FindBug(Lab),
     /// The reader's progress is to be forgotten.
     Forget,
 }
@@ -162,6 +169,10 @@ pub enum Request {
     Print,
     /// Open the editor on an empty run.
     Write,
+    /// Open the exercise editor on a new run.
+    MakeExercise,
+    /// Begin the search for a planted bug in this lab.
+    FindBug(Lab),
     /// Remove the reader's progress from the browser.
     Forget,
 }

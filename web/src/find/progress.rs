@@ -2,6 +2,7 @@
 //!
 //! Progress is a list of records, which the browser stores as one line: `split-vote` for a story
 //! that was seen, and `split-vote:2=right` or `split-vote:2=wrong` for the latest guess at a step.
+//! `exercise:split-vote` is a solved exercise.
 //! Records of unknown stories are kept, because another version of the page may have written them.
 
 use lockstep_core::scenario::gallery::Story;
@@ -9,6 +10,7 @@ use lockstep_core::scenario::gallery::Story;
 use crate::run::Run;
 use crate::story::Telling;
 
+const EXERCISE: &str = "exercise:";
 const RIGHT: &str = "=right";
 const WRONG: &str = "=wrong";
 
@@ -68,6 +70,18 @@ impl Progress {
         let line = Some(new.join(" ")).filter(|line| !line.is_empty())?;
         self.add(&line);
         Some(line)
+    }
+
+    /// Records that an exercise is solved. Returns the record if it is new.
+    pub(crate) fn solve(&mut self, name: &str) -> Option<String> {
+        let record = (!self.is_solved(name)).then(|| format!("{EXERCISE}{name}"))?;
+        self.add(&record);
+        Some(record)
+    }
+
+    /// Tells whether the exercise with this name was solved.
+    pub(crate) fn is_solved(&self, name: &str) -> bool {
+        self.records.iter().any(|record| record.strip_prefix(EXERCISE) == Some(name))
     }
 
     /// Adds up the progress in `stories`.

@@ -3,6 +3,7 @@
 use crate::find::hits::Hits;
 use crate::find::progress::Progress;
 use crate::find::register::WEEKS;
+use crate::find::view::exercises;
 use crate::find::{Action, BODY, Find, Request, Shown, catalogue};
 use crate::words::Language;
 
@@ -64,6 +65,8 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
         }
         Action::Print => vec![Request::Print],
         Action::Write => vec![Request::Write],
+        Action::MakeExercise => vec![Request::MakeExercise],
+        Action::FindBug(lab) => vec![Request::FindBug(lab)],
         Action::Forget => {
             find.progress = Progress::default();
             vec![Request::Forget, Request::Focus(BODY)]
@@ -76,6 +79,7 @@ fn show(find: &mut Find, shown: Shown) {
         Shown::Search(text) => Hits::of(text),
         _ => Hits::default(),
     };
+    find.exercises = exercises::found(&find.hits.query);
     find.chosen = find.hits.first();
     find.shown = Some(shown);
 }

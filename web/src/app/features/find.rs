@@ -43,6 +43,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::Print => app::update::update(model, app::action::Action::Page(Page::Print)),
         Request::Write => features::author::update(model, author::Action::New),
+        Request::FindBug(lab) => features::exercise::find_bug(model, lab),
+        Request::MakeExercise => Vec::new(),
         Request::Forget => vec![Effect::RememberProgress(String::new())],
     }
 }

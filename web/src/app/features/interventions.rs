@@ -10,6 +10,7 @@ use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{page, say, select};
 use crate::app::view::lab_page;
 use crate::branches;
+use crate::exercise;
 use crate::interventions;
 use crate::interventions::view::Offer;
 use crate::interventions::{Action, Command, Deed, Request};
@@ -61,6 +62,9 @@ pub(crate) fn offer(model: &Model, command: Command, language: Language) -> Offe
 pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
+    }
+    if model.exercise.is_some() {
+        return features::exercise::update(model, exercise::Action::Make(choice));
     }
     if model.author.writes() {
         return features::author::inject(model, choice);

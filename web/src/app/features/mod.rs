@@ -6,6 +6,7 @@
 
 pub(crate) mod author;
 pub(crate) mod branches;
+pub(crate) mod exercise;
 pub(crate) mod film;
 pub(crate) mod find;
 pub(crate) mod futures;

@@ -33,8 +33,8 @@ pub(crate) fn restore_view(model: &mut Model, scenario: &Scenario) {
 /// Shows a received link as its sender saw it, and says what the sender did by hand.
 pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
     model.metrics.is_open = scenario.metrics;
-    // A warning matters more, and an embedding page explains its own run.
-    if model.notice.is_none() && model.run.window.embed.is_none() {
+    // A warning matters more, and an exercise or an embedding page explains its own run.
+    if model.notice.is_none() && model.exercise.is_none() && model.run.window.embed.is_none() {
         let changes = received::changes(scenario, &model.run.session);
         model.notice = (!changes.is_empty()).then_some(Notice::Received(changes));
     }

@@ -3,6 +3,7 @@
 use lockstep_core::sim::process::NodeId;
 
 use crate::app;
+use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
@@ -71,6 +72,11 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             // The laboratory is not for a room.
             if laboratory && std::mem::take(&mut model.run.window.projector) {
                 effects.push(Effect::Fullscreen(false));
+            }
+            // The laboratory gets a run of its own, and the attempt stays in the browser's history.
+            if laboratory && model.exercise.is_some() {
+                let open = app::action::Action::Open(Open::Lab(model.run.scene.lab));
+                effects.extend(app::update::update(model, open));
             }
             effects
         }

@@ -5,6 +5,7 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui};
 use crate::app::update::{Before, update};
+use crate::exercise;
 use crate::new_run;
 use crate::saved;
 use crate::story;
@@ -92,6 +93,10 @@ pub(crate) fn lacks(
     }
     if !is_here(Part::LazyUi) {
         return Some(Part::LazyUi);
+    }
+    // A goal can be about the clients' history.
+    if matches!(action, Action::Exercise(exercise::Action::Check)) && !is_here(Part::Judge) {
+        return Some(Part::Judge);
     }
     let lab = Part::Lab(lazy_ui()?.opens(model, action)?);
     (!is_here(lab)).then_some(lab)

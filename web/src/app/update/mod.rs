@@ -96,6 +96,7 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
 /// After every action: each feature looks at the run as it is now. One that reads a long stretch of
 /// it reads a slice, and says whether there is more: then the next frame follows.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+    effects.extend(features::exercise::keep_up(model));
     features::labs::follow_story(model);
     crate::stage::log_table::arrange(&mut model.run);
     let mut goes_on = features::search::keep_up(model);
@@ -184,6 +185,9 @@ fn told(model: &Model, play: &Play) -> Option<story::Action> {
 
 /// What a person does besides playing.
 pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
+    if let Some(effects) = features::exercise::intercept(model, &action) {
+        return effects;
+    }
     match action {
         Action::Frame(_)
         | Action::Play(_)
@@ -246,6 +250,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
+        Action::Exercise(action) => features::exercise::update(model, action),
         Action::Find(action) => features::find::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::author::update(model, action),

@@ -1,7 +1,8 @@
 //! Opening another run: from the gallery, a link, a file, or set up on the page.
 
+use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
 use lockstep_core::sim::rules::Rules;
 
 use crate::app::action::Open;
@@ -14,6 +15,7 @@ use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
 use crate::author::Author;
 use crate::branches::Branches;
+use crate::exercise;
 use crate::film::Film;
 use crate::find::{self, Shown};
 use crate::inspect::Tab;
@@ -110,14 +112,26 @@ pub(super) fn show(
         }
         Err(problem) => {
             // The run that is still there may be told as a story now, or no longer.
-            model.run.lay_out(model.story.is_some());
+            model.run.lay_out(model.is_told());
             say(model, Notice::BadLink(problem))
         }
     }
 }
 
-/// Tells the story that a short link names; `None` if the link is no short one.
+/// Opens the story or exercise that a short link names; `None` if the link is no short one.
 pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
+    if let Some(name) = exercise::list::name_in(link) {
+        return Some(match BuiltIn::named(name) {
+            Some(exercise) => install(model, &exercise.scenario(), Origin::Link),
+            None => {
+                let mut effects =
+                    features::find::update(model, find::Action::Show(Shown::Exercises));
+                let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
+                effects.extend(say(model, Notice::BadLink(Problem::new("exercise", wrong))));
+                effects
+            }
+        });
+    }
     Some(match ShortLink::read(link)? {
         Ok(short) => tell(model, short),
         Err(unknown) => {
@@ -212,6 +226,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.lists_operations = model.tab == Tab::Clients;
     model.run.draw(model.story.is_some());
     features::story::begin(model, scenario.cursor.is_some());
+    features::exercise::open(model, scenario);
     playback::travel(&mut model.run);
     if was_asked { vec![Effect::StopFutures] } else { Vec::new() }
 }

@@ -10,7 +10,7 @@ pub(crate) fn changed(model: &mut Model, change: Window) -> Vec<Effect> {
         Window::Form(_) | Window::Stage(_) if model.run.window.prints => return Vec::new(),
         Window::Form(form) => {
             model.run.window.form = form;
-            model.run.lay_out(model.story.is_some());
+            model.run.lay_out(model.is_told());
             return Vec::new();
         }
         Window::Stage(size_px) => {

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::view::Context;
+use crate::exercise;
 use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
 use crate::tour::view::{Entry, entry};
@@ -17,6 +18,8 @@ const TOUR: &str = "M3 17a2.5 2.5 0 0 1 4.6-1.8H13a2.2 2.2 0 0 0 0-4.4H7\
                     a3.8 3.8 0 0 1 0-7.6h5.6a2.5 2.5 0 1 1 0 1.6H7a2.2 2.2 0 0 0 0 4.4h6\
                     a3.8 3.8 0 0 1 0 7.6H7.9A2.5 2.5 0 0 1 3 17z";
 const OUTAGE: &str = "M12 1 4 11.5h5L8 19l8-10.5h-5z";
+const TARGET: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 2a6 6 0 1 1 0 12 6 6 0 0 1 0-12z\
+                      m0 3a3 3 0 1 0 0 6 3 3 0 0 0 0-6z";
 const LIST: &str = "M3 4h14v2H3zM3 9h14v2H3zM3 14h9v2H3z";
 
 /// The properties of [`Doors`].
@@ -26,7 +29,8 @@ struct Props {
     tour: Entry,
 }
 
-/// Draws the first page's buttons for the labs, the tour, the outages and the list of stories.
+/// Draws the first page's buttons for the labs, the tour, the outages, the exercises and the
+/// list of stories.
 pub(crate) fn first_page(model: &Model, page: &Context) -> Html {
     html! { <Doors page={page.clone()} tour={entry(&model.tour, page.language)} /> }
 }
@@ -55,29 +59,32 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
-    let [about_tour, about_outages, stories, about_stories] = choose!(
+    let [about_tour, about_outages, about_exercises, stories, about_stories] = choose!(
         language,
         [
             "The whole system, step by step",
             "Replay GitHub, AWS and others",
+            "Homework, practice and marking",
             "All stories",
             "Search, or follow the course",
         ],
         [
             "Seluruh sistem, tahap demi tahap",
             "Putar ulang GitHub, AWS, dan lainnya",
+            "Tugas, latihan soal, dan penilaian",
             "Semua cerita",
             "Cari, atau ikuti urutan kuliah",
         ],
     );
     let show = |shown| Action::Find(find::Action::Show(shown));
-    let outages = find::outages(language);
+    let (outages, exercises) = (find::outages(language), exercise::list::heading(language));
     html! {
         <>
             { families(language, lab) }
             <div class="other-doors">
                 { door(TOUR, &tour.title, about_tour, Action::Open(Open::Story(tour.story))) }
                 { door(OUTAGE, outages, about_outages, show(Shown::search(outages))) }
+                { door(TARGET, exercises, about_exercises, show(Shown::Exercises)) }
                 { door(LIST, stories, about_stories, show(Shown::Overview)) }
             </div>
         </>

@@ -8,6 +8,7 @@
 pub(crate) mod about;
 pub(crate) mod dialogs;
 pub(crate) mod doors;
+pub(crate) mod exercise;
 pub(crate) mod finder;
 pub(crate) mod header;
 pub(crate) mod notice;
@@ -77,6 +78,9 @@ pub fn page(model: &Model, page: &Context) -> Html {
 
 /// The laboratory: stage, panel and timeline; within another page without the panel.
 pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
+    if let Some(solving) = &model.exercise {
+        return exercise::page(model, solving, page);
+    }
     if model.run.window.embed.is_some() {
         return embedded(model, page);
     }

@@ -190,7 +190,7 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
 }
 
 /// What happened last, in words.
-fn last_step(page: &Context, events: &[Event], names: Names) -> Html {
+pub(crate) fn last_step(page: &Context, events: &[Event], names: Names) -> Html {
     let last = events.last().map(|event| event.id.step());
     let of_last = events.iter().filter(|event| Some(event.id.step()) == last);
     let sentences = of_last.filter_map(|event| page.language.event(names, event));

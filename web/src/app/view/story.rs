@@ -25,7 +25,7 @@ use crate::words::{Language, Word};
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
-        let bar = bar(model, telling, page);
+        let bar = bar(model, Some(telling), page);
         return html! { <div class="page told asking">{ bar }{ finder }</div> };
     }
     if let Some(form) = lazy_ui().and_then(|lazy_ui| lazy_ui.form(model, page)) {
@@ -62,7 +62,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     };
     html! {
         <div {class}>
-            { bar(model, telling, page) }
+            { bar(model, Some(telling), page) }
             <main class="telling">
                 { strip::strip(telling, run, &own, texts) }
                 <div class="picture">{ picture() }</div>
@@ -86,7 +86,7 @@ fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html
     let is_open = model.author.hides_answers() && telling.asked(&model.run).is_some();
     html! {
         <div class={classes!("page", "told", is_open.then_some("asking"))}>
-            { bar(model, telling, page) }
+            { bar(model, Some(telling), page) }
             <main class={classes!("telling", "writing", asks)}>
                 { strip }
                 <div class="picture">{ stage_card::drawing(model, page) }</div>
@@ -172,8 +172,9 @@ fn list(page: &Context) -> Callback<MouseEvent> {
     page.click(|| Action::Find(find::Action::Show(Shown::Overview)))
 }
 
-/// The bar at the top: little, so that the eye goes on to the sentence.
-fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
+/// The bar at the top: little, so that the eye goes on to the sentence. An exercise has
+/// this bar too, without a story.
+pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> Html {
     let theme = match model.theme().other() {
         Theme::Light => Word::ThemeLight,
         Theme::Dark => Word::ThemeDark,
@@ -181,10 +182,14 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
     let of_page = page.of(Action::Page);
     let tool = |label, picture, action: Page| icon_button(&of_page, label, picture, action);
     let projector = page.word(Word::Projector);
-    let asks = !model.author.writes() && strip::asks_quietly(telling, &model.run);
+    let asks =
+        !model.author.writes() && telling.is_some_and(|it| strip::asks_quietly(it, &model.run));
     let is_list = model.find.shown.is_some();
-    let is_home = telling.is_home && !is_list;
-    let has_tools = !telling.is_home && !is_list;
+    let is_home = telling.is_some_and(|telling| telling.is_home) && !is_list;
+    let has_tools = telling.is_some_and(|telling| !telling.is_home) && !is_list;
+    let in_exercises =
+        matches!(model.find.shown, Some(Shown::Exercises | Shown::Practice | Shown::Marking));
+    let current = |is_current: bool| is_current.then_some("page");
     html! {
         <header class="bar">
             if is_home {
@@ -205,8 +210,19 @@ fn bar(model: &Model, telling: &Telling, page: &Context) -> Html {
                 </div>
             } else {
                 <h1 class="brand">{ "Lockstep" }</h1>
-                <button class="lab" aria-current={is_list.then_some("page")} onclick={list(page)}>
+                <button
+                    class="lab"
+                    aria-current={current(is_list && !in_exercises)}
+                    onclick={list(page)}
+                >
                     { page.language.telling(TellWord::All) }
+                </button>
+                <button
+                    class={classes!("lab", has_tools.then_some("wide-only"))}
+                    aria-current={current(in_exercises)}
+                    onclick={page.click(|| Action::Find(find::Action::Show(Shown::Exercises)))}
+                >
+                    { crate::exercise::list::heading(page.language) }
                 </button>
             }
             <button

@@ -2,6 +2,7 @@
 //! of the course. A new story needs a line in `topics`; a test fails if it has none.
 
 mod course;
+mod exercises;
 mod pictures;
 mod topics;
 
@@ -12,6 +13,7 @@ use lockstep_core::scenario::gallery::{
 
 use crate::find::catalogue::{Shelf, Topic};
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
+pub(super) use crate::find::register::exercises::topic_of_exercise;
 pub(super) use crate::find::register::topics::INCIDENTS;
 use crate::find::register::topics::*;
 

@@ -3,12 +3,13 @@
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
+use crate::exercise::list;
 use crate::find::Action;
 use crate::find::catalogue::Week;
 use crate::find::progress::Progress;
 use crate::find::register::{BOOKS, WEEKS};
 use crate::find::view::progress::mark;
-use crate::find::view::{address, button, item, to_story};
+use crate::find::view::{address, button, exercises, item, to_story};
 use crate::find::words::FindWord;
 use crate::ui::Page;
 
@@ -24,8 +25,11 @@ pub(super) fn head(page: &Page<Action>) -> Html {
 
 pub(super) fn table(progress: &Progress, page: &Page<Action>) -> Html {
     let own = [FindWord::Week, FindWord::Topic, FindWord::Questions];
-    let columns =
-        own.map(|word| page.language.find(word)).into_iter().chain(BOOKS.map(|book| book.0));
+    let columns = own
+        .map(|word| page.language.find(word))
+        .into_iter()
+        .chain([list::heading(page.language)])
+        .chain(BOOKS.map(|book| book.0));
     let column = |name: &'static str| html! { <th key={name} scope="col">{ name }</th> };
     let rows = (1..).zip(&WEEKS).map(|(number, week)| row(number, week, progress, page));
     html! {
@@ -67,6 +71,9 @@ fn row(number: usize, week: &Week, progress: &Progress, page: &Page<Action>) -> 
                     <ul>{ for more.iter().map(|story| item(story.name(), link(story))) }</ul>
                 </details>
                 <ul class="printed">{ for stories.iter().map(printed) }</ul>
+            </td>
+            <td class="week-exercises" data-book={list::heading(language)}>
+                { exercises::of_week(week, progress, language) }
             </td>
             { chapter(0) }
             { chapter(1) }

@@ -5,6 +5,7 @@
 //! tab, and works in a page that was saved as PDF.
 
 mod course;
+pub(super) mod exercises;
 mod hits;
 mod overview;
 pub(crate) mod progress;
@@ -44,7 +45,9 @@ pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Add
             (head(find, text, page, tour), hits::hits(find, text, page, picture))
         }
         Shown::Course => (course::head(page), course::table(&find.progress, page)),
-        Shown::Exercises | Shown::Practice | Shown::Marking => (Html::default(), Html::default()),
+        Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
+        // Other features draw these.
+        Shown::Practice | Shown::Marking => (Html::default(), Html::default()),
     };
     html! {
         <main class="finder">

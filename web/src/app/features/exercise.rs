@@ -1,0 +1,115 @@
+//! The student's page: opening an exercise, keeping its run up to date, and its requests.
+
+use lockstep_core::analysis::goal::MAX_JUDGED_STEPS;
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::app::action::{Action as Any, Open, Page};
+use crate::app::effect::Effect;
+use crate::app::model::{Model, Notice};
+use crate::app::update;
+use crate::exercise::{self, Action, Request, Solving};
+use crate::interventions;
+use crate::playback::update as playback;
+use crate::quiz;
+use crate::run::history::Watch;
+use crate::run::{Replay, Selection};
+use crate::saved::link::Inside;
+
+/// Opens the student's page if the scenario is an exercise, and closes it otherwise.
+pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
+    let before = model.exercise.take();
+    if scenario.exercise.is_none() {
+        return;
+    }
+    match Solving::open(scenario, before.as_ref().map_or("", |before| before.student())) {
+        Ok(solving) => {
+            (model.exercise, model.story) = (Some(Box::new(solving)), None);
+            replay(model, scenario.cursor.map_or(Moment::START, |cursor| cursor.at));
+        }
+        Err(problem) => model.notice = Some(Notice::BadLink(problem)),
+    }
+}
+
+/// Applies an action of the student.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let Some(solving) = &mut model.exercise else { return Vec::new() };
+    let requests = exercise::update::update(solving, &mut model.run, action);
+    requests.into_iter().filter_map(|request| carry_out(model, request)).collect()
+}
+
+fn carry_out(model: &mut Model, request: Request) -> Option<Effect> {
+    match request {
+        Request::Replay(cursor) => {
+            replay(model, cursor);
+            None
+        }
+        Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
+        Request::Share(link) => {
+            model.saved.inside = Inside::of(&model.scenario());
+            Some(Effect::ShareLink(link))
+        }
+        Request::Focus(id) => Some(Effect::Focus(id)),
+    }
+}
+
+/// Opens the attempt's run, simulates all of it for the timeline, and sets out for `cursor`.
+fn replay(model: &mut Model, cursor: Moment) {
+    let Some(scenario) = model.exercise.as_ref().map(|solving| solving.scenario()) else { return };
+    let run = &mut model.run;
+    (run.session, run.until_us) = (scenario.open(), scenario.until_us);
+    (run.player.playing, run.replay, run.selection) = (false, Replay::Unclaimed, None);
+    run.watch = Watch::default();
+    run.session.seek(Goal::Moment(Moment::after(run.until_us)));
+    run.session.work(MAX_JUDGED_STEPS);
+    run.draw(true);
+    playback::set_out(run, Goal::Moment(cursor));
+    model.timeline = model.timeline.cleared();
+    model.trail.is_behind = true;
+}
+
+/// Handles an action that means something else on the student's page, or nothing: there, only the
+/// allowed moves change the run. Returns `None` for any other action.
+pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> {
+    model.exercise.as_ref().filter(|_| model.find.shown.is_none())?;
+    match action {
+        Any::Touch(node) => Some(update(model, Action::Pick(*node))),
+        Any::Interventions(interventions::Action::Menu(message)) => {
+            model.run.player.playing = false;
+            Some(update::select(model, Some(Selection::Message(*message))))
+        }
+        Any::Page(Page::Escape) if model.dialog.is_none() => {
+            model.exercise.as_mut()?.close_form().then(Vec::new)
+        }
+        Any::Page(Page::Projector(true) | Page::ToggleProjector | Page::Dialog(_))
+        | Any::Interventions(_)
+        | Any::Branches(_)
+        | Any::Search(_)
+        | Any::Metrics(_)
+        | Any::Futures(_)
+        | Any::Author(_)
+        | Any::Film(_) => Some(Vec::new()),
+        _ => None,
+    }
+}
+
+/// Starts the search for a planted bug in `lab`.
+pub(crate) fn find_bug(model: &mut Model, lab: Lab) -> Vec<Effect> {
+    let mut effects = super::story::visit_laboratory(model);
+    for action in [Any::Open(Open::Lab(lab)), Any::Quiz(quiz::Action::Begin)] {
+        effects.extend(update::update(model, action));
+    }
+    effects
+}
+
+/// Returns to the student's page once no list covers it, and ticks a planted bug that was found.
+pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
+    if model.exercise.is_some() && model.find.shown.is_none() {
+        model.story = None;
+    }
+    model.quiz.as_ref().filter(|quiz| quiz.end == Some(quiz::End::Found))?;
+    let name = exercise::list::bug_hunt(model.run.scene.lab);
+    model.find.progress.solve(&name).map(Effect::RememberProgress)
+}

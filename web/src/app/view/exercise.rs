@@ -1,0 +1,27 @@
+//! The student's page, with the parts that other features add to it.
+
+use yew::prelude::*;
+
+use crate::app::action::Action;
+use crate::app::model::Model;
+use crate::app::view::{Context, dialogs, notice, spoken, stage_card, story};
+use crate::exercise::Solving;
+use crate::exercise::view::{self, Additions};
+
+/// Draws the whole page.
+pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
+    let run = &model.run;
+    let added = Additions {
+        picture: stage_card::drawing(model, page),
+        last_step: stage_card::last_step(page, &run.scene.events, run.session.names()),
+        notice: notice::shown(model, page),
+    };
+    html! {
+        <div class="page told solving">
+            { story::bar(model, None, page) }
+            { view::page(solving, run, &page.of(Action::Exercise), added) }
+            { spoken(model) }
+            { dialogs::open(model, page) }
+        </div>
+    }
+}

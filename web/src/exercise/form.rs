@@ -1,0 +1,155 @@
+//! A move that is being put together: the nodes that are picked, and its text.
+
+use lockstep_core::exercise::Assignment;
+use lockstep_core::lab::config::bounds::check_choice;
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, LabConfig, LabView};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::scenario::text::{parse_whole, scaled};
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+
+use crate::interventions::condition;
+use crate::interventions::update::parted;
+
+/// The number of groups that a partition can have.
+pub(super) const GROUPS: u8 = 3;
+
+/// A move that is being put together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveForm {
+    pub(super) permission: Permission,
+    /// The picked nodes: the one that acts, or the two ends of a link.
+    pub(super) picked: Vec<NodeId>,
+    /// The nodes that a partition names, each with its group.
+    pub(super) groups: Vec<(NodeId, u8)>,
+    /// Whether only the direction from the first picked node to the second is meant.
+    pub(super) is_one_way: bool,
+    /// A request's arguments, a clock rate, a delay in milliseconds or a setting's value.
+    pub(super) text: String,
+}
+
+impl MoveForm {
+    /// Creates the empty form of a kind of move.
+    pub(super) fn new(permission: &Permission, assignment: &Assignment) -> Self {
+        let config = assignment.config();
+        let text = match &permission.kind {
+            MoveKind::Clock => "1".to_owned(),
+            MoveKind::Delay => "100".to_owned(),
+            MoveKind::Set(setting) => config.setting(*setting).unwrap_or(0).to_string(),
+            MoveKind::Request(verb) => {
+                let form = config.request_forms().into_iter().find(|form| form.verb == verb);
+                form.map(|form| form.example).unwrap_or_default()
+            }
+            _ => String::new(),
+        };
+        let parted = parted(config.names()).filter(|node| permission.covers(*node));
+        let picked = Some(assignment.nodes(permission)).filter(|nodes| nodes.len() == 1);
+        Self {
+            permission: permission.clone(),
+            picked: picked.unwrap_or_default(),
+            groups: parted.map(|node| (node, 0)).collect(),
+            is_one_way: false,
+            text,
+        }
+    }
+
+    /// Lists the nodes that can be picked now: a node that is up cannot restart, for example.
+    pub(super) fn nodes(&self, assignment: &Assignment, view: &LabView) -> Vec<NodeId> {
+        let fits = |node: &NodeId| {
+            let (is_up, is_paused) = condition(view, *node);
+            match self.permission.kind {
+                MoveKind::Crash => is_up,
+                MoveKind::Restart => !is_up,
+                MoveKind::Pause | MoveKind::Timeout => is_up && !is_paused,
+                MoveKind::Resume => is_paused,
+                MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay | MoveKind::Set(_) => false,
+                _ => true,
+            }
+        };
+        assignment.nodes(&self.permission).into_iter().filter(fits).collect()
+    }
+
+    /// Tells whether picking one node completes the move.
+    pub(super) const fn takes_one_pick(&self) -> bool {
+        use MoveKind::{Crash, DestroyDisk, Pause, Restart, Resume, Timeout};
+        matches!(self.permission.kind, Crash | Restart | Pause | Resume | Timeout | DestroyDisk)
+    }
+
+    /// Picks a node. In a partition it moves to the next group; after the last group, a client
+    /// leaves the partition and stays connected to all.
+    pub(super) fn pick(&mut self, node: NodeId, config: &LabConfig) {
+        match self.permission.kind {
+            MoveKind::Partition => match self.groups.iter().position(|(other, _)| *other == node) {
+                None => self.groups.push((node, 0)),
+                Some(index) if self.groups[index].1 + 1 < GROUPS => self.groups[index].1 += 1,
+                Some(index) if parted(config.names()).any(|other| other == node) => {
+                    self.groups[index].1 = 0;
+                }
+                Some(index) => drop(self.groups.remove(index)),
+            },
+            MoveKind::Cut | MoveKind::Heal if self.picked.contains(&node) => {
+                self.picked.retain(|other| *other != node);
+            }
+            MoveKind::Cut | MoveKind::Heal if self.picked.len() == 1 => self.picked.push(node),
+            _ => self.picked = vec![node],
+        }
+    }
+
+    /// Returns the move, or `None` if the form is incomplete or its text does not fit.
+    pub(super) fn choice(&self, config: &LabConfig) -> Option<Choice> {
+        let both_ways = !self.is_one_way;
+        let choice = match (&self.permission.kind, &self.picked[..]) {
+            (MoveKind::Crash, &[node]) => Choice::Crash(node),
+            (MoveKind::Restart, &[node]) => Choice::Restart(node),
+            (MoveKind::Pause, &[node]) => Choice::Pause(node),
+            (MoveKind::Resume, &[node]) => Choice::Resume(node),
+            (MoveKind::DestroyDisk, &[node]) => Choice::DestroyDisk(node),
+            (MoveKind::Timeout, &[node]) => Choice::Fire { node, timer: Timer::Election.number() },
+            (MoveKind::Cut, &[from, to]) => Choice::Cut { from, to, both_ways },
+            (MoveKind::Heal, &[from, to]) => Choice::Heal { from, to, both_ways },
+            (MoveKind::Clock, &[node]) => Choice::ClockRate { node, rate_ppm: self.number(6)? },
+            (MoveKind::Request(verb), &[node]) => {
+                Choice::Operate { node, operation: Ask::parse(config.lab(), verb, &self.text)? }
+            }
+            (MoveKind::Set(setting), _) => {
+                Choice::Set { setting: setting.number(), value: parse_whole(self.text.trim())? }
+            }
+            (MoveKind::Partition, _) => Choice::Partition(self.partition()?),
+            _ => return None,
+        };
+        valid(choice, config)
+    }
+
+    /// Returns the move for a message in flight, if the form is about messages.
+    pub(super) fn for_message(&self, message: MessageId, config: &LabConfig) -> Option<Choice> {
+        let choice = match self.permission.kind {
+            MoveKind::Lose => Choice::Lose(message),
+            MoveKind::Duplicate => Choice::Duplicate(message),
+            MoveKind::Delay => Choice::Delay { message, by_us: self.number(3)? },
+            _ => return None,
+        };
+        let is_covered = self.permission.covers(message.from) && self.permission.covers(message.to);
+        valid(choice, config).filter(|_| is_covered)
+    }
+
+    /// Parses the text as a number with a decimal point or comma, scaled by 10^`decimals`.
+    fn number(&self, decimals: u32) -> Option<u64> {
+        scaled(&self.text.trim().replace(',', "."), decimals)
+    }
+
+    fn partition(&self) -> Option<Vec<Vec<NodeId>>> {
+        let members = |group| {
+            let members = self.groups.iter().filter(|(_, other)| *other == group);
+            members.map(|(node, _)| *node).collect::<Vec<_>>()
+        };
+        let groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
+        (groups.len() > 1).then_some(groups)
+    }
+}
+
+/// Returns the choice if a run of this configuration can take it.
+pub(super) fn valid(choice: Choice, config: &LabConfig) -> Option<Choice> {
+    (config.allows(&choice) && check_choice(&choice).is_ok()).then_some(choice)
+}

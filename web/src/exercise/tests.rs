@@ -1,0 +1,170 @@
+//! A student's work on an exercise, through the whole page.
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::process::NodeId;
+
+use super::*;
+use crate::app::action::{Action as Any, Open};
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::update::tests::{act, page, seek};
+use crate::app::update::update;
+use crate::find::{self, Shown};
+use crate::interventions::Command;
+use crate::run::Selection;
+
+const NAME: &str = "vanishing-entry";
+const STUDENT: &str = "A11.2021.13456";
+
+fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+    update(model, Any::Exercise(action))
+}
+
+fn solving(model: &Model) -> &Solving {
+    model.exercise.as_ref().expect("an exercise is open")
+}
+
+fn started() -> Model {
+    let mut model = page();
+    act(&mut model, Any::Open(Open::Link(format!("#exercise={NAME}"))));
+    send(&mut model, Action::Number(STUDENT.into()));
+    send(&mut model, Action::Start);
+    model
+}
+
+fn open_form(model: &mut Model, index: usize) {
+    let assignment = &solving(model).assignment;
+    let form = MoveForm::new(&assignment.exercise().allow.moves[index], assignment);
+    send(model, Action::Form(Some(form)));
+}
+
+/// Isolates the leader just before the script's write, by tapping it in the picture.
+fn isolate_leader(model: &mut Model) {
+    let script = solving(model).assignment.start().choices.clone();
+    seek(model, script[1].0.time_us - 10_000);
+    open_form(model, 0);
+    act(model, Any::Touch(script[0].1.nodes()[0]));
+    let form = solving(model).form.clone().unwrap();
+    let choice = form.choice(model.run.session.config()).unwrap();
+    send(model, Action::Make(choice));
+}
+
+fn solved() -> Model {
+    let mut model = started();
+    isolate_leader(&mut model);
+    let later_us = model.run.until_us - 400_000;
+    seek(&mut model, later_us);
+    send(&mut model, Action::Make(Choice::HealAll));
+    model
+}
+
+fn link(model: &mut Model) -> Option<String> {
+    let shared = |effect| if let Effect::ShareLink(link) = effect { Some(link) } else { None };
+    send(model, Action::CopyLink).into_iter().find_map(shared)
+}
+
+#[test]
+fn a_solution_is_checked_ticked_and_handed_in_as_a_link_that_passes_the_review() {
+    let mut model = solved();
+    let effects = send(&mut model, Action::Check);
+    assert!(effects.contains(&Effect::RememberProgress(format!("exercise:{NAME}"))));
+    assert_eq!(link(&mut model), None, "a reason is needed");
+    send(&mut model, Action::Reason("It was never committed.".into()));
+    let handed_in = Scenario::decode(&link(&mut model).unwrap()).unwrap();
+    let review = BuiltIn::named(NAME).unwrap().assignment().review(&handed_in);
+    assert_eq!((review.objection, review.verdict.unwrap().is_reached()), (None, true));
+    let own = handed_in.hand_in.unwrap();
+    assert_eq!((&*own.student, &*own.reason, own.tries), (STUDENT, "It was never committed.", 1));
+}
+
+#[test]
+fn half_a_solution_says_which_line_is_missing_and_is_not_ticked() {
+    let mut model = started();
+    isolate_leader(&mut model);
+    send(&mut model, Action::Check);
+    let Some(Checked::Judged(verdict)) = &solving(&model).checked else { panic!("not judged") };
+    assert_eq!(
+        verdict.lines.iter().map(|line| line.is_met).collect::<Vec<_>>(),
+        [true, false, true]
+    );
+    assert!(!model.find.progress.is_solved(NAME));
+    send(&mut model, Action::Remove(0));
+    assert_eq!(solving(&model).checked, None, "the result was of other moves");
+}
+
+#[test]
+fn nothing_but_the_allowed_moves_changes_the_run() {
+    let mut model = started();
+    let script = model.run.session.choices().to_vec();
+    act(&mut model, Any::Select(Some(Selection::Node(NodeId(0)))));
+    act(&mut model, Command::Crash.into());
+    send(&mut model, Action::Make(Choice::Crash(NodeId(0))));
+    assert_eq!(model.run.session.choices(), script);
+    for _ in 0..3 {
+        send(&mut model, Action::Make(Choice::HealAll));
+    }
+    assert_eq!(model.run.session.choices().len(), script.len() + 2);
+}
+
+#[test]
+fn the_work_so_far_opens_again_from_what_the_browser_keeps() {
+    let kept = solved().scenario();
+    let mut model = page();
+    act(&mut model, Any::Open(Open::Link(kept.encode())));
+    assert_eq!(model.scenario(), kept);
+    send(&mut model, Action::Check);
+    assert!(model.find.progress.is_solved(NAME), "it is still known as the built-in one");
+}
+
+#[test]
+fn another_number_starts_again_and_the_same_number_keeps_the_moves() {
+    for (number, moves) in [("a11 2021 13456", 2), ("B7", 0)] {
+        let mut model = solved();
+        send(&mut model, Action::ChangeNumber);
+        send(&mut model, Action::Number(number.into()));
+        send(&mut model, Action::Start);
+        assert_eq!((solving(&model).moves.len(), &*solving(&model).own.student), (moves, number));
+    }
+}
+
+#[test]
+fn closing_a_list_leads_back_to_the_exercise_and_the_laboratory_leaves_it() {
+    let mut model = solved();
+    act(&mut model, Any::Find(find::Action::Show(Shown::Overview)));
+    act(&mut model, Any::Find(find::Action::Leave));
+    assert!(model.story.is_none() && solving(&model).moves.len() == 2);
+    act(&mut model, Any::Story(crate::story::Action::Tell(false)));
+    assert!(model.exercise.is_none() && !model.run.is_told());
+}
+
+#[test]
+fn an_unknown_name_shows_the_list_and_says_so() {
+    let mut model = page();
+    act(&mut model, Any::Open(Open::Link("#exercise=nothing".into())));
+    assert_eq!(model.find.shown, Some(Shown::Exercises));
+    assert!(model.notice.is_some_and(|notice| notice.is_trouble()));
+}
+
+#[test]
+fn the_list_starts_the_search_for_a_planted_bug_in_its_lab() {
+    let mut model = page();
+    act(&mut model, Any::Find(find::Action::Show(Shown::Exercises)));
+    let effects = update(&mut model, Any::Find(find::Action::FindBug(Lab::Locks)));
+    assert!(effects.contains(&Effect::DrawBug));
+    assert!(model.story.is_none() && model.run.scene.lab == Lab::Locks);
+}
+
+#[test]
+fn a_partition_needs_two_groups_and_can_have_three_and_a_client() {
+    let mut model = started();
+    open_form(&mut model, 0);
+    let choice = |model: &Model| solving(model).form.as_ref()?.choice(model.run.session.config());
+    assert_eq!(choice(&model), None);
+    for node in [1, 2, 2, 3] {
+        send(&mut model, Action::Pick(NodeId(node)));
+    }
+    let groups = vec![vec![NodeId(0), NodeId(3)], vec![NodeId(1)], vec![NodeId(2)]];
+    assert_eq!(choice(&model), Some(Choice::Partition(groups)));
+}

@@ -1,0 +1,120 @@
+//! Action handling for the student's page.
+
+use lockstep_core::exercise::student_key;
+use lockstep_core::lab::Choice;
+use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+use crate::exercise::form::valid;
+use crate::exercise::view::{FORM, GOAL, MOVES, NUMBER, REASON};
+use crate::exercise::{Action, Checked, Request, Solving, Stage};
+use crate::run::Run;
+
+/// Applies an action, and returns the work that the rest of the page must do.
+pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    match action {
+        Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
+        Action::Start if student_key(&solving.number).is_empty() => {
+            return vec![Request::Focus(NUMBER)];
+        }
+        Action::Start => return start(solving, &solving.number.clone()),
+        Action::StartWithoutNumber => return start(solving, ""),
+        Action::ChangeNumber if solving.handout.is_some() => {
+            (solving.stage, solving.form) = (Stage::Number, None);
+            return vec![Request::Focus(NUMBER)];
+        }
+        Action::ChangeNumber => {}
+        Action::Form(form) => {
+            // The move is meant for the moment that the student sees.
+            run.player.playing = false;
+            let was_open = std::mem::replace(&mut solving.form, form).is_some();
+            if was_open != solving.form.is_some() {
+                return vec![Request::Focus(if was_open { MOVES } else { FORM })];
+            }
+        }
+        Action::Pick(node) => return pick(solving, run, node),
+        Action::Make(choice) => return make(solving, run, choice),
+        Action::Remove(index) if index < solving.moves.len() => {
+            let (at, _) = solving.moves.remove(index);
+            return changed(solving, at);
+        }
+        Action::Remove(_) => {}
+        Action::StartAgain => {
+            solving.moves.clear();
+            return changed(solving, Moment::START);
+        }
+        Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
+        Action::Check => return check(solving),
+        Action::HandingIn(is_open) => {
+            solving.stage = if is_open { Stage::Reason } else { Stage::Moves };
+            return vec![Request::Focus(if is_open { REASON } else { GOAL })];
+        }
+        Action::Reason(text) => solving.own.reason = text.chars().take(MAX_REASON_CHARS).collect(),
+        Action::CopyLink if solving.own.reason.trim().is_empty() => {
+            return vec![Request::Focus(REASON)];
+        }
+        Action::CopyLink => return vec![Request::Share(solving.scenario().encode())],
+    }
+    Vec::new()
+}
+
+/// Starts on the variant of `student`. The moves stay if it is the variant that they were made for.
+fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
+    let Some(handout) = &solving.handout else { return Vec::new() };
+    if student_key(student) != student_key(&solving.own.student) {
+        solving.assignment = handout.for_student(student);
+        (solving.moves, solving.own) = (Vec::new(), HandIn::default());
+    }
+    student.trim().clone_into(&mut solving.own.student);
+    changed(solving, Moment::START)
+}
+
+fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {
+    let Solving { form: Some(form), assignment, .. } = solving else { return Vec::new() };
+    if !form.nodes(assignment, &run.scene.view).contains(&node) {
+        return Vec::new();
+    }
+    form.pick(node, assignment.config());
+    match form.choice(assignment.config()).filter(|_| form.takes_one_pick()) {
+        Some(choice) => make(solving, run, choice),
+        None => Vec::new(),
+    }
+}
+
+/// Makes a move at the cursor, if the exercise allows it there. Later moves stay.
+fn make(solving: &mut Solving, run: &Run, choice: Choice) -> Vec<Request> {
+    let (at, assignment) = (run.session.moment(), &solving.assignment);
+    let Some(choice) = valid(choice, assignment.config()) else { return Vec::new() };
+    let mut attempt = solving.attempt();
+    attempt.moves.push((at, choice));
+    let is_open = solving.stage != Stage::Number && at.time_us <= assignment.start().until_us;
+    if !is_open || assignment.check(&attempt).is_err() {
+        return Vec::new();
+    }
+    solving.moves = attempt.moves;
+    // The cursor goes past everything in this microsecond, so that the picture shows the move.
+    changed(solving, Moment::after(at.time_us))
+}
+
+/// Forgets the result of the attempt before, and asks for the run of the new one.
+fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
+    (solving.stage, solving.form, solving.checked) = (Stage::Moves, None, None);
+    vec![Request::Replay(cursor), Request::Focus(MOVES)]
+}
+
+fn check(solving: &mut Solving) -> Vec<Request> {
+    if solving.checked.is_none() {
+        let (assignment, attempt) = (&solving.assignment, solving.attempt());
+        solving.own.tries = solving.own.tries.saturating_add(1);
+        solving.checked = Some(match assignment.check(&attempt) {
+            Ok(()) => assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
+            Err(_) => Checked::NotAllowed,
+        });
+    }
+    solving.form = None;
+    let solved = solving.built_in.filter(|_| solving.is_reached());
+    let end = Moment::after(solving.assignment.start().until_us);
+    let solved = solved.map(|exercise| Request::Solved(exercise.name));
+    solved.into_iter().chain([Request::Replay(end)]).collect()
+}

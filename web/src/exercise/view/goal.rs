@@ -1,0 +1,210 @@
+//! The card of the goal: its lines with their results, the moves so far, and handing in.
+
+use lockstep_core::lab::Timed;
+use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::{GOAL, REASON, button, submit};
+use crate::exercise::{Action, Checked, Solving, Stage, words};
+use crate::ui::Page;
+use crate::ui::icons::{icon_button, paths};
+use crate::words::{Language, choose, say};
+
+pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, lines) = (page.language, 0..solving.assignment.goal().len());
+    let title = choose!(language, "The goal", "Tujuan");
+    html! {
+        <section id={GOAL} class="card goal-card" aria-label={title} tabindex="-1">
+            <div class="goal-body">
+                <h3>{ title }</h3>
+                <ul class="goal-lines">{ for lines.map(|index| line(solving, index, language)) }</ul>
+                { named_setting(solving, page) }
+                { moves(solving, page) }
+                if solving.stage == Stage::Moves && !solving.own.reason.is_empty() {
+                    <blockquote>{ &solving.own.reason }</blockquote>
+                }
+            </div>
+            <div class="goal-foot">
+                <p class={classes!("goal-result", solving.is_reached().then_some("reached"))} role="status">
+                    { result(solving, language) }
+                </p>
+                if solving.stage == Stage::Reason {
+                    { hand_in(solving, page) }
+                } else {
+                    { buttons(solving, page) }
+                }
+            </div>
+        </section>
+    }
+}
+
+fn line(solving: &Solving, index: usize, language: Language) -> Html {
+    let assignment = &solving.assignment;
+    let finding = match &solving.checked {
+        Some(Checked::Judged(verdict)) => verdict.lines.get(index),
+        _ => None,
+    };
+    let state = finding.map(|finding| if finding.is_met { "met" } else { "unmet" });
+    html! {
+        <li key={index} class={classes!(state)}>
+            if let Some(finding) = finding {
+                if finding.is_met {
+                    <span class="unseen">{ choose!(language, "Done:", "Selesai:") }</span>
+                } else {
+                    <em>{ choose!(language, "Still to do", "Belum tercapai") }</em>
+                }
+            }
+            <b>{ words::goal_line(language, assignment, index) }</b>
+            if let Some(finding) = finding.filter(|finding| !finding.is_met) {
+                <small>
+                    { words::finding(language, assignment.config(), &assignment.goal()[index], finding) }
+                </small>
+            }
+        </li>
+    }
+}
+
+/// Draws the list from which the student names a setting, if the goal asks for one.
+fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, settings) = (page.language, solving.assignment.settings());
+    if settings.is_empty() {
+        return Html::default();
+    }
+    let named = solving.own.setting;
+    let all: Vec<_> = [None].into_iter().chain(settings.into_iter().map(Some)).collect();
+    let option = |(index, setting): (usize, &Option<_>)| {
+        let none = || say!(language, "Choose…", "Pilih…");
+        let label = setting.map_or_else(none, |setting| words::setting(language, setting));
+        html! { <option key={index} selected={*setting == named}>{ label }</option> }
+    };
+    let options: Html = all.iter().enumerate().map(option).collect();
+    let onchange = page.dispatch.reform(move |event: Event| {
+        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        Action::Name(usize::try_from(index).ok().and_then(|index| *all.get(index)?))
+    });
+    html! {
+        <label class="named-setting">
+            { choose!(language, "Your setting", "Setelan pilihan Anda") }
+            <select class="field" {onchange}>{ options }</select>
+        </label>
+    }
+}
+
+fn moves(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, solving.assignment.config().names());
+    let remove = choose!(language, "Remove this move", "Hapus langkah ini");
+    let item = |(index, timed): (usize, &Timed)| {
+        html! {
+            <li key={index}>
+                <span>{ words::a_move(language, names, timed) }</span>
+                { icon_button(page, remove, paths::CLOSE, Action::Remove(index)) }
+            </li>
+        }
+    };
+    html! {
+        if !solving.moves.is_empty() {
+            <h3>{ choose!(language, "Your moves", "Langkah Anda") }</h3>
+            <ol class="made-moves">{ for solving.moves.iter().enumerate().map(item) }</ol>
+        }
+    }
+}
+
+/// Returns the result of the last check, and the fewest moves known.
+fn result(solving: &Solving, language: Language) -> String {
+    let used = words::moves(language, solving.moves.len());
+    let result = match solving.checked {
+        None => String::new(),
+        Some(Checked::Judged(_)) if solving.is_reached() => {
+            say!(language, "Goal reached with {used}.", "Tujuan tercapai dengan {used}.")
+        }
+        Some(Checked::Judged(_)) => say!(language, "Not reached yet.", "Belum tercapai."),
+        Some(Checked::NotAllowed) => say!(
+            language,
+            "The exercise does not allow these moves.",
+            "Latihan ini tidak mengizinkan langkah tersebut.",
+        ),
+        Some(Checked::TooLarge) => say!(
+            language,
+            "This run has too many steps to be checked.",
+            "Simulasi ini terlalu panjang untuk diperiksa.",
+        ),
+    };
+    let Some(fewest) = solving.assignment.exercise().fewest_moves else { return result };
+    let fewest = words::moves(language, fewest.into());
+    say!(language, "{result} Fewest known: {fewest}.", "{result} Solusi terpendek: {fewest}.")
+}
+
+fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
+    let [check, hand_in, as_it_is] = choose!(
+        page.language,
+        ["Check my moves", "Hand in", "Hand in as it is"],
+        ["Periksa langkah", "Kumpulkan", "Kumpulkan apa adanya"],
+    );
+    let handing_in = Action::HandingIn(true);
+    html! {
+        <div class="exercise-buttons">
+            if solving.is_reached() {
+                { button(page, "primary", hand_in, handing_in) }
+            } else {
+                { button(page, "primary", check, Action::Check) }
+                { button(page, "button", as_it_is, handing_in) }
+            }
+        </div>
+    }
+}
+
+fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
+    let [why, copy, back, explains, needs_number, enter] = choose!(
+        page.language,
+        [
+            "Explain your moves in your own words.",
+            "Copy my link",
+            "Back",
+            "The link holds your number, moves and explanation. Give it to your lecturer: nothing \
+             is sent from here.",
+            "A hand-in needs your student number, which gives you your own variant to solve.",
+            "Enter my number",
+        ],
+        [
+            "Jelaskan langkah Anda dengan kata-kata sendiri.",
+            "Salin tautan saya",
+            "Kembali",
+            "Tautan berisi NIM, langkah, dan penjelasan Anda. Berikan kepada dosen: tidak ada yang \
+             dikirim dari sini.",
+            "Pengumpulan memerlukan NIM, yang memberi Anda varian soal sendiri.",
+            "Masukkan NIM",
+        ],
+    );
+    let back = button(page, "button", back, Action::HandingIn(false));
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    html! {
+        <form class="hand-in" onsubmit={submit(page, Some(Action::CopyLink))}>
+            if solving.own.student.is_empty() {
+                <p id={REASON} tabindex="-1">{ needs_number }</p>
+                <div class="exercise-buttons">
+                    { button(page, "primary", enter, Action::ChangeNumber) }
+                    { back }
+                </div>
+            } else {
+                <label for={REASON}>{ why }</label>
+                <textarea
+                    id={REASON}
+                    class="field"
+                    rows="3"
+                    required=true
+                    maxlength={MAX_REASON_CHARS.to_string()}
+                    value={solving.own.reason.clone()}
+                    {oninput}
+                />
+                <div class="exercise-buttons">
+                    <button class="primary" type="submit">{ copy }</button>
+                    { back }
+                </div>
+                <small>{ explains }</small>
+            }
+        </form>
+    }
+}

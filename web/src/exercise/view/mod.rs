@@ -1,0 +1,167 @@
+//! The student's page: the task above, the moves and the picture, the goal beside them, and the
+//! timeline below.
+//!
+//! - `goal`: the goal's lines, and handing in;
+//! - `moves`: the buttons of the allowed moves, and their forms;
+//! - `number`: the form for the student number.
+
+mod goal;
+mod moves;
+mod number;
+
+use lockstep_core::lab::{Choice, Timed};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::exercise::{Action, Solving, Stage, words};
+use crate::playback::view as playback;
+use crate::run::{self, Play, Run};
+use crate::story::course::{self, Extent};
+use crate::ui::Page;
+use crate::words::number::{fraction, tenths};
+use crate::words::{Language, Word, choose, say};
+
+/// The ids of the elements that take the focus.
+pub(super) const NUMBER: &str = "student-number";
+pub(super) const MOVES: &str = "allowed-moves";
+pub(super) const FORM: &str = "move-form";
+pub(super) const GOAL: &str = "exercise-goal";
+pub(super) const REASON: &str = "student-reason";
+
+/// The parts that other features draw.
+#[derive(Debug)]
+pub(crate) struct Additions {
+    /// The picture of the run.
+    pub(crate) picture: Html,
+    /// The sentence about the last step.
+    pub(crate) last_step: Html,
+    /// The page's notice.
+    pub(crate) notice: Html,
+}
+
+/// Draws everything below the bar.
+pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Additions) -> Html {
+    let Additions { picture, last_step, notice } = added;
+    if solving.stage == Stage::Number {
+        return html! { <main class="exercise-start">{ number::form(solving, page) }{ notice }</main> };
+    }
+    html! {
+        <main class="exercise">
+            { head(solving, page) }
+            <div class="picture">{ picture }</div>
+            { timeline(solving, run, page, last_step) }
+            { moves::row(solving, run, page) }
+            { goal::card(solving, page) }
+            { notice }
+        </main>
+    }
+}
+
+/// Returns "Exercise · Raft · The vanishing entry".
+fn kicker(solving: &Solving, language: Language) -> String {
+    let start = solving.assignment.start();
+    let parts = [
+        choose!(language, "Exercise", "Latihan"),
+        language.lab(start.config.lab()),
+        language.text(&start.title),
+    ];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+fn head(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, exercise) = (page.language, solving.assignment.exercise());
+    let student = match &*solving.own.student {
+        "" => say!(language, "No student number", "Tanpa NIM"),
+        number => say!(language, "Student {number}", "NIM {number}"),
+    };
+    let left = words::moves(language, solving.moves_left());
+    let dot = |index: u8| {
+        let used = (usize::from(index) >= solving.moves_left()).then_some("used");
+        html! { <i key={index} class={classes!(used)} /> }
+    };
+    html! {
+        <header class="exercise-head">
+            <div>
+                <p class="kicker">
+                    { kicker(solving, language) }
+                    { " · " }
+                    if solving.handout.is_some() {
+                        <button onclick={page.on::<MouseEvent>(Action::ChangeNumber)}>
+                            { student }
+                        </button>
+                    } else {
+                        { student }
+                    }
+                </p>
+                <h2>{ language.text(&exercise.task) }</h2>
+            </div>
+            <div class="moves-left">
+                <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>
+                <span aria-hidden="true">{ for (0..exercise.allow.max_moves).map(dot) }</span>
+            </div>
+        </header>
+    }
+}
+
+/// Draws the playback controls, and the whole run as thin lines with a slider over them.
+fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) -> Html {
+    let (language, names, end_us) = (page.language, run.session.names(), run.until_us);
+    let now_us = run.scene.moment.time_us;
+    let extent = Extent { end_us, seen_us: end_us.min(run.scene.edge.time_us), pitch: None };
+    let say = |choice: &Choice| Some(language.choice_label(names, choice));
+    let percent = |time_us| tenths(fraction(0, end_us, time_us) * 100.0) + "%";
+    let pin = |(index, (at, _)): (usize, &Timed)| {
+        html! {
+            <svg key={index} x={percent(at.time_us)} y="100%">
+                <circle cy="10" r="9" />
+                <text y="14">{ index + 1 }</text>
+            </svg>
+        }
+    };
+    let oninput = page.run.reform(|event: InputEvent| {
+        let time_ms =
+            event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
+        run::Action::Play(Play::Seek(1_000_u64.saturating_mul(time_ms)))
+    });
+    let closed = percent(solving.assignment.exercise().allow.from_us);
+    html! {
+        <section class="exercise-time" aria-label={page.word(Word::Timeline)}>
+            <div class="exercise-playback">
+                { playback::row(run, page, Html::default(), Html::default()) }
+                { last_step }
+            </div>
+            <div class="exercise-line">
+                { course::line(run, language, extent, &say, None) }
+                <svg class="move-pins" aria-hidden="true">
+                    <rect class="too-early" width={closed} height="100%" />
+                    <g>{ for solving.moves.iter().enumerate().map(pin) }</g>
+                </svg>
+                <input
+                    type="range"
+                    min="0"
+                    max={end_us.div_ceil(1_000).to_string()}
+                    value={(now_us / 1_000).to_string()}
+                    aria-label={choose!(language, "Time", "Waktu")}
+                    aria-valuetext={format!("{} s", language.seconds(now_us))}
+                    {oninput}
+                />
+            </div>
+        </section>
+    }
+}
+
+/// Draws a button that sends `action`.
+fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action) -> Html {
+    html! { <button type="button" {class} onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
+}
+
+/// Makes the callback of a form that sends `action`, if any, in place of leaving the page.
+fn submit(page: &Page<Action>, action: Option<Action>) -> Callback<SubmitEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(action) = &action {
+            dispatch.emit(action.clone());
+        }
+    })
+}

@@ -1,0 +1,220 @@
+//! The buttons of the allowed moves, and the form of the move that is being put together.
+
+use lockstep_core::analysis::goal::value_names;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Choice, Names};
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::sim::process::NodeId;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::{FORM, MOVES, button, submit};
+use crate::exercise::{Action, MoveForm, Solving, words};
+use crate::run::{self, Play, Run};
+use crate::ui::Page;
+use crate::words::{Language, choose, say};
+
+/// The most messages in flight that a form lists, and the longest text of a form.
+const MAX_MESSAGES: usize = 24;
+const MAX_TEXT_CHARS: usize = 400;
+
+/// Draws the allowed moves, their open form, or the reason why no move can be made now.
+pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+    let (language, allow) = (page.language, &solving.assignment.exercise().allow);
+    let now_us = run.scene.moment.time_us;
+    let seek = |text: String, to_us| {
+        let time = language.seconds(to_us);
+        let onclick = page.act::<MouseEvent>(run::Action::Play(Play::Seek(to_us)));
+        let label = say!(language, "Go to {time} s", "Ke {time} s");
+        html! { <><p>{ text }</p><button class="button strong" {onclick}>{ label }</button></> }
+    };
+    let kind = |permission: &Permission| {
+        let form = MoveForm::new(permission, &solving.assignment);
+        let name = words::move_kind(language, &permission.kind);
+        let button = button(page, "button strong", &name, Action::Form(Some(form)));
+        html! { <li key={permission.kind.name()}>{ button }</li> }
+    };
+    let content = match &solving.form {
+        _ if solving.moves_left() == 0 => {
+            html! { <p>{ choose!(language, "No moves are left.", "Langkah sudah habis.") }</p> }
+        }
+        _ if now_us < allow.from_us => {
+            seek(say!(language, "Moves begin later.", "Belum boleh melangkah."), allow.from_us)
+        }
+        _ if now_us >= run.until_us => {
+            seek(say!(language, "The run is over.", "Simulasi sudah selesai."), allow.from_us)
+        }
+        Some(form) => return self::form(solving, form, run, page),
+        None => html! {
+            <>
+                <b>{ choose!(language, "Your move:", "Langkah Anda:") }</b>
+                <ul>{ for allow.moves.iter().map(kind) }</ul>
+            </>
+        },
+    };
+    let [label, undo, again] =
+        choose!(language, ["Moves", "Undo", "Start again"], ["Langkah", "Urungkan", "Mulai lagi"],);
+    html! {
+        <div id={MOVES} class="exercise-moves" role="group" aria-label={label} tabindex="-1">
+            { content }
+            if let Some(last) = solving.moves.len().checked_sub(1) {
+                { button(page, "button", undo, Action::Remove(last)) }
+                { button(page, "button", again, Action::StartAgain) }
+            }
+        </div>
+    }
+}
+
+fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
+    let (language, config, kind) = (page.language, run.session.config(), &form.permission.kind);
+    let (name, choice) = (words::move_kind(language, kind), form.choice(config));
+    let nodes = form.nodes(&solving.assignment, &run.scene.view);
+    let chip = |node: &NodeId| node_chip(form, *node, config.names(), page);
+    let is_of_messages = matches!(kind, MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay);
+    let [all_links, confirm, cancel] = choose!(
+        language,
+        ["All links", "Make the move", "Cancel"],
+        ["Semua jalur", "Lakukan", "Batal"],
+    );
+    html! {
+        <form
+            id={FORM}
+            class="exercise-moves move-form"
+            aria-label={name.clone()}
+            tabindex="-1"
+            onsubmit={submit(page, choice.clone().map(Action::Make))}
+        >
+            <p><b>{ name }{ ": " }</b>{ hint(language, form, nodes.is_empty()) }</p>
+            if *kind == MoveKind::Heal {
+                { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
+            }
+            <ul>{ for nodes.iter().map(chip) }</ul>
+            { details(form, config.names(), page) }
+            if is_of_messages {
+                { messages(form, run, page) }
+            } else if !form.takes_one_pick() {
+                <button class="primary" type="submit" aria-disabled={choice.is_none().to_string()}>
+                    { confirm }
+                </button>
+            }
+            { button(page, "button", cancel, Action::Form(None)) }
+        </form>
+    }
+}
+
+/// Says what a form asks for.
+fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str {
+    match form.permission.kind {
+        MoveKind::Partition => choose!(
+            language,
+            "tap a node to put it into the next group. A node without a group reaches all.",
+            "ketuk node untuk memindahkannya ke grup berikutnya. Node tanpa grup terhubung ke \
+             semua.",
+        ),
+        MoveKind::Cut | MoveKind::Heal => {
+            choose!(language, "pick the link's two ends.", "pilih kedua ujung jalur.")
+        }
+        MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay => choose!(
+            language,
+            "pick a message in flight, or go to a moment that has one.",
+            "pilih pesan yang sedang dikirim, atau pindah ke saat ada pesan.",
+        ),
+        MoveKind::Set(_) => choose!(language, "choose the new value.", "pilih nilai barunya."),
+        _ if has_no_nodes => {
+            choose!(language, "no node can do this now.", "saat ini tidak ada node yang bisa.")
+        }
+        _ => choose!(language, "pick a node.", "pilih sebuah node."),
+    }
+}
+
+fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {
+    let is_partition = form.permission.kind == MoveKind::Partition;
+    let group = form.groups.iter().find(|(other, _)| is_partition && *other == node);
+    let group = group.map(|(_, group)| char::from(b'A' + group));
+    let is_toggle = !is_partition && !form.takes_one_pick();
+    html! {
+        <li key={node.0}>
+            <button
+                type="button"
+                class="button node-chip"
+                data-group={group.map(String::from)}
+                aria-pressed={is_toggle.then(|| form.picked.contains(&node).to_string())}
+                onclick={page.on::<MouseEvent>(Action::Pick(node))}
+            >
+                { names.name(node).to_string() }
+                if is_partition {
+                    { " " }<small>{ group.unwrap_or('–') }</small>
+                }
+            </button>
+        </li>
+    }
+}
+
+/// Draws the rest of a form: a link's direction, a setting's values, or a text field.
+fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let option = |label: String, changed: MoveForm| {
+        let pressed = (changed == *form).to_string();
+        let onclick = page.on::<MouseEvent>(Action::Form(Some(changed)));
+        html! {
+            <li key={label.clone()}>
+                <button type="button" class="button" aria-pressed={pressed} {onclick}>{ label }</button>
+            </li>
+        }
+    };
+    let label = match (&form.permission.kind, &form.picked[..]) {
+        (MoveKind::Cut | MoveKind::Heal, &[from, to]) => {
+            let (from, to) = (names.name(from), names.name(to));
+            let both = say!(language, "Both ways", "Dua arah");
+            let one = say!(language, "Only {from} → {to}", "Hanya {from} → {to}");
+            let way = |(label, is_one_way)| option(label, MoveForm { is_one_way, ..form.clone() });
+            return html! { <ul>{ for [(both, false), (one, true)].map(way) }</ul> };
+        }
+        (MoveKind::Set(setting), _) if !value_names(*setting).is_empty() => {
+            let value = |value: u64| {
+                let changed = MoveForm { text: value.to_string(), ..form.clone() };
+                option(language.setting_value(*setting, value), changed)
+            };
+            return html! { <ul>{ for (0..value_names(*setting).len() as u64).map(value) }</ul> };
+        }
+        (MoveKind::Set(setting), _) => {
+            let (bounds, unit) = (setting.bounds(), if setting.is_time() { " ms" } else { "" });
+            format!("{}–{}{unit}", bounds.low, bounds.high)
+        }
+        (MoveKind::Clock, _) => say!(language, "Rate (1 is normal)", "Laju (1 = normal)"),
+        (MoveKind::Delay, _) => say!(language, "Delay in ms", "Penundaan dalam ms"),
+        (MoveKind::Request(verb), _) => verb.clone(),
+        _ => return Html::default(),
+    };
+    let (before, is_long) = (form.clone(), form.text.len() > 12);
+    let oninput = page.dispatch.reform(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        Action::Form(Some(MoveForm { text, ..before.clone() }))
+    });
+    html! {
+        <label class={classes!("move-text", is_long.then_some("long"))}>
+            { label }
+            <input
+                class="field"
+                autocomplete="off"
+                autocapitalize="none"
+                spellcheck="false"
+                maxlength={MAX_TEXT_CHARS.to_string()}
+                value={form.text.clone()}
+                {oninput}
+            />
+        </label>
+    }
+}
+
+/// Draws a button for each message in flight that the move may name.
+fn messages(form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
+    let chip = |message: &MessageView| {
+        let choice = form.for_message(message.id, run.session.config())?;
+        let kind = page.language.message_kind_in(run.scene.lab, message.kind);
+        let label = format!("{} → {}: {kind}", message.from, message.to);
+        let button = button(page, "button strong", &label, Action::Make(choice));
+        Some(html! { <li key={message.name.to_string()}>{ button }</li> })
+    };
+    html! { <ul>{ for run.scene.view.messages.iter().filter_map(chip).take(MAX_MESSAGES) }</ul> }
+}

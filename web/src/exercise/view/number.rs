@@ -1,0 +1,61 @@
+//! The start of an exercise: the form for the student number.
+
+use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::{NUMBER, button, kicker, submit};
+use crate::exercise::{Action, Solving};
+use crate::ui::Page;
+use crate::words::choose;
+
+pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
+    let [question, why, start, without, changes] = choose!(
+        page.language,
+        [
+            "What is your student number?",
+            "It gives you your own variant of the task, and goes into the link that you hand in. \
+             Nothing is sent anywhere.",
+            "Start",
+            "Practise without a number",
+            "Another number gives another variant, so your moves will be removed.",
+        ],
+        [
+            "Berapa NIM Anda?",
+            "NIM menentukan varian soal Anda dan tercantum di tautan yang Anda kumpulkan. Tidak \
+             ada data yang dikirim ke mana pun.",
+            "Mulai",
+            "Berlatih tanpa NIM",
+            "NIM lain memberi varian lain, jadi langkah Anda akan dihapus.",
+        ],
+    );
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::Number(event.target_unchecked_into::<HtmlInputElement>().value())
+    });
+    html! {
+        <form class="card" onsubmit={submit(page, Some(Action::Start))}>
+            <p class="kicker">{ kicker(solving, page.language) }</p>
+            <h2><label for={NUMBER}>{ question }</label></h2>
+            <input
+                id={NUMBER}
+                class="field"
+                autocomplete="off"
+                autocapitalize="characters"
+                spellcheck="false"
+                enterkeyhint="go"
+                required=true
+                maxlength={MAX_STUDENT_CHARS.to_string()}
+                value={solving.number.clone()}
+                {oninput}
+            />
+            <p>{ why }</p>
+            if !solving.moves.is_empty() {
+                <p><b>{ changes }</b></p>
+            }
+            <div class="exercise-buttons">
+                <button class="primary" type="submit">{ start }</button>
+                { button(page, "button", without, Action::StartWithoutNumber) }
+            </div>
+        </form>
+    }
+}

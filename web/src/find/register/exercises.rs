@@ -1,0 +1,25 @@
+//! The topic of each built-in exercise, which gives it its search terms and its week.
+
+use crate::find::catalogue::Topic;
+use crate::find::register::topics::*;
+
+static EXERCISES: [(&Topic, &[&str]); 13] = [
+    (&GENERALS, &["lone-general"]),
+    (&HEARTBEATS, &["false-suspicion"]),
+    (&DEADLOCK, &["cycle-of-three"]),
+    (&LEASES, &["sleeping-holder"]),
+    (&ELECTION, &["split-vote", "disruptive-follower"]),
+    (&SPLIT_BRAIN, &["two-leaders", "no-majority", "stale-lease"]),
+    (&REPLICATION, &["vanishing-entry", "overwritten-majority", "lost-write"]),
+    (&DUPLICATES, &["unknown-outcome", "applied-twice"]),
+    (&LOST_MESSAGES, &["worked-twice"]),
+    (&MESI, &["silent-write", "reach-a-state"]),
+    (&MISSES, &["hit-rate"]),
+    (&NODE_FAILS, &["lost-word"]),
+    (&FAILURES, &["sold-not-shipped", "shipped-twice"]),
+];
+
+/// Returns the topic of the exercise with this name.
+pub(in crate::find) fn topic_of_exercise(name: &str) -> Option<&'static Topic> {
+    EXERCISES.iter().find(|(_, names)| names.contains(&name)).map(|(topic, _)| *topic)
+}
