@@ -45,6 +45,8 @@ pub struct Solving {
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
     checked: Option<Checked>,
+    /// The hand-in's whole link, and whether it is in the clipboard, until the hand-in changes.
+    link: Option<(String, bool)>,
 }
 
 /// The part of the work that the page asks for.
@@ -98,6 +100,8 @@ pub enum Action {
     Reason(String),
     /// Copies the hand-in's link.
     CopyLink,
+    /// Shows the whole link, and whether the browser has copied it.
+    Copied(String, bool),
 }
 
 /// Work that an exercise needs from the rest of the page.
@@ -138,6 +142,7 @@ impl Solving {
             own: handed_in.unwrap_or_default(),
             form: None,
             checked: None,
+            link: None,
         })
     }
 

@@ -7,12 +7,13 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{FORM, GOAL, MOVES, NUMBER, REASON};
+use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON};
 use crate::exercise::{Action, Checked, Request, Solving, Stage};
 use crate::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
 pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    solving.link = None;
     match action {
         Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
         Action::Start if student_key(&solving.number).is_empty() => {
@@ -55,6 +56,10 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
             return vec![Request::Focus(REASON)];
         }
         Action::CopyLink => return vec![Request::Share(solving.scenario().encode())],
+        Action::Copied(link, is_copied) => {
+            solving.link = Some((link, is_copied));
+            return vec![Request::Focus(LINK)];
+        }
     }
     Vec::new()
 }

@@ -16,7 +16,6 @@ use crate::playback::update as playback;
 use crate::quiz;
 use crate::run::history::Watch;
 use crate::run::{Replay, Selection};
-use crate::saved::link::Inside;
 
 /// Opens the student's page if the scenario is an exercise, and closes it otherwise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
@@ -47,10 +46,7 @@ fn carry_out(model: &mut Model, request: Request) -> Option<Effect> {
             None
         }
         Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
-        Request::Share(link) => {
-            model.saved.inside = Inside::of(&model.scenario());
-            Some(Effect::ShareLink(link))
-        }
+        Request::Share(link) => Some(Effect::ShareLink(link)),
         Request::Focus(id) => Some(Effect::Focus(id)),
     }
 }
@@ -76,6 +72,7 @@ pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> 
     model.exercise.as_ref().filter(|_| model.find.shown.is_none())?;
     match action {
         Any::Touch(node) => Some(update(model, Action::Pick(*node))),
+        Any::Copied { link, copied } => Some(update(model, Action::Copied(link.clone(), *copied))),
         Any::Interventions(interventions::Action::Menu(message)) => {
             model.run.player.playing = false;
             Some(update::select(model, Some(Selection::Message(*message))))
@@ -85,6 +82,7 @@ pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> 
         }
         Any::Page(Page::Projector(true) | Page::ToggleProjector | Page::Dialog(_))
         | Any::Interventions(_)
+        | Any::Share
         | Any::Branches(_)
         | Any::Search(_)
         | Any::Metrics(_)

@@ -62,16 +62,16 @@ fn Doors(props: &Props) -> Html {
     let [about_tour, about_outages, about_exercises, stories, about_stories] = choose!(
         language,
         [
-            "The whole system, step by step",
+            "The system, step by step",
             "Replay GitHub, AWS and others",
-            "Homework, practice and marking",
+            "Homework and practice",
             "All stories",
             "Search, or follow the course",
         ],
         [
-            "Seluruh sistem, tahap demi tahap",
-            "Putar ulang GitHub, AWS, dan lainnya",
-            "Tugas, latihan soal, dan penilaian",
+            "Sistem, tahap demi tahap",
+            "GitHub, AWS, dan lainnya",
+            "Tugas dan latihan soal",
             "Semua cerita",
             "Cari, atau ikuti urutan kuliah",
         ],

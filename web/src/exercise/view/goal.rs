@@ -5,7 +5,7 @@ use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::{GOAL, REASON, button, submit};
+use super::{GOAL, LINK, REASON, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon_button, paths};
@@ -176,6 +176,14 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
             "Masukkan NIM",
         ],
     );
+    let [copied, not_copied] = choose!(
+        page.language,
+        ["Copied. Paste it where your lecturer collects it.", "Copy this link by hand:"],
+        [
+            "Tersalin. Tempelkan di tempat pengumpulan dari dosen.",
+            "Salin tautan ini secara manual:"
+        ],
+    );
     let back = button(page, "button", back, Action::HandingIn(false));
     let oninput = page.dispatch.reform(|event: InputEvent| {
         Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
@@ -203,7 +211,14 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
                     <button class="primary" type="submit">{ copy }</button>
                     { back }
                 </div>
-                <small>{ explains }</small>
+                if let Some((link, is_copied)) = &solving.link {
+                    <label for={LINK} class="goal-result reached">
+                        { if *is_copied { copied } else { not_copied } }
+                    </label>
+                    <input id={LINK} class="field" readonly=true value={link.clone()} />
+                } else {
+                    <small>{ explains }</small>
+                }
             }
         </form>
     }

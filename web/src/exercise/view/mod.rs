@@ -10,7 +10,7 @@ mod moves;
 mod number;
 
 use lockstep_core::lab::{Choice, Timed};
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::exercise::{Action, Solving, Stage, words};
@@ -18,7 +18,7 @@ use crate::playback::view as playback;
 use crate::run::{self, Play, Run};
 use crate::story::course::{self, Extent};
 use crate::ui::Page;
-use crate::words::number::{fraction, tenths};
+use crate::words::number::{fraction, microseconds, real, tenths};
 use crate::words::{Language, Word, choose, say};
 
 /// The ids of the elements that take the focus.
@@ -26,6 +26,7 @@ pub(super) const NUMBER: &str = "student-number";
 pub(super) const MOVES: &str = "allowed-moves";
 pub(super) const FORM: &str = "move-form";
 pub(super) const GOAL: &str = "exercise-goal";
+pub(super) const LINK: &str = "hand-in-link";
 pub(super) const REASON: &str = "student-reason";
 
 /// The parts that other features draw.
@@ -103,7 +104,7 @@ fn head(solving: &Solving, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the playback controls, and the whole run as thin lines with a slider over them.
+/// Draws the playback controls, and the whole run as thin lines on which the student picks a time.
 fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) -> Html {
     let (language, names, end_us) = (page.language, run.session.names(), run.until_us);
     let now_us = run.scene.moment.time_us;
@@ -122,6 +123,17 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
         let time_ms =
             event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
         run::Action::Play(Play::Seek(1_000_u64.saturating_mul(time_ms)))
+    });
+    // Not left to the slider: on some phones it follows only a finger that starts on its thumb.
+    let act = page.run.clone();
+    let point = Callback::from(move |event: PointerEvent| {
+        let Some(line) = event.target_dyn_into::<Element>().filter(|_| event.buttons() & 1 == 1)
+        else {
+            return;
+        };
+        let area = line.get_bounding_client_rect();
+        let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
+        act.emit(run::Action::Play(Play::Seek(microseconds(share * real(end_us)))));
     });
     let closed = percent(solving.assignment.exercise().allow.from_us);
     html! {
@@ -145,6 +157,7 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
                     aria-valuetext={format!("{} s", language.seconds(now_us))}
                     {oninput}
                 />
+                <div class="touch-area" onpointerdown={point.clone()} onpointermove={point} />
             </div>
         </section>
     }
