@@ -125,18 +125,18 @@ impl Variant {
 fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
     let bytes = text.as_bytes();
     let is_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
-    let is_in_word = |index: usize| match bytes[index] {
-        b'.' | b',' => is_digit(index.wrapping_sub(1)) && is_digit(index + 1),
-        byte => byte.is_ascii_alphanumeric() || byte == b'_' || !byte.is_ascii(),
+    let is_gap = |&(index, letter): &(usize, char)| match letter {
+        '.' | ',' => !(is_digit(index.wrapping_sub(1)) && is_digit(index + 1)),
+        _ => !letter.is_alphanumeric() && letter != '_',
     };
+    let word = |word: &str| replace(word).unwrap_or_else(|| word.to_owned());
     let (mut replaced, mut start) = (String::new(), 0);
-    for end in (0..=bytes.len()).filter(|index| *index == bytes.len() || !is_in_word(*index)) {
-        let word = &text[start..end];
-        replaced.push_str(replace(word).as_deref().unwrap_or(word));
-        replaced.extend(bytes.get(end).map(|byte| char::from(*byte)));
-        start = end + 1;
+    for (end, gap) in text.char_indices().filter(is_gap) {
+        replaced.push_str(&word(&text[start..end]));
+        replaced.push(gap);
+        start = end + gap.len_utf8();
     }
-    replaced
+    replaced + &word(&text[start..])
 }
 
 impl Assignment {
@@ -230,7 +230,7 @@ mod tests {
     #[test]
     fn only_whole_words_are_replaced() {
         let replace = |word: &str| (word == "7").then(|| "42".to_owned());
-        let replaced = replace_words("x=7, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
-        assert_eq!(replaced, "x=42, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
+        let replaced = replace_words("x=7, “7”, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
+        assert_eq!(replaced, "x=42, “42”, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
     }
 }

@@ -7,7 +7,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON};
+use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
 use crate::exercise::{Action, Checked, Request, Solving, Stage};
 use crate::run::Run;
 
@@ -43,7 +43,7 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         Action::Remove(_) => {}
         Action::StartAgain => {
             solving.moves.clear();
-            return changed(solving, Moment::START);
+            return changed(solving, first_moment(solving));
         }
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
         Action::Check => return check(solving),
@@ -72,7 +72,13 @@ fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
     }
     student.trim().clone_into(&mut solving.own.student);
-    changed(solving, Moment::START)
+    (solving.stage, solving.checked) = (Stage::Moves, None);
+    vec![Request::Replay(first_moment(solving)), Request::Focus(TASK)]
+}
+
+/// Returns the moment from which the student may make moves.
+fn first_moment(solving: &Solving) -> Moment {
+    Moment::before(solving.assignment.exercise().allow.from_us)
 }
 
 fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {

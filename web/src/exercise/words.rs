@@ -90,7 +90,7 @@ pub(crate) fn finding(
     match (&line.outcome, &finding.answer, finding.seen_at) {
         (Outcome::Ends(fact), Some(answer), _) => {
             let found = language.statement(config.lab(), &fact.query, answer);
-            say!(language, "At the end, {found}.", "Pada akhirnya, {found}.")
+            say!(language, "In this run, {found}.", "Dalam simulasi ini, {found}.")
         }
         // Only a replay without its setting has no answer.
         (Outcome::Ends(_), None, _) => {
@@ -110,7 +110,11 @@ pub(crate) fn finding(
         _ if line.is_never => {
             say!(language, "No setting is named.", "Belum ada setelan yang dipilih.")
         }
-        _ => say!(language, "This never happens.", "Ini tidak pernah terjadi."),
+        _ => say!(
+            language,
+            "It does not happen in this run.",
+            "Dalam simulasi ini, itu tidak terjadi."
+        ),
     }
 }
 

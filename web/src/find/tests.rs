@@ -265,3 +265,12 @@ fn progress_tells_stories_with_similar_names_apart_and_keeps_unknown_records() {
     progress.add(&line);
     assert_eq!((progress.score([Story::SplitVote]), progress.line()), (Score::default(), line));
 }
+
+#[test]
+fn every_exercise_has_a_topic_and_is_found_by_its_name() {
+    for exercise in lockstep_core::exercise::BuiltIn::all() {
+        assert!(find::register::topic_of_exercise(exercise.name).is_some(), "{}", exercise.name);
+        let found = find::view::exercises::found(&find::query::Query::of(exercise.name));
+        assert!(found.contains(&exercise.name) && found.len() < 5, "{}: {found:?}", exercise.name);
+    }
+}

@@ -19,13 +19,13 @@ pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
             <div class="goal-body">
                 <h3>{ title }</h3>
                 <ul class="goal-lines">{ for lines.map(|index| line(solving, index, language)) }</ul>
-                { named_setting(solving, page) }
                 { moves(solving, page) }
                 if solving.stage == Stage::Moves && !solving.own.reason.is_empty() {
                     <blockquote>{ &solving.own.reason }</blockquote>
                 }
             </div>
             <div class="goal-foot">
+                { named_setting(solving, page) }
                 <p class={classes!("goal-result", solving.is_reached().then_some("reached"))} role="status">
                     { result(solving, language) }
                 </p>
@@ -50,9 +50,9 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
         <li key={index} class={classes!(state)}>
             if let Some(finding) = finding {
                 if finding.is_met {
-                    <span class="unseen">{ choose!(language, "Done:", "Selesai:") }</span>
+                    <span class="unseen">{ choose!(language, "Done: ", "Selesai: ") }</span>
                 } else {
-                    <em>{ choose!(language, "Still to do", "Belum tercapai") }</em>
+                    <em>{ choose!(language, "Still to do: ", "Belum: ") }</em>
                 }
             }
             <b>{ words::goal_line(language, assignment, index) }</b>

@@ -23,6 +23,7 @@ use crate::words::{Language, Word, choose, say};
 
 /// The ids of the elements that take the focus.
 pub(super) const NUMBER: &str = "student-number";
+pub(super) const TASK: &str = "exercise-task";
 pub(super) const MOVES: &str = "allowed-moves";
 pub(super) const FORM: &str = "move-form";
 pub(super) const GOAL: &str = "exercise-goal";
@@ -94,7 +95,7 @@ fn head(solving: &Solving, page: &Page<Action>) -> Html {
                         { student }
                     }
                 </p>
-                <h2>{ language.text(&exercise.task) }</h2>
+                <h2 id={TASK} tabindex="-1">{ language.text(&exercise.task) }</h2>
             </div>
             <div class="moves-left">
                 <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>

@@ -107,9 +107,8 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
     match form.permission.kind {
         MoveKind::Partition => choose!(
             language,
-            "tap a node to put it into the next group. A node without a group reaches all.",
-            "ketuk node untuk memindahkannya ke grup berikutnya. Node tanpa grup terhubung ke \
-             semua.",
+            "tap a node to change its group.",
+            "ketuk node untuk mengganti grupnya.",
         ),
         MoveKind::Cut | MoveKind::Heal => {
             choose!(language, "pick the link's two ends.", "pilih kedua ujung jalur.")
@@ -131,6 +130,7 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
     let is_partition = form.permission.kind == MoveKind::Partition;
     let group = form.groups.iter().find(|(other, _)| is_partition && *other == node);
     let group = group.map(|(_, group)| char::from(b'A' + group));
+    let reaches_all = choose!(page.language, "all groups", "semua grup");
     let is_toggle = !is_partition && !form.takes_one_pick();
     html! {
         <li key={node.0}>
@@ -143,7 +143,7 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
             >
                 { names.name(node).to_string() }
                 if is_partition {
-                    { " " }<small>{ group.unwrap_or('–') }</small>
+                    { " " }<small>{ group.map_or_else(|| reaches_all.to_owned(), String::from) }</small>
                 }
             </button>
         </li>

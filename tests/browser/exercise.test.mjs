@@ -1,0 +1,73 @@
+// A student finds an exercise, solves their variant on a phone, and hands it in as a link.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, shoot, started, withPage } from "./harness.mjs";
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** Presses the timeline at a share of the run's length. */
+async function pickTime(page, share) {
+  const { width } = await page.locator(".touch-area").boundingBox();
+  await page.locator(".touch-area").click({ position: { x: width * share, y: 30 } });
+}
+
+test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work", () =>
+  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+    await open(page, { told: true });
+    await page.locator(".door", { hasText: "Exercises" }).click();
+    await page.locator(".exercise-list").waitFor();
+    await assertAccessible(page);
+    await page.locator('a[href="#exercise=two-leaders"]').click();
+    await page.getByLabel("What is your student number?").fill("A11.2021.13456");
+    await button(page, "Start").click();
+
+    await button(page, "Check my moves").click();
+    assert.match(await page.locator(".goal-lines").innerText(), /Still to do/);
+    await pickTime(page, 0.65);
+    assert.deepEqual(await page.locator(".exercise-moves li").allInnerTexts(), ["Partition", "Time out"]);
+    await button(page, "Partition").click();
+    await page.locator(".stage .server.leader").click();
+    await assertAccessible(page);
+    await button(page, "Make the move").click();
+
+    await page.reload();
+    await started(page);
+    await button(page, "Check my moves").click();
+    await page.getByText("Goal reached with 1 move.").waitFor();
+    await button(page, "Hand in").click();
+    await page.getByLabel("Explain your moves").fill("<i>The old leader</i> has not heard of the new term.");
+    await button(page, "Copy my link").click();
+    const link = await page.locator("#hand-in-link").inputValue();
+    await assertAccessible(page);
+    await shoot(page, "exercise-phone");
+    assert.equal(await page.locator(".exercise").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
+
+    await button(page, "Exercises").click();
+    assert.match(await page.locator('a[href="#exercise=two-leaders"]').innerText(), /solved/);
+    await page.goto("about:blank");
+    await page.goto(link);
+    assert.match(await page.locator(".kicker").innerText(), /Student A11\.2021\.13456/);
+    assert.match(await page.locator("blockquote").innerText(), /^<i>The old leader<\/i>/);
+    assert.equal(await page.locator(".made-moves li").count(), 1);
+  }));
+
+test("an exercise of another lab opens from its address, the search and the course", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page, { fragment: "#exercise=reach-a-state", told: true });
+    await button(page, "Practise without a number").click();
+    await button(page, "Write").click();
+    await button(page, "n1").last().click();
+    await page.locator(".move-text input").fill("nowhere 7");
+    assert.equal(await button(page, "Make the move").getAttribute("aria-disabled"), "true");
+    await page.locator(".move-text input").fill("x 7");
+    await page.keyboard.press("Enter");
+    await page.getByText("1 move left").waitFor();
+
+    await button(page, "Stories").click();
+    await page.getByRole("textbox").fill("deadlock");
+    await page.locator('.found-exercises a[href="#exercise=cycle-of-three"]').waitFor();
+    await page.evaluate(() => (globalThis.location.hash = "course"));
+    await page.locator('.week-exercises a[href="#exercise=false-suspicion"]').click();
+    await page.getByLabel("What is your student number?").waitFor();
+  }));
