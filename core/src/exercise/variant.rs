@@ -123,21 +123,20 @@ impl Variant {
 /// Replaces the words for which `replace` returns a text. A word is a run of letters and digits,
 /// which may have a decimal point or comma between two digits.
 fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
-    let is_digit = |index: usize| text.as_bytes().get(index).is_some_and(u8::is_ascii_digit);
-    let is_in_word = |index: usize, letter: char| match letter {
-        '.' | ',' => is_digit(index.wrapping_sub(1)) && is_digit(index + 1),
-        _ => letter.is_alphanumeric() || letter == '_',
+    let bytes = text.as_bytes();
+    let is_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
+    let is_gap = |&(index, letter): &(usize, char)| match letter {
+        '.' | ',' => !(is_digit(index.wrapping_sub(1)) && is_digit(index + 1)),
+        _ => !letter.is_alphanumeric() && letter != '_',
     };
-    let separators = text.char_indices().filter(|(index, letter)| !is_in_word(*index, *letter));
-    let ends = separators.map(|(index, letter)| (index, Some(letter))).chain([(text.len(), None)]);
+    let word = |word: &str| replace(word).unwrap_or_else(|| word.to_owned());
     let (mut replaced, mut start) = (String::new(), 0);
-    for (end, separator) in ends {
-        let word = &text[start..end];
-        replaced.push_str(replace(word).as_deref().unwrap_or(word));
-        replaced.extend(separator);
-        start = end + separator.map_or(0, char::len_utf8);
+    for (end, gap) in text.char_indices().filter(is_gap) {
+        replaced.push_str(&word(&text[start..end]));
+        replaced.push(gap);
+        start = end + gap.len_utf8();
     }
-    replaced
+    replaced + &word(&text[start..])
 }
 
 impl Assignment {
@@ -231,8 +230,7 @@ mod tests {
     #[test]
     fn only_whole_words_are_replaced() {
         let replace = |word: &str| (word == "7").then(|| "42".to_owned());
-        let replaced = replace_words("x=7, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
-        assert_eq!(replaced, "x=42, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
-        assert_eq!(replace_words("“pay 7”, 7’s, 7\u{a0}s", replace), "“pay 42”, 42’s, 42\u{a0}s");
+        let replaced = replace_words("x=7, “7”, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
+        assert_eq!(replaced, "x=42, “42”, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
     }
 }
