@@ -28,7 +28,7 @@ fn solving(model: &Model) -> &Solving {
 
 fn started() -> Model {
     let mut model = page();
-    act(&mut model, Any::Open(Open::Link(format!("#exercise={NAME}"))));
+    act(&mut model, [Any::Open(Open::Link(format!("#exercise={NAME}")))]);
     send(&mut model, Action::Number(STUDENT.into()));
     send(&mut model, Action::Start);
     model
@@ -45,7 +45,7 @@ fn isolate_leader(model: &mut Model) {
     let script = solving(model).assignment.start().choices.clone();
     seek(model, script[1].0.time_us - 10_000);
     open_form(model, 0);
-    act(model, Any::Touch(script[0].1.nodes()[0]));
+    act(model, [Any::Touch(script[0].1.nodes()[0])]);
     let form = solving(model).form.clone().unwrap();
     let choice = form.choice(model.run.session.config()).unwrap();
     send(model, Action::Make(choice));
@@ -98,8 +98,8 @@ fn half_a_solution_says_which_line_is_missing_and_is_not_ticked() {
 fn nothing_but_the_allowed_moves_changes_the_run() {
     let mut model = started();
     let script = model.run.session.choices().to_vec();
-    act(&mut model, Any::Select(Some(Selection::Node(NodeId(0)))));
-    act(&mut model, Command::Crash.into());
+    act(&mut model, [Any::Select(Some(Selection::Node(NodeId(0))))]);
+    act(&mut model, [Command::Crash.into()]);
     send(&mut model, Action::Make(Choice::Crash(NodeId(0))));
     assert_eq!(model.run.session.choices(), script);
     for _ in 0..3 {
@@ -112,7 +112,7 @@ fn nothing_but_the_allowed_moves_changes_the_run() {
 fn the_work_so_far_opens_again_from_what_the_browser_keeps() {
     let kept = solved().scenario();
     let mut model = page();
-    act(&mut model, Any::Open(Open::Link(kept.encode())));
+    act(&mut model, [Any::Open(Open::Link(kept.encode()))]);
     assert_eq!(model.scenario(), kept);
     send(&mut model, Action::Check);
     assert!(model.find.progress.is_solved(NAME), "it is still known as the built-in one");
@@ -132,17 +132,17 @@ fn another_number_starts_again_and_the_same_number_keeps_the_moves() {
 #[test]
 fn closing_a_list_leads_back_to_the_exercise_and_the_laboratory_leaves_it() {
     let mut model = solved();
-    act(&mut model, Any::Find(find::Action::Show(Shown::Overview)));
-    act(&mut model, Any::Find(find::Action::Leave));
+    act(&mut model, [Any::Find(find::Action::Show(Shown::Overview))]);
+    act(&mut model, [Any::Find(find::Action::Leave)]);
     assert!(model.story.is_none() && solving(&model).moves.len() == 2);
-    act(&mut model, Any::Story(crate::story::Action::Tell(false)));
+    act(&mut model, [Any::Story(crate::story::Action::Tell(false))]);
     assert!(model.exercise.is_none() && !model.run.is_told());
 }
 
 #[test]
 fn an_unknown_name_shows_the_list_and_says_so() {
     let mut model = page();
-    act(&mut model, Any::Open(Open::Link("#exercise=nothing".into())));
+    act(&mut model, [Any::Open(Open::Link("#exercise=nothing".into()))]);
     assert_eq!(model.find.shown, Some(Shown::Exercises));
     assert!(model.notice.is_some_and(|notice| notice.is_trouble()));
 }
@@ -150,7 +150,7 @@ fn an_unknown_name_shows_the_list_and_says_so() {
 #[test]
 fn the_list_starts_the_search_for_a_planted_bug_in_its_lab() {
     let mut model = page();
-    act(&mut model, Any::Find(find::Action::Show(Shown::Exercises)));
+    act(&mut model, [Any::Find(find::Action::Show(Shown::Exercises))]);
     let effects = update(&mut model, Any::Find(find::Action::FindBug(Lab::Locks)));
     assert!(effects.contains(&Effect::DrawBug));
     assert!(model.story.is_none() && model.run.scene.lab == Lab::Locks);
