@@ -1,0 +1,3 @@
+//! Marking of a class's hand-ins.
+
+pub mod read;
