@@ -55,7 +55,8 @@ pub struct Timestamp {
 /// The content of a submission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
-    /// The distinct links, in the order found. Never empty.
+    /// The distinct links, in the order found: at least one, and at most the last
+    /// [`MAX_LINKS`](super::MAX_LINKS).
     Links(Vec<Link>),
     /// Text without a link.
     NoLink,
@@ -89,7 +90,7 @@ pub enum Unreadable {
     Encrypted,
     /// An archive or entry that is cut short, corrupt, or compressed by an unsupported method.
     Damaged,
-    /// An archive that is nested more than one level deep.
+    /// An archive inside another that is not opened: it is nested too deeply, or exceeds a limit.
     NestedArchive,
 }
 
@@ -134,7 +135,7 @@ impl fmt::Display for Unreadable {
             Self::NotText => "this is not text, HTML, CSV or a ZIP archive",
             Self::Encrypted => "this file needs a password; unpack it first",
             Self::Damaged => "the archive is damaged, or uses an unsupported compression method",
-            Self::NestedArchive => "this archive is nested too deeply; unpack it first",
+            Self::NestedArchive => "this archive inside another was not opened; unpack it first",
         })
     }
 }
