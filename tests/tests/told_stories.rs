@@ -1,7 +1,7 @@
 //! What stories say is true of their runs, and what they ask is answered by them.
 
 use lockstep_core::lab::query::{Answers, NOBODY, topic};
-use lockstep_core::scenario::gallery::{Incident, Story};
+use lockstep_core::scenario::gallery::{ExamStory, Incident, Story};
 use lockstep_core::scenario::{Question, Scenario, Untrue};
 use lockstep_core::sim::run::Goal;
 
@@ -54,6 +54,24 @@ fn a_run_answers_what_its_story_asks_with_something_that_can_be_chosen() {
         }
     }
     assert!(asked >= 10, "{asked}");
+}
+
+#[test]
+fn an_exam_story_asks_at_least_twice_and_explains_each_answer_in_a_step_of_its_own() {
+    for story in ExamStory::ALL.map(Story::Exam) {
+        let scenario = story.scenario();
+        assert_eq!(scenario.config.lab(), story.section().lab());
+        let mut asked = 0;
+        for (nth, caption) in scenario.captions.iter().enumerate() {
+            if caption.ask.is_some() {
+                let mut later = scenario.captions[nth + 1..].iter();
+                let answer = later.find(|next| next.branch == caption.branch);
+                assert!(answer.is_some_and(|answer| answer.ask.is_none()), "{story:?}, {nth}");
+                asked += usize::from(caption.branch == 0);
+            }
+        }
+        assert!(asked >= 2, "{story:?}");
+    }
 }
 
 #[test]

@@ -20,7 +20,7 @@ pub(super) struct Shelf {
     /// The story that its picture plays.
     pub(super) opening: Story,
     pub(super) picture: fn() -> Html,
-    pub(super) topics: [&'static Topic; 4],
+    pub(super) topics: &'static [&'static Topic],
 }
 
 /// Stories about one thing.

@@ -118,6 +118,10 @@ fn the_words_of_testing_and_exams_find_their_story_first() {
         ("trace", "system-tour-4"),
         ("kuis", "system-tour-9"),
         ("latihan ujian", "who-can-be-elected"),
+        ("exam", "q2-which-entries-are-safe"),
+        ("soal ujian", "q2-which-entries-are-safe"),
+        ("nextIndex", "q4-wrong-next-index"),
+        ("serializability", "exam-not-two-phase"),
     ] {
         assert_eq!(Hits::of(text).first().map(Story::name), Some(name), "{text}");
     }

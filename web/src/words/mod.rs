@@ -13,6 +13,7 @@ pub(crate) mod bugs;
 pub(crate) mod checks;
 pub(crate) mod events;
 pub(crate) mod evidence;
+pub(crate) mod exams;
 pub(crate) mod file_problems;
 pub(crate) mod fixed;
 pub(crate) mod incidents;

@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use crate::words::{Language, choose, say, words};
 
 /// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 37] = [
+const BRANCHES: [(&str, &str); 47] = [
     ("1 copy", "1 salinan"),
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
@@ -24,6 +24,8 @@ const BRANCHES: [(&str, &str); 37] = [
     ("Extension", "Perpanjangan"),
     ("Hearsay", "Kata node lain"),
     ("Helpers", "Dengan helper"),
+    ("Lock kept", "Lock dipegang"),
+    ("Longer timeouts", "Timeout lebih lama"),
     ("No PreVote", "Tanpa PreVote"),
     ("No bound", "Tanpa batas"),
     ("No extension", "Tanpa perpanjangan"),
@@ -34,7 +36,9 @@ const BRANCHES: [(&str, &str); 37] = [
     ("Own word", "Kata sendiri"),
     ("Pause", "Jeda"),
     ("Refused", "Ditolak"),
+    ("Released early", "Dilepas lebih awal"),
     ("Request lost", "Permintaan hilang"),
+    ("Same timeouts", "Timeout sama"),
     ("Sessions", "Sesi"),
     ("Stall", "Tunda"),
     ("Sync always", "Sync selalu"),
@@ -44,6 +48,12 @@ const BRANCHES: [(&str, &str); 37] = [
     ("Two connections", "Dua koneksi"),
     ("Wait for a copy", "Tunggu salinan"),
     ("Write back within 20 ms", "Write-back dalam 20 ms"),
+    ("n1 crashes", "n1 crash"),
+    ("n1 leads again", "n1 memimpin lagi"),
+    ("n2 elected", "n2 terpilih"),
+    ("n2 runs again", "n2 maju lagi"),
+    ("n2 stays out", "n2 tidak maju"),
+    ("n4 elected", "n4 terpilih"),
 ];
 
 /// The same of the branches that futures grow as.
@@ -91,6 +101,7 @@ impl Language {
     fn story_texts(self, story: Story) -> [&'static str; 3] {
         match story {
             Story::Happened(incident) => self.incident(incident),
+            Story::Exam(story) => self.exam(story),
             _ => words(story.section().lab()).story(self, story),
         }
     }
@@ -313,6 +324,7 @@ impl Language {
             Section::BrokenRules => choose!(self, "Planted bugs", "Bug yang ditanam"),
             Section::Of(lab) => self.lab(lab),
             Section::Happened(_) => choose!(self, "Real outages", "Insiden nyata"),
+            Section::Exams(_) => choose!(self, "Exam questions", "Soal ujian"),
             Section::BrokenOf(lab) => {
                 let lab = self.lab(lab);
                 return say!(self, "{lab}: planted bugs", "{lab}: bug yang ditanam");

@@ -10,7 +10,7 @@ pub(in crate::find) const BOOKS: [(&str, &str); 2] = [
 ];
 
 /// Every topic is in exactly one week.
-pub(in crate::find) static WEEKS: [Week; 13] = [
+pub(in crate::find) static WEEKS: [Week; 14] = [
     Week { name: ["Agreement", "Kesepakatan"], topics: &[&GENERALS], chapters: ["8.2", "8, 9"] },
     Week {
         name: ["Failure detectors", "Detektor kegagalan"],
@@ -63,5 +63,10 @@ pub(in crate::find) static WEEKS: [Week; 13] = [
         name: ["The whole system", "Seluruh sistem"],
         topics: &[&START, &MESSAGES, &LAYERS, &FAILURES],
         chapters: ["", ""],
+    },
+    Week {
+        name: ["Review: Raft exam questions", "Ulasan: soal ujian Raft"],
+        topics: &[&EXAMS],
+        chapters: ["8.2", "9"],
     },
 ];

@@ -23,37 +23,37 @@ pub(super) static SHELVES: [Shelf; 6] = [
         // The first page has just shown the first election.
         opening: Story::SplitVote,
         picture: pictures::two_candidates,
-        topics: [&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP],
+        topics: &[&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP, &EXAMS],
     },
     Shelf {
         labs: &[Lab::Locks],
         opening: Story::Locks(LockStory::OppositeOrder),
         picture: pictures::deadlock,
-        topics: [&DEADLOCK, &PREVENTION, &LEASES, &WAITING],
+        topics: &[&DEADLOCK, &PREVENTION, &LEASES, &WAITING],
     },
     Shelf {
         labs: &[Lab::Cache],
         opening: Story::Cache(CacheStory::SilentUpgrade),
         picture: pictures::four_states,
-        topics: [&MESI, &MISSES, &RACES, &NODE_FAILS],
+        topics: &[&MESI, &MISSES, &RACES, &NODE_FAILS],
     },
     Shelf {
         labs: &[Lab::Brokers],
         opening: Story::Brokers(BrokerStory::FiftyRuns),
         picture: pictures::fifty_runs,
-        topics: [&DUPLICATES, &LOST_MESSAGES, &POISON, &HASHING],
+        topics: &[&DUPLICATES, &LOST_MESSAGES, &POISON, &HASHING],
     },
     Shelf {
         labs: &[Lab::Detectors, Lab::Generals],
         opening: Story::Detectors(DetectorStory::DeadSlowCut),
         picture: pictures::silence,
-        topics: [&HEARTBEATS, &ACCRUAL, &GOSSIP, &GENERALS],
+        topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP, &GENERALS],
     },
     Shelf {
         labs: &[Lab::System],
         opening: Story::System(SystemStory::MachineCrash),
         picture: pictures::layers,
-        topics: [&START, &MESSAGES, &LAYERS, &FAILURES],
+        topics: &[&START, &MESSAGES, &LAYERS, &FAILURES],
     },
 ];
 

@@ -4,8 +4,8 @@
 //! each hit, so they must not give away what the story asks its reader to guess.
 
 use lockstep_core::scenario::gallery::{
-    BrokerStory, CacheStory, DetectorStory, GeneralsStory, Incident, LockStory, Story, SystemStory,
-    TourPart,
+    BrokerStory, CacheStory, DetectorStory, ExamStory, GeneralsStory, Incident, LockStory, Story,
+    SystemStory, TourPart,
 };
 
 use crate::find::catalogue::Topic;
@@ -124,6 +124,45 @@ pub(super) static MEMBERSHIP: Topic = Topic {
     ],
 };
 
+pub(super) static EXAMS: Topic = Topic {
+    name: ["Exam questions", "Soal ujian"],
+    terms: ["exam, user study, Ongaro, Ousterhout", "ujian, UTS, UAS, studi pengguna"],
+    stories: &[
+        (
+            Story::Exam(ExamStory::SafeEntries),
+            ["safe to apply, commit index", "aman diterapkan, indeks commit"],
+        ),
+        (
+            Story::Exam(ExamStory::PossibleLogs),
+            ["possible logs, log matching", "log yang mungkin, log matching"],
+        ),
+        (
+            Story::Exam(ExamStory::WrongNextIndex),
+            ["nextIndex, consistency check", "nextIndex, pemeriksaan konsistensi"],
+        ),
+        (
+            Story::Exam(ExamStory::AcrossTheWorld),
+            ["wide-area network, WAN, geo-replication", "jaringan luas, WAN, geo-replikasi"],
+        ),
+        (
+            Story::Exam(ExamStory::VoteLost),
+            ["votedFor, persistent state", "votedFor, state persisten"],
+        ),
+        (
+            Story::Exam(ExamStory::LogTailLost),
+            ["truncated log, persistent state", "log terpotong, state persisten"],
+        ),
+        (
+            Story::Exam(ExamStory::DeposedLeader),
+            ["deposed leader, stale leader", "leader lama, leader tergantikan"],
+        ),
+        (
+            Story::Exam(ExamStory::EarlyStepDown),
+            ["configuration change, step down", "perubahan konfigurasi, leader mundur"],
+        ),
+    ],
+};
+
 // Locks: the plain deadlock first, since it needs no knowledge.
 
 pub(super) static DEADLOCK: Topic = Topic {
@@ -151,6 +190,11 @@ pub(super) static DEADLOCK: Topic = Topic {
         (Story::Locks(LockStory::SoftCycle), ["wait queue, abort", "antrean tunggu, abort"]),
         (Story::Locks(LockStory::DeadlockDecided), ["root cause, timing", "akar masalah, timing"]),
         (Story::Locks(LockStory::NearMiss), ["near miss, flaky test", "nyaris, tes tak stabil"]),
+        (Story::Exam(ExamStory::WaitForGraph), ["exam question, victim", "soal ujian, korban"]),
+        (
+            Story::Exam(ExamStory::NotTwoPhase),
+            ["exam question, 2PL, serializability", "soal ujian, 2PL, serializability"],
+        ),
     ],
 };
 
@@ -235,6 +279,10 @@ pub(super) static MESI: Topic = Topic {
         ),
         (Story::Cache(CacheStory::PrivateData), ["MSI, private data", "MSI, data pribadi"]),
         (Story::Cache(CacheStory::Bus), ["snooping, bus", ""]),
+        (
+            Story::Exam(ExamStory::MesiTable),
+            ["exam question, state table", "soal ujian, tabel status"],
+        ),
     ],
 };
 
@@ -402,6 +450,13 @@ pub(super) static HEARTBEATS: Topic = Topic {
             [
                 "false alarm, false positive, packet loss",
                 "alarm palsu, false positive, paket hilang",
+            ],
+        ),
+        (
+            Story::Exam(ExamStory::DetectionTime),
+            [
+                "exam question, detection time, completeness, accuracy",
+                "soal ujian, waktu deteksi, kelengkapan, akurasi",
             ],
         ),
     ],

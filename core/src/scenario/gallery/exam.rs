@@ -1,0 +1,103 @@
+//! Exam questions, each as a run that shows its answer.
+//!
+//! Raft's stories cover the quiz in Ongaro and Ousterhout's user study, and are named after its
+//! question numbers. The others are standard exercises in their fields.
+
+/// A story that answers an exam question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ExamStory {
+    /// Which log entries are safe to apply?
+    SafeEntries,
+    /// Which logs can a follower have next to its leader's?
+    PossibleLogs,
+    /// Can a wrong `nextIndex` break safety?
+    WrongNextIndex,
+    /// What must change when the servers are on different continents?
+    AcrossTheWorld,
+    /// May a server rejoin after losing its vote?
+    VoteLost,
+    /// May a server rejoin after losing the end of its log?
+    LogTailLost,
+    /// Can a replaced leader still commit an entry?
+    DeposedLeader,
+    /// What if a removed leader steps down too early?
+    EarlyStepDown,
+    /// Four transactions wait. Which one should be aborted?
+    WaitForGraph,
+    /// What goes wrong if a transaction releases a lock early?
+    NotTwoPhase,
+    /// What state is each cache in after each access?
+    MesiTable,
+    /// How soon does a timeout detect a crash?
+    DetectionTime,
+}
+
+impl ExamStory {
+    /// Every exam story, lab by lab.
+    pub const ALL: [Self; 12] = [
+        Self::SafeEntries,
+        Self::PossibleLogs,
+        Self::WrongNextIndex,
+        Self::AcrossTheWorld,
+        Self::VoteLost,
+        Self::LogTailLost,
+        Self::DeposedLeader,
+        Self::EarlyStepDown,
+        Self::WaitForGraph,
+        Self::NotTwoPhase,
+        Self::MesiTable,
+        Self::DetectionTime,
+    ];
+
+    /// Returns the story's name, which is also the name of its file.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::SafeEntries => "q2-which-entries-are-safe",
+            Self::PossibleLogs => "q3-could-this-log-occur",
+            Self::WrongNextIndex => "q4-wrong-next-index",
+            Self::AcrossTheWorld => "q5-across-the-world",
+            Self::VoteLost => "q6a-vote-lost",
+            Self::LogTailLost => "q6b-tail-of-log-lost",
+            Self::DeposedLeader => "q7-deposed-leader-commits",
+            Self::EarlyStepDown => "q8-leader-leaves-too-early",
+            Self::WaitForGraph => "exam-wait-for-graph",
+            Self::NotTwoPhase => "exam-not-two-phase",
+            Self::MesiTable => "exam-mesi-table",
+            Self::DetectionTime => "exam-detection-time",
+        }
+    }
+
+    /// Returns the contents of the story's scenario file.
+    #[must_use]
+    pub const fn json(self) -> &'static str {
+        match self {
+            Self::SafeEntries => {
+                include_str!("../../labs/raft/stories/q2-which-entries-are-safe.json")
+            }
+            Self::PossibleLogs => {
+                include_str!("../../labs/raft/stories/q3-could-this-log-occur.json")
+            }
+            Self::WrongNextIndex => {
+                include_str!("../../labs/raft/stories/q4-wrong-next-index.json")
+            }
+            Self::AcrossTheWorld => {
+                include_str!("../../labs/raft/stories/q5-across-the-world.json")
+            }
+            Self::VoteLost => include_str!("../../labs/raft/stories/q6a-vote-lost.json"),
+            Self::LogTailLost => include_str!("../../labs/raft/stories/q6b-tail-of-log-lost.json"),
+            Self::DeposedLeader => {
+                include_str!("../../labs/raft/stories/q7-deposed-leader-commits.json")
+            }
+            Self::EarlyStepDown => {
+                include_str!("../../labs/raft/stories/q8-leader-leaves-too-early.json")
+            }
+            Self::WaitForGraph => include_str!("../../labs/locks/stories/exam-wait-for-graph.json"),
+            Self::NotTwoPhase => include_str!("../../labs/locks/stories/exam-not-two-phase.json"),
+            Self::MesiTable => include_str!("../../labs/cache/stories/exam-mesi-table.json"),
+            Self::DetectionTime => {
+                include_str!("../../labs/detectors/stories/exam-detection-time.json")
+            }
+        }
+    }
+}
