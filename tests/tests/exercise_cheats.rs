@@ -3,7 +3,7 @@
 use lockstep_core::exercise::{Attempt, Breach, Difference, Objection};
 use lockstep_core::scenario::Scenario;
 
-use super::class::Case;
+use crate::exercise_class::Case;
 
 /// Reviews a link with these moves after `change` has edited it, and returns the objection.
 fn objection(name: &str, moves: &str, change: impl FnOnce(&mut Scenario)) -> Option<Objection> {

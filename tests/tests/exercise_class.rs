@@ -10,14 +10,14 @@ use lockstep_core::sim::run::Goal;
 use crate::exercise_files::files;
 
 /// A built-in exercise, as handed out.
-pub(super) struct Case {
+pub(crate) struct Case {
     pub exercise: Assignment,
     /// The fields of a scenario file that give choices their meaning.
     header: String,
 }
 
 /// One student's variant of an exercise.
-pub(super) struct Student<'a> {
+pub(crate) struct Student<'a> {
     case: &'a Case,
     variant: Variant,
     pub number: String,
@@ -26,7 +26,7 @@ pub(super) struct Student<'a> {
 
 impl Case {
     /// Reads an exercise from its file, so that a change to it needs no new build of the core.
-    pub(super) fn named(name: &str) -> Self {
+    pub(crate) fn named(name: &str) -> Self {
         let (_, file) = files().into_iter().find(|(other, _)| other == name).expect(name);
         let json: serde_json::Value = serde_json::from_str(&file.to_json()).unwrap();
         let header = format!("lockstep: 1, lab: {}, config: {}", json["lab"], json["config"]);
@@ -34,7 +34,7 @@ impl Case {
     }
 
     /// Returns a student of the class. The numbers take turns in three universities' formats.
-    pub(super) fn student(&self, index: usize) -> Student<'_> {
+    pub(crate) fn student(&self, index: usize) -> Student<'_> {
         let number = match index % 3 {
             0 => format!("A11.2021.{}", 13_400 + index),
             1 => format!("21/{}/TK/52.{index}", 473_000 + index),
@@ -48,7 +48,7 @@ impl Case {
 impl Student<'_> {
     /// Parses choices that use the file's roles, times and value, and translates them to this
     /// student's.
-    pub(super) fn attempt(&self, choices: &str) -> Attempt {
+    pub(crate) fn attempt(&self, choices: &str) -> Attempt {
         let file = format!("{{ {}, choices: [{choices}] }}", self.case.header);
         let choices = Scenario::from_json(&file).expect(&file).choices;
         let own = |timed: &Timed| self.variant.choice(timed, self.own.config());
@@ -56,13 +56,13 @@ impl Student<'_> {
     }
 
     /// Returns the node that takes the role which `name` has in the file.
-    pub(super) fn node(&self, name: &str) -> NodeId {
+    pub(crate) fn node(&self, name: &str) -> NodeId {
         self.variant.node(self.own.config().names().id(name.parse().unwrap()).unwrap())
     }
 
     /// Plays the student's run with these moves, step by step, until `find` returns something.
     /// Returns that, and the time in microseconds.
-    pub(super) fn watch<T>(
+    pub(crate) fn watch<T>(
         &self,
         moves: &[Timed],
         mut find: impl FnMut(&Session) -> Option<T>,
@@ -81,20 +81,20 @@ impl Student<'_> {
     }
 
     /// Returns the scenario that the student hands in.
-    pub(super) fn hand_in(&self, Attempt { moves, setting }: &Attempt) -> Scenario {
+    pub(crate) fn hand_in(&self, Attempt { moves, setting }: &Attempt) -> Scenario {
         let student = self.number.clone();
         self.own.hand_in(moves, HandIn { student, setting: *setting, ..HandIn::default() })
     }
 
     /// Marks an attempt that must keep the exercise's rules.
-    pub(super) fn verdict(&self, attempt: &Attempt) -> Verdict {
+    pub(crate) fn verdict(&self, attempt: &Attempt) -> Verdict {
         let Review { objection, verdict, .. } = self.review(attempt);
         assert_eq!(objection, None, "{}: {attempt:?}", self.number);
         verdict.unwrap()
     }
 
     /// Tells whether an attempt keeps the rules and reaches the goal.
-    pub(super) fn passes(&self, attempt: &Attempt) -> bool {
+    pub(crate) fn passes(&self, attempt: &Attempt) -> bool {
         self.review(attempt).verdict.is_some_and(|verdict| verdict.is_reached())
     }
 

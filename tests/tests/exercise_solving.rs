@@ -7,10 +7,10 @@ use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
-use super::class::Student;
+use crate::exercise_class::Student;
 
 /// A solution in the fewest moves, and an allowed attempt that misses the point.
-pub(super) struct Attempts {
+pub(crate) struct Attempts {
     pub right: Attempt,
     pub wrong: Attempt,
 }
@@ -41,7 +41,7 @@ fn first_time_us(student: &Student<'_>, query: &str, answer: &str) -> u64 {
 }
 
 /// Isolates the leader. A forced election instead deposes it within milliseconds.
-pub(super) fn two_leaders(student: &Student<'_>) -> Attempts {
+pub(crate) fn two_leaders(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '400ms', partition: [['n1'], ['n2', 'n3', 'n4', 'n5']] }",
@@ -50,7 +50,7 @@ pub(super) fn two_leaders(student: &Student<'_>) -> Attempts {
 }
 
 /// Makes three minorities that the repaired link does not join. Of two groups, one is a majority.
-pub(super) fn no_majority(student: &Student<'_>) -> Attempts {
+pub(crate) fn no_majority(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '400ms', partition: [['n1', 'n2'], ['n3', 'n4'], ['n5']] }",
@@ -59,7 +59,7 @@ pub(super) fn no_majority(student: &Student<'_>) -> Attempts {
 }
 
 /// Loses the reply, and not the request.
-pub(super) fn unknown_outcome(student: &Student<'_>) -> Attempts {
+pub(crate) fn unknown_outcome(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '450ms', cut: ['n1', 'c1'], one_way: true }",
@@ -68,7 +68,7 @@ pub(super) fn unknown_outcome(student: &Student<'_>) -> Attempts {
 }
 
 /// Adds two rivals, such that the two voters disagree. Of two candidates, one gets three votes.
-pub(super) fn split_vote(student: &Student<'_>) -> Attempts {
+pub(crate) fn split_vote(student: &Student<'_>) -> Attempts {
     let pairs = [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)];
     let tries = ["200ms", "160ms", "240ms"].into_iter().flat_map(|time| {
         let timeout = move |node| format!("{{ at: '{time}', timeout: 'n{node}' }},");
@@ -79,7 +79,7 @@ pub(super) fn split_vote(student: &Student<'_>) -> Attempts {
 }
 
 /// Isolates the leader until the others have elected a new one, and not only for a moment.
-pub(super) fn vanishing_entry(student: &Student<'_>) -> Attempts {
+pub(crate) fn vanishing_entry(student: &Student<'_>) -> Attempts {
     let isolated_until = |time: &str| {
         student.attempt(&format!(
             "{{ at: '490ms', partition: [['n1'], ['n2', 'n3']] }}, {{ at: '{time}', heal: 'all' }}"
@@ -89,7 +89,7 @@ pub(super) fn vanishing_entry(student: &Student<'_>) -> Attempts {
 }
 
 /// Keeps the heartbeats from one follower. Pre-vote does not save a leader that is isolated.
-pub(super) fn disruptive_follower(student: &Student<'_>) -> Attempts {
+pub(crate) fn disruptive_follower(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '400ms', cut: ['n1', 'n3'] }",
@@ -98,7 +98,7 @@ pub(super) fn disruptive_follower(student: &Student<'_>) -> Attempts {
 }
 
 /// Loses the first reply, and not the first request. Both attempts name client sessions.
-pub(super) fn applied_twice(student: &Student<'_>) -> Attempts {
+pub(crate) fn applied_twice(student: &Student<'_>) -> Attempts {
     let cut = |link: &str| Attempt {
         setting: Some((AnySetting::named("sessions").unwrap(), 1)),
         ..student.attempt(&format!(
@@ -109,7 +109,7 @@ pub(super) fn applied_twice(student: &Student<'_>) -> Attempts {
 }
 
 /// Keeps the entry from a follower, which then campaigns. A crash does not wipe the leader's disk.
-pub(super) fn lost_write(student: &Student<'_>) -> Attempts {
+pub(crate) fn lost_write(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '480ms', cut: ['n1', 'n3'] }",
@@ -118,7 +118,7 @@ pub(super) fn lost_write(student: &Student<'_>) -> Attempts {
 }
 
 /// Isolates the leader with the reader, and slows its clock. With a true clock, its lease expires.
-pub(super) fn stale_lease(student: &Student<'_>) -> Attempts {
+pub(crate) fn stale_lease(student: &Student<'_>) -> Attempts {
     let partition =
         |time| format!("{{ at: '{time}', partition: [['n1', 'c1'], ['n2', 'n3', 'c2']] }},");
     let slowed = |time| partition(time) + &format!("{{ at: '{time}', clock: 'n1', rate: 0.1 }}");
@@ -129,7 +129,7 @@ pub(super) fn stale_lease(student: &Student<'_>) -> Attempts {
 
 /// Lets n1 spread the old entry, and n5 campaign as soon as it has learned n1's term (the paper's
 /// figure 8). If n5 waits, n1 overwrites the entry that would have won it the election.
-pub(super) fn overwritten_majority(student: &Student<'_>) -> Attempts {
+pub(crate) fn overwritten_majority(student: &Student<'_>) -> Attempts {
     let elect = "{ at: '600ms', timeout: 'n1' }, { at: '700ms', timeout: 'n1' }";
     let restart = "{ at: '1200ms', restart: 'n5' }";
     let timeout = "{ at: '1500ms', timeout: 'n5' }";
@@ -143,7 +143,7 @@ pub(super) fn overwritten_majority(student: &Student<'_>) -> Attempts {
 }
 
 /// Pauses the holder for longer than its lease, and not for less.
-pub(super) fn sleeping_holder(student: &Student<'_>) -> Attempts {
+pub(crate) fn sleeping_holder(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '350ms', pause: 'c1' }, { at: '1300ms', resume: 'c1' }",
@@ -152,7 +152,7 @@ pub(super) fn sleeping_holder(student: &Student<'_>) -> Attempts {
 }
 
 /// Closes the cycle through the third lock. Without it, only two clients deadlock.
-pub(super) fn cycle_of_three(student: &Student<'_>) -> Attempts {
+pub(crate) fn cycle_of_three(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '300ms', client: 'c2', run: 'lock stock x; work 100ms; lock ledger x' },
@@ -163,7 +163,7 @@ pub(super) fn cycle_of_three(student: &Student<'_>) -> Attempts {
 }
 
 /// Writes first and reads second: the read brings memory up to date.
-pub(super) fn reach_a_state(student: &Student<'_>) -> Attempts {
+pub(crate) fn reach_a_state(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '100ms', client: 'n1', write: ['x', 7] }, { at: '200ms', client: 'n2', read: 'x' }",
@@ -172,14 +172,14 @@ pub(super) fn reach_a_state(student: &Student<'_>) -> Attempts {
 }
 
 /// Evicts the other copy, so that the writer's read ends in state E and not in S.
-pub(super) fn silent_write(student: &Student<'_>) -> Attempts {
+pub(crate) fn silent_write(student: &Student<'_>) -> Attempts {
     let update =
         "{ at: '250ms', client: 'n1', read: 'x' }, { at: '350ms', client: 'n1', write: ['x', 7] }";
     translated(student, &format!("{{ at: '150ms', client: 'n2', evict: 'x' }}, {update}"), update)
 }
 
 /// Switches to MESI. Larger caches do not help, since no miss is for lack of room.
-pub(super) fn hit_rate(student: &Student<'_>) -> Attempts {
+pub(crate) fn hit_rate(student: &Student<'_>) -> Attempts {
     translated(
         student,
         "{ at: '100ms', set: 'exclusive', to: true }",
@@ -188,7 +188,7 @@ pub(super) fn hit_rate(student: &Student<'_>) -> Attempts {
 }
 
 /// Crashes the owner, and not the earlier reader.
-pub(super) fn lost_word(student: &Student<'_>) -> Attempts {
+pub(crate) fn lost_word(student: &Student<'_>) -> Attempts {
     translated(student, "{ at: '350ms', crash: 'n1' }", "{ at: '350ms', crash: 'n3' }")
 }
 
@@ -205,21 +205,21 @@ fn crash_after_work(student: &Student<'_>, job: &str) -> Attempts {
     }
 }
 
-pub(super) fn worked_twice(student: &Student<'_>) -> Attempts {
+pub(crate) fn worked_twice(student: &Student<'_>) -> Attempts {
     crash_after_work(student, "p1-1")
 }
 
-pub(super) fn shipped_twice(student: &Student<'_>) -> Attempts {
+pub(crate) fn shipped_twice(student: &Student<'_>) -> Attempts {
     crash_after_work(student, "c1-1")
 }
 
 /// Cuts one link. After a crash, both observers agree.
-pub(super) fn false_suspicion(student: &Student<'_>) -> Attempts {
+pub(crate) fn false_suspicion(student: &Student<'_>) -> Attempts {
     translated(student, "{ at: '500ms', cut: ['n3', 'n1'] }", "{ at: '500ms', crash: 'n3' }")
 }
 
 /// Loses the last message. If the one before it is lost, nobody attacks.
-pub(super) fn lone_general(student: &Student<'_>) -> Attempts {
+pub(crate) fn lone_general(student: &Student<'_>) -> Attempts {
     let lose = |sender: &str, count: u32| {
         let in_flight = |session: &Session| {
             let mut ids = session.view(0).messages.into_iter().map(|message| message.id);
@@ -232,7 +232,7 @@ pub(super) fn lone_general(student: &Student<'_>) -> Attempts {
 }
 
 /// Crashes the shop between the sale and the message, and not after the message.
-pub(super) fn sold_not_shipped(student: &Student<'_>) -> Attempts {
+pub(crate) fn sold_not_shipped(student: &Student<'_>) -> Attempts {
     let shop = student.node("c1");
     let sales = format!("sales {}", student.own.config().names().name(shop));
     let sold_us = first_time_us(student, &sales, "1");

@@ -1,31 +1,28 @@
 //! The built-in exercises can be solved by every student, and only with the intended insight.
 //!
-//! - `class`: the students, and the marking of their attempts.
-//! - `rules`: a solution and a plausible wrong attempt for each exercise.
-//! - `cheats`: shortcuts that must not pass.
+//! - `exercise_class`: the students, and the marking of their attempts.
+//! - `exercise_solving`: a solution and a plausible wrong attempt for each exercise.
+//! - `exercise_cheats`: shortcuts that must not pass.
 //!
 //! `LOCKSTEP_STUDENTS` changes the size of the class, and `--nocapture` shows how often a copied
 //! solution passes.
-
-mod cheats;
-mod class;
-mod rules;
 
 use std::collections::BTreeSet;
 
 use lockstep_core::exercise::{Attempt, BuiltIn};
 
-use class::{Case, Student};
+use crate::exercise_class::{Case, Student};
+use crate::exercise_solving::{self as rules, Attempts};
 
 /// Checks one exercise for a whole class. The previous student's moves may pass for at most
 /// `max_copied_percent` of the students.
-fn check(name: &str, rule: fn(&Student<'_>) -> rules::Attempts, max_copied_percent: usize) {
+fn check(name: &str, rule: fn(&Student<'_>) -> Attempts, max_copied_percent: usize) {
     let case = Case::named(name);
     let fewest_moves = case.exercise.exercise().fewest_moves.map(usize::from);
     let (mut previous, mut copied) = (None::<Attempt>, 0);
     let size = std::env::var("LOCKSTEP_STUDENTS").map_or(200, |size| size.parse().unwrap());
     for student in (0..size).map(|index| case.student(index)) {
-        let (who, rules::Attempts { right, wrong }) = (&student.number, rule(&student));
+        let (who, Attempts { right, wrong }) = (&student.number, rule(&student));
         assert_eq!(Some(right.moves.len()), fewest_moves, "{who}: the number of moves");
         let verdict = student.verdict(&right);
         assert!(verdict.is_reached(), "{who}: {right:?} gives {verdict:?}");
