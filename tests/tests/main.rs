@@ -20,6 +20,7 @@ mod declared;
 mod digests;
 mod exercise_files;
 mod exercise_rules;
+mod exercise_trial;
 mod faults;
 mod figure_3;
 mod gallery;

@@ -155,6 +155,18 @@ pub fn evaluate(
     end: Moment,
     lines: &[&GoalLine],
 ) -> Result<Vec<Finding>, Excess> {
+    evaluate_counting(config, seed, choices, end, lines, &mut 0)
+}
+
+/// Does the same as [`evaluate`], and adds the steps that it takes to `steps`.
+pub(crate) fn evaluate_counting(
+    config: &LabConfig,
+    seed: u64,
+    choices: &[Timed],
+    end: Moment,
+    lines: &[&GoalLine],
+    steps: &mut u64,
+) -> Result<Vec<Finding>, Excess> {
     let watch = |line: &&GoalLine| match &line.outcome {
         Outcome::Comes(condition) => Some(Watch::new(condition.clone())),
         Outcome::Fails(check) => {
@@ -181,6 +193,7 @@ pub fn evaluate(
         if run.step(choices, Goal::Moment(end)).is_none() {
             break;
         }
+        *steps += 1;
         check_limits(&run)?;
         events = run.world.take_events();
     }

@@ -4,21 +4,25 @@
 //! which moves are allowed, and judges an [`Attempt`].
 //!
 //! - `built_in`: the exercises that come with Lockstep.
+//! - [`proposal`]: rules and goal lines that follow from a lecturer's solution.
 //! - `review`: the comparison of a hand-in with the lecturer's exercise.
+//! - [`trial`]: the test of a new exercise on variants and random moves.
 //! - `variant`: a student's own roles, times, value and seed.
 //!
 //! The parts of an exercise are in [`scenario::exercise`](crate::scenario::exercise), and the
 //! language of goals in [`analysis::goal`](crate::analysis::goal).
 
 mod built_in;
+pub mod proposal;
 mod review;
+pub mod trial;
 mod variant;
 
 pub use built_in::BuiltIn;
 pub use review::{Difference, Objection, Review};
 pub use variant::{Variant, student_key};
 
-use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate, value_names};
+use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate_counting, value_names};
 use crate::lab::numbered::AnySetting;
 use crate::lab::session::Excess;
 use crate::lab::{Choice, LabConfig, NodeName, Timed};
@@ -204,6 +208,11 @@ impl Assignment {
     /// # Errors
     /// If a run is too large to be judged.
     pub fn judge(&self, attempt: &Attempt) -> Result<Verdict, Excess> {
+        self.judge_counting(attempt, &mut 0)
+    }
+
+    /// Judges an attempt, and adds the steps of its runs to `steps`.
+    fn judge_counting(&self, attempt: &Attempt, steps: &mut u64) -> Result<Verdict, Excess> {
         let Scenario { config, seed, until_us, .. } = &self.start;
         let mut findings = vec![Finding::default(); self.goal.len()];
         for (first, GoalLine { replay, .. }) in self.goal.iter().enumerate() {
@@ -220,7 +229,8 @@ impl Assignment {
             let (indexes, lines): (Vec<usize>, Vec<&GoalLine>) =
                 self.goal.iter().enumerate().filter(|(_, line)| line.replay == *replay).unzip();
             let choices = self.replayed(&attempt.moves, setting);
-            let found = evaluate(config, *seed, &choices, Moment::after(*until_us), &lines)?;
+            let end = Moment::after(*until_us);
+            let found = evaluate_counting(config, *seed, &choices, end, &lines, steps)?;
             indexes.into_iter().zip(found).for_each(|(index, finding)| findings[index] = finding);
         }
         Ok(Verdict { lines: findings })
