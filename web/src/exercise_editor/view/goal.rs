@@ -1,0 +1,120 @@
+//! The second step: proposed goal lines to tap, and a field for any other.
+
+use lockstep_core::lab::query::topics;
+use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::exercise::{MAX_GOAL_CHARS, MAX_GOAL_LINES};
+use yew::prelude::*;
+
+use super::{hint, missing, problem, typed, worker_failed};
+use crate::exercise::words::condition;
+use crate::exercise_editor::{Action, Editor, Step, Text, Work, words};
+use crate::ui::Page;
+use crate::words::Language;
+
+pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
+    let (language, goal) = (page.language, &editor.draft.exercise.goal);
+    let (status, proposed) = match &editor.proposals {
+        _ if !editor.draft.has_finished(Step::Solution) => (missing(Step::Solution, page), &[][..]),
+        Work::Stale | Work::Running(_) => (hint(words::PROPOSING.of(language)), &[][..]),
+        Work::Failed => (worker_failed(page), &[][..]),
+        Work::Done(None) => (problem(words::TOO_LARGE.of(language)), &[][..]),
+        Work::Done(Some(lines)) => {
+            let has_effect = lines.iter().any(|line| !line.starts_with("never "));
+            let text = if has_effect { words::PROPOSED } else { words::NO_DIFFERENCE };
+            (hint(text.of(language)), &lines[..])
+        }
+    };
+    let own = goal.iter().map(|line| &line.condition).filter(|line| !proposed.contains(line));
+    html! {
+        <>
+            <div class="editor-status" aria-live="polite">{ status }</div>
+            <ul class="editor-lines">
+                { for proposed.iter().chain(own).map(|text| line(editor, text, page)) }
+            </ul>
+            if goal.len() < MAX_GOAL_LINES {
+                { form(editor, page) }
+            }
+        </>
+    }
+}
+
+/// Words the problem with a goal line, with its suggestions.
+pub(super) fn refusal(language: Language, problem: &Problem) -> String {
+    language.problem(problem) + &language.instead(&problem.instead)
+}
+
+/// Draws a goal line with its checkbox, and a field for the author's words once it is chosen.
+fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
+    let (language, draft) = (page.language, &editor.draft);
+    let goal = &draft.exercise.goal;
+    let index = goal.iter().position(|line| line.condition == text);
+    let sentence = match draft.read_line(text) {
+        Ok(line) => html! { <span>{ condition(language, &draft.solved.config, &line) }</span> },
+        Err(problem) => {
+            html! { <span class="editor-problem">{ refusal(language, &problem) }</span> }
+        }
+    };
+    html! {
+        <li key={text} class={classes!(index.map(|_| "chosen"))}>
+            <label>
+                <input
+                    type="checkbox"
+                    checked={index.is_some()}
+                    disabled={index.is_none() && goal.len() >= MAX_GOAL_LINES}
+                    onchange={page.on::<Event>(Action::ToggleLine(text.to_owned()))}
+                />
+                { sentence }
+                <code>{ text }</code>
+            </label>
+            if let Some(index) = index {
+                <input
+                    class="field"
+                    aria-label={format!("{text}: {}", words::OWN_WORDS.of(language))}
+                    placeholder={words::OWN_WORDS.of(language)}
+                    maxlength={MAX_GOAL_CHARS.to_string()}
+                    value={language.text(&goal[index].words).to_owned()}
+                    oninput={typed(page, move |text| Action::Write(Text::Words(index), text))}
+                />
+            }
+        </li>
+    }
+}
+
+fn form(editor: &Editor, page: &Page<Action>) -> Html {
+    let (language, (text, refused)) = (page.language, &editor.line);
+    let onsubmit = page.dispatch.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        Action::AddLine
+    });
+    let form = |(form, meaning): (&'static str, words::Label)| {
+        html! { <li key={form}><code>{ form }</code>{ " " }{ meaning.of(language) }</li> }
+    };
+    let queries: Vec<_> =
+        topics(editor.draft.solved.config.lab()).iter().map(|it| it.word).collect();
+    html! {
+        <>
+            <form class="editor-row" {onsubmit}>
+                <input
+                    class="field"
+                    aria-label={words::OWN_LINE.of(language)}
+                    aria-invalid={refused.is_some().to_string()}
+                    placeholder={words::OWN_LINE.of(language)}
+                    autocapitalize="none"
+                    spellcheck="false"
+                    maxlength={MAX_GOAL_CHARS.to_string()}
+                    value={text.clone()}
+                    oninput={typed(page, Action::TypeLine)}
+                />
+                <button class="button">{ words::ADD.of(language) }</button>
+            </form>
+            if let Some(refused) = refused {
+                { problem(&refusal(language, refused)) }
+            }
+            <details class="editor-hint">
+                <summary>{ words::SYNTAX.of(language) }</summary>
+                <ul>{ for words::FORMS.into_iter().map(form) }</ul>
+                <p>{ words::QUERIES.of(language) }{ " " }<code>{ queries.join(", ") }</code></p>
+            </details>
+        </>
+    }
+}

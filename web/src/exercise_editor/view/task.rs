@@ -1,0 +1,108 @@
+//! The third step: the task, the title and the allowed moves.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::scenario::{LONGEST_CAPTION, LONGEST_TITLE};
+use lockstep_core::sim::process::NodeId;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::{button, hint, number_field, typed};
+use crate::exercise::words::move_kind;
+use crate::exercise_editor::{Action, Draft, Editor, Number, Text, words};
+use crate::ui::Page;
+
+pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
+    let (language, draft) = (page.language, &editor.draft);
+    let permissions = &draft.exercise.allow.moves;
+    let write_task = page.dispatch.reform(|event: InputEvent| {
+        // A task has no lines of its own.
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value().replace('\n', " ");
+        Action::Write(Text::Task, text)
+    });
+    let mut others = MoveKind::all(&draft.solved.config);
+    others.retain(|kind| permissions.iter().all(|it| it.kind != *kind));
+    let other = |kind: MoveKind| {
+        let (key, name) = (kind.name(), move_kind(language, &kind));
+        let onclick = page.on::<MouseEvent>(Action::ToggleKind(kind));
+        html! { <button {key} class="button" {onclick}>{ name }</button> }
+    };
+    html! {
+        <>
+            <label class="editor-text">
+                { words::TASK.of(language) }
+                <textarea
+                    class="field"
+                    rows="3"
+                    placeholder={words::TASK_HINT.of(language)}
+                    maxlength={LONGEST_CAPTION.to_string()}
+                    value={language.text(&draft.exercise.task).to_owned()}
+                    oninput={write_task}
+                />
+            </label>
+            <label class="editor-text">
+                { words::TITLE.of(language) }
+                <input
+                    class="field"
+                    maxlength={LONGEST_TITLE.to_string()}
+                    value={language.text(&draft.solved.title).to_owned()}
+                    oninput={typed(page, |text| Action::Write(Text::Title, text))}
+                />
+            </label>
+            <div>
+                <h3>{ words::ALLOWED.of(language) }</h3>
+                <ul>{ for permissions.iter().map(|it| permission(draft, it, page)) }</ul>
+                <details class="editor-hint">
+                    <summary>{ words::ALLOW_MORE.of(language) }</summary>
+                    <div class="editor-buttons">{ for others.into_iter().map(other) }</div>
+                </details>
+            </div>
+            { number_field(editor, Number::MaxMoves, page) }
+            { number_field(editor, Number::From, page) }
+        </>
+    }
+}
+
+/// Draws an allowed kind of move, which unfolds to its nodes.
+fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Html {
+    let (language, names, kind) = (page.language, draft.solved.config.names(), &permission.kind);
+    let needed = draft.needs(kind);
+    let has_nodes = !matches!(kind, MoveKind::Set(_));
+    let nodes = match &permission.nodes[..] {
+        _ if !has_nodes => String::new(),
+        [] => words::ALL_NODES.of(language).to_owned(),
+        nodes => words::node_list(names, nodes),
+    };
+    let toggle = |(node, name): (NodeId, NodeName)| {
+        let is_needed = needed.iter().flatten().any(|it| *it == node);
+        html! {
+            <button
+                key={node.0}
+                class="button"
+                aria-pressed={permission.covers(node).to_string()}
+                aria-disabled={is_needed.to_string()}
+                title={is_needed.then_some(words::NEEDED.of(language))}
+                onclick={page.on::<MouseEvent>(Action::ToggleNode(kind.clone(), node))}
+            >
+                { name.to_string() }
+            </button>
+        }
+    };
+    html! {
+        <li key={kind.name()}>
+            <details>
+                <summary>
+                    <b>{ move_kind(language, kind) }</b>
+                    { " " }
+                    <span class="editor-hint">{ nodes }</span>
+                </summary>
+                <div class="editor-buttons">{ for names.nodes().filter(|_| has_nodes).map(toggle) }</div>
+                if needed.is_some() {
+                    { hint(words::NEEDED.of(language)) }
+                } else {
+                    { button(words::FORBID, Action::ToggleKind(kind.clone()), page) }
+                }
+            </details>
+        </li>
+    }
+}

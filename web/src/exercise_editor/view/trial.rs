@@ -1,0 +1,148 @@
+//! The last step: the result of the trial, and the link to hand out.
+
+use lockstep_core::exercise::trial::Flaw;
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::scenario::exercise::Variation;
+use yew::prelude::*;
+
+use super::goal::refusal;
+use super::{button, hint, missing, problem, worker_failed};
+use crate::exercise::words::{a_move, goal_line, setting};
+use crate::exercise_editor::{Action, Draft, Editor, Passed, Step, Work, words};
+use crate::find::Shown;
+use crate::saved::link::is_local;
+use crate::ui::Page;
+use crate::words::Language;
+
+/// The student number whose task is shown as an example.
+const SAMPLE_STUDENT: &str = "1301220417";
+/// The percentages of passing copies and guesses from which the author is warned.
+const EASY_COPY_PERCENT: u64 = 50;
+const EASY_GUESS_PERCENT: u64 = 10;
+
+pub(super) fn body(editor: &Editor, address: &str, page: &Page<Action>) -> Html {
+    let (language, draft) = (page.language, &editor.draft);
+    let running = |percent: u64| {
+        html! {
+            <label class="editor-text">
+                { words::TRYING.of(language) }
+                <progress max="100" value={percent.to_string()} />
+            </label>
+        }
+    };
+    let status = match &editor.trial {
+        Work::Stale => match (draft.unfinished(), draft.assignment()) {
+            (Some(step), _) => missing(step, page),
+            (None, Err(refused)) => to_goal(problem(&refusal(language, &refused)), page),
+            (None, Ok(_)) => running(0),
+        },
+        Work::Running(percent) => running(*percent),
+        Work::Failed => worker_failed(page),
+        Work::Done(Err(found)) => flaw(draft, found, page),
+        Work::Done(Ok(passed)) => findings(draft, passed, language),
+    };
+    html! {
+        <>
+            <div class="editor-status" aria-live="polite">{ status }</div>
+            if let Work::Done(Ok(passed)) = &editor.trial {
+                { handout(&passed.link, address, page) }
+            }
+        </>
+    }
+}
+
+fn to_goal(message: Html, page: &Page<Action>) -> Html {
+    html! { <>{ message }{ button(words::step(Step::Goal), Action::Show(Step::Goal), page) }</> }
+}
+
+fn flaw(draft: &Draft, flaw: &Flaw, page: &Page<Action>) -> Html {
+    let language = page.language;
+    match flaw {
+        Flaw::NotAllowed => problem(words::NOT_ALLOWED.of(language)),
+        Flaw::TooLarge => problem(words::TOO_LARGE.of(language)),
+        Flaw::NeedsNoMove => to_goal(problem(words::NEEDS_NO_MOVE.of(language)), page),
+        Flaw::Unmet(lines) => {
+            let mut text = words::UNMET.of(language).to_owned();
+            if let Ok(assignment) = draft.assignment() {
+                text.extend(
+                    lines.iter().map(|it| format!(" {}", goal_line(language, &assignment, *it))),
+                );
+            }
+            to_goal(problem(&text), page)
+        }
+    }
+}
+
+/// Lists what the trial found. Each finding is good or a warning, and may have details.
+fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language: Language) -> Html {
+    let (names, exercise) = (assignment.config().names(), assignment.exercise());
+    let label = |label: words::Label| label.of(language).to_owned();
+    let named = report.setting.and_then(|(it, value)| Some((AnySetting::numbered(it)?, value)));
+    let named = named.map(|named| words::named_setting(language, &setting(language, named)));
+    let mut found = vec![(true, label(words::REACHES), Vec::from_iter(named))];
+    if exercise.vary == (Variation { has_common_seed: true, ..Variation::default() }) {
+        found.push((false, label(words::SAME_FOR_ALL), Vec::new()));
+    } else {
+        let mut details = vec![words::variation(language, names, &exercise.vary)];
+        let own = assignment.for_student(SAMPLE_STUDENT);
+        if own.exercise().task != exercise.task {
+            details.push(words::sample(language, language.text(&own.exercise().task)));
+        }
+        found.push((true, words::works_for(language, report.students, report.adapted), details));
+        let is_easy = report.copied.hits * 100 > report.copied.of * EASY_COPY_PERCENT;
+        let advice = is_easy.then(|| label(words::EASY_TO_COPY));
+        found.push((!is_easy, words::copied(language, report.copied), Vec::from_iter(advice)));
+    }
+    let is_easy = report.random.hits * 100 > report.random.of * EASY_GUESS_PERCENT;
+    let advice = is_easy.then(|| label(words::EASY_TO_GUESS));
+    found.push((!is_easy, words::random(language, report.random), Vec::from_iter(advice)));
+    let (fewest, own) = (report.shortest.len(), draft.moves().len());
+    let shorter = report.shortest.iter().filter(|_| fewest < own);
+    let shorter = shorter.map(|timed| a_move(language, names, timed)).collect();
+    found.push((fewest == own, words::shortest(language, fewest, own), shorter));
+    found.extend(report.is_cut_short.then(|| (false, label(words::CUT_SHORT), Vec::new())));
+    let item = |(index, (is_good, text, details)): (usize, (bool, String, Vec<String>))| {
+        html! {
+            <li key={index} class={if is_good { "good" } else { "warning" }}>
+                <p>{ text }</p>
+                if !details.is_empty() {
+                    { hint(&details.join(" ")) }
+                }
+            </li>
+        }
+    };
+    html! { <ul class="editor-findings">{ for found.into_iter().enumerate().map(item) }</ul> }
+}
+
+fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
+    let language = page.language;
+    html! {
+        <div class="editor-handout">
+            <div class="editor-row">
+                <input
+                    class="field"
+                    readonly=true
+                    aria-label={words::LINK.of(language)}
+                    value={format!("{address}#{fragment}")}
+                />
+                <button class="primary" onclick={page.on::<MouseEvent>(Action::CopyLink)}>
+                    { words::COPY.of(language) }
+                </button>
+            </div>
+            <div class="editor-buttons">
+                { button(words::TRY, Action::TryAsStudent, page) }
+                { button(words::SAVE, Action::SaveHandout, page) }
+                { button(words::SAVE_DRAFT, Action::SaveDraft, page) }
+            </div>
+            <p>
+                { words::KEEP_LINK.of(language) }
+                <a href={format!("#{}", Shown::Marking.fragment())}>{ words::MARKING.of(language) }</a>
+                { ". " }
+                <b>{ words::HOMEWORK.of(language) }</b>
+            </p>
+            if is_local(address) {
+                { hint(words::LOCAL.of(language)) }
+            }
+        </div>
+    }
+}

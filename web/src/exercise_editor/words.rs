@@ -1,0 +1,285 @@
+//! The editor's texts in both languages.
+
+use lockstep_core::analysis::futures::Share;
+use lockstep_core::lab::Names;
+use lockstep_core::scenario::exercise::{MAX_MOVES, Variation};
+use lockstep_core::sim::process::NodeId;
+
+use super::{Number, Step};
+use crate::exercise::words::moves;
+use crate::words::{Language, choose, say};
+
+/// A fixed text, in English and in Indonesian.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Label(&'static str, &'static str);
+
+impl Label {
+    pub(crate) const fn of(self, language: Language) -> &'static str {
+        choose!(language, self.0, self.1)
+    }
+}
+
+pub(crate) const MAKE: Label = Label("Make an exercise", "Buat latihan");
+pub(crate) const CLOSE: Label = Label("Close", "Tutup");
+pub(super) const NEXT: Label = Label("Next", "Lanjut");
+pub(super) const FINISHED: Label = Label("done", "selesai");
+pub(super) const REMOVE: Label = Label("Remove", "Hapus");
+pub(super) const RETRY: Label = Label("Try again", "Coba lagi");
+pub(super) const WORKER_FAILED: Label = Label(
+    "The calculation could not start. Check your connection.",
+    "Perhitungan tidak dapat dimulai. Periksa koneksimu.",
+);
+pub(super) const TOO_LARGE: Label = Label(
+    "This run is too large to be marked. Let it end earlier in step 1.",
+    "Simulasi ini terlalu besar untuk dinilai. Majukan waktu akhirnya di tahap 1.",
+);
+
+pub(super) const HOW_TO_PLAY: Label = Label(
+    "Go to a moment on the timeline, then act in the picture: select a node and crash it, cut a \
+     link or send a request. You can choose another lab at the top.",
+    "Pilih waktu di linimasa, lalu bertindaklah di gambar: pilih node dan matikan, putus jalur, \
+     atau kirim permintaan. Lab lain bisa dipilih di bagian atas.",
+);
+pub(super) const WHO_SEES: Label = Label(
+    "Students get the set-up, and must find the solution.",
+    "Mahasiswa mendapat persiapannya, dan harus menemukan solusinya.",
+);
+pub(super) const SET_UP: Label = Label("Set-up", "Persiapan");
+pub(super) const SOLUTION: Label = Label("Solution", "Solusi");
+pub(super) const NO_MOVE: Label = Label(
+    "Students cannot make this move, so it belongs to the set-up.",
+    "Mahasiswa tidak bisa melakukan langkah ini, jadi langkah ini masuk persiapan.",
+);
+
+pub(super) const PROPOSED: Label = Label(
+    "Tap what students must achieve. Your solution achieves each of these.",
+    "Ketuk hal yang harus dicapai mahasiswa. Solusimu mencapai semuanya.",
+);
+pub(super) const PROPOSING: Label = Label(
+    "Comparing your solution with doing nothing…",
+    "Membandingkan solusimu dengan simulasi tanpa langkah…",
+);
+pub(super) const NO_DIFFERENCE: Label = Label(
+    "No effect of your moves was found. Let the run end later in step 1, or type a condition.",
+    "Tidak ditemukan akibat dari langkahmu. Mundurkan waktu akhir di tahap 1, atau ketik kondisi.",
+);
+pub(super) const OWN_WORDS: Label =
+    Label("In your own words (optional)", "Dengan kata-katamu sendiri (opsional)");
+pub(super) const OWN_LINE: Label = Label("Or type a condition", "Atau ketik kondisi");
+pub(super) const ADD: Label = Label("Add", "Tambah");
+pub(super) const SYNTAX: Label = Label("How to write a condition", "Cara menulis kondisi");
+/// The forms of a goal line, each with its meaning.
+pub(super) const FORMS: [(&str, Label); 6] = [
+    (
+        "QUERY is ANSWER",
+        Label("at the end; also at least, at most", "pada akhirnya; juga at least, at most"),
+    ),
+    ("… at any time", Label("at some moment", "pada suatu saat")),
+    ("… for 200ms", Label("for that long", "selama itu")),
+    ("never …", Label("at no moment", "tidak pernah")),
+    ("with SETTING: …", Label("replayed with that setting", "diulang dengan setelan itu")),
+    (
+        "with your setting: …",
+        Label("the student names the setting", "mahasiswa memilih setelannya"),
+    ),
+];
+pub(super) const QUERIES: Label = Label("Queries in this lab:", "Query di lab ini:");
+
+pub(super) const TASK: Label = Label("Task for the students", "Tugas untuk mahasiswa");
+pub(super) const TASK_HINT: Label =
+    Label("Say what to achieve, not how.", "Sebutkan apa yang harus dicapai, bukan caranya.");
+pub(super) const TITLE: Label = Label("Title (optional)", "Judul (opsional)");
+pub(super) const ALLOWED: Label = Label("Allowed moves", "Langkah yang diizinkan");
+pub(super) const ALL_NODES: Label = Label("all nodes", "semua node");
+pub(super) const NEEDED: Label = Label("Your solution needs this.", "Solusimu memerlukan ini.");
+pub(super) const FORBID: Label = Label("Forbid this move", "Larang langkah ini");
+pub(super) const ALLOW_MORE: Label = Label("Allow another move", "Izinkan langkah lain");
+
+pub(super) const TRYING: Label =
+    Label("Trying variants and random moves…", "Mencoba varian dan langkah acak…");
+pub(super) const NOT_ALLOWED: Label = Label(
+    "Your solution is not among the allowed moves. Check them in step 3.",
+    "Solusimu tidak termasuk langkah yang diizinkan. Periksa di tahap 3.",
+);
+pub(super) const UNMET: Label = Label("Your solution does not meet:", "Solusimu tidak memenuhi:");
+pub(super) const NEEDS_NO_MOVE: Label = Label(
+    "Doing nothing reaches the goal. Add a condition that needs your moves.",
+    "Tujuan tercapai tanpa langkah apa pun. Tambahkan kondisi yang memerlukan langkahmu.",
+);
+pub(super) const REACHES: Label = Label(
+    "Your solution reaches the goal; doing nothing does not.",
+    "Solusimu mencapai tujuan; tanpa langkah, tujuan tidak tercapai.",
+);
+pub(super) const SAME_FOR_ALL: Label = Label(
+    "All students get the same exercise, so a copied solution always passes. No variation was \
+     found in which your solution works for everyone.",
+    "Semua mahasiswa mendapat latihan yang sama, jadi solusi salinan selalu lolos. Tidak ditemukan \
+     variasi yang membuat solusimu berhasil untuk semua.",
+);
+pub(super) const EASY_TO_COPY: Label = Label(
+    "A goal about a particular node or value is harder to copy.",
+    "Tujuan tentang node atau nilai tertentu lebih sulit disalin.",
+);
+pub(super) const EASY_TO_GUESS: Label = Label(
+    "Guessing works: add a condition, or allow fewer moves.",
+    "Menebak pun berhasil: tambah kondisi, atau kurangi jumlah langkah.",
+);
+pub(super) const CUT_SHORT: Label = Label(
+    "The run is long, so the trial tried fewer cases. An earlier end allows more.",
+    "Simulasinya panjang, jadi uji coba memakai lebih sedikit kasus. Majukan waktu akhirnya agar \
+     lebih banyak.",
+);
+pub(super) const LINK: Label = Label("Link for the students", "Tautan untuk mahasiswa");
+pub(super) const COPY: Label = Label("Copy the link", "Salin tautan");
+pub(super) const TRY: Label = Label("Try it as a student", "Coba sebagai mahasiswa");
+pub(super) const SAVE: Label = Label("Save as a file", "Simpan sebagai berkas");
+pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusiku");
+pub(super) const KEEP_LINK: Label = Label(
+    "Hand out only this link: it holds no solution. Keep it, since you need it for ",
+    "Bagikan hanya tautan ini, yang tidak memuat solusi. Simpanlah, karena diperlukan untuk ",
+);
+pub(super) const MARKING: Label = Label("marking", "penilaian");
+pub(super) const HOMEWORK: Label = Label(
+    "Use it for homework, not for exams: whoever runs the simulator can search for an answer.",
+    "Pakailah untuk PR, bukan untuk ujian: siapa pun yang menjalankan simulator bisa mencari \
+     jawabannya.",
+);
+pub(super) const LOCAL: Label = Label(
+    "This address works only on your computer. Give your students the file instead.",
+    "Alamat ini hanya bisa dibuka di komputermu. Berikan berkasnya kepada mahasiswa.",
+);
+
+pub(super) const fn step(step: Step) -> Label {
+    match step {
+        Step::Solution => Label("Play your solution", "Mainkan solusimu"),
+        Step::Goal => Label("Choose the goal", "Pilih tujuan"),
+        Step::Task => Label("Write the task", "Tulis tugasnya"),
+        Step::Trial => Label("Test it and hand it out", "Uji dan bagikan"),
+    }
+}
+
+/// Says what a step still lacks.
+pub(super) fn missing(language: Language, step: Step) -> String {
+    match step {
+        Step::Solution => say!(
+            language,
+            "First play a solution of 1 to {MAX_MOVES} moves.",
+            "Mainkan dulu solusi dengan 1 sampai {MAX_MOVES} langkah."
+        ),
+        Step::Goal => say!(language, "First choose a goal.", "Pilih dulu tujuannya."),
+        Step::Task | Step::Trial => say!(language, "First write the task.", "Tulis dulu tugasnya."),
+    }
+}
+
+pub(super) const fn number(number: Number) -> Label {
+    match number {
+        Number::MaxMoves => Label("Most moves", "Langkah maksimal"),
+        Number::From => Label("Earliest move (ms)", "Langkah paling awal (ms)"),
+        Number::End => Label("The run ends at (ms)", "Simulasi berakhir pada (ms)"),
+    }
+}
+
+pub(super) fn bounds(language: Language, (low, high): (u64, u64)) -> String {
+    say!(
+        language,
+        "Your solution needs a whole number from {low} to {high}.",
+        "Solusimu memerlukan bilangan bulat dari {low} sampai {high}."
+    )
+}
+
+pub(super) fn node_list(names: Names, nodes: &[NodeId]) -> String {
+    nodes.iter().map(|node| names.name(*node).to_string()).collect::<Vec<_>>().join(", ")
+}
+
+pub(super) fn works_for(language: Language, students: u64, adapted: u64) -> String {
+    let all = say!(
+        language,
+        "It works in all {students} student variants tried",
+        "Solusi itu berhasil di semua {students} varian mahasiswa yang dicoba"
+    );
+    match adapted {
+        0 => format!("{all}."),
+        _ => say!(
+            language,
+            "{all}, in {adapted} with other nodes or timing.",
+            "{all}, {adapted} di antaranya dengan node atau waktu lain."
+        ),
+    }
+}
+
+/// Says what differs between students, and what does not.
+pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> String {
+    let (nodes, delay) =
+        (node_list(names, &vary.roles.concat()), language.duration(vary.max_delay_us));
+    let parts = [
+        match vary.roles.is_empty() {
+            true => Err(choose!(language, "roles", "peran")),
+            false => Ok(say!(language, "the roles of {nodes}", "peran {nodes}")),
+        },
+        match vary.max_delay_us {
+            0 => Err(choose!(language, "the set-up's times", "waktu persiapan")),
+            _ => Ok(say!(language, "times (up to {delay} later)", "waktu (mundur hingga {delay})")),
+        },
+        match vary.value {
+            None => Err(choose!(language, "values", "nilai")),
+            Some(value) => Ok(say!(language, "the value {value}", "nilai {value}")),
+        },
+        match vary.has_common_seed {
+            true => Err(choose!(language, "the seed", "seed")),
+            false => Ok(say!(language, "the seed", "seed")),
+        },
+    ];
+    let varied = parts.iter().flatten().cloned().collect::<Vec<_>>().join("; ");
+    let same = parts.iter().filter_map(|it| it.clone().err()).collect::<Vec<_>>().join("; ");
+    let varied =
+        say!(language, "Differs by student: {varied}.", "Berbeda tiap mahasiswa: {varied}.");
+    match same.is_empty() {
+        true => varied,
+        false => say!(
+            language,
+            "{varied} The same for all: {same}.",
+            "{varied} Sama untuk semua: {same}."
+        ),
+    }
+}
+
+pub(super) fn sample(language: Language, task: &str) -> String {
+    say!(language, "One student reads: “{task}”", "Seorang mahasiswa membaca: “{task}”")
+}
+
+pub(super) fn copied(language: Language, Share { hits, of }: Share) -> String {
+    say!(
+        language,
+        "A copied solution passes in {hits} of {of} variants.",
+        "Solusi salinan lolos di {hits} dari {of} varian."
+    )
+}
+
+pub(super) fn random(language: Language, Share { hits, of }: Share) -> String {
+    say!(
+        language,
+        "Random moves pass in {hits} of {of} attempts.",
+        "Langkah acak lolos dalam {hits} dari {of} percobaan."
+    )
+}
+
+pub(super) fn shortest(language: Language, found: usize, own: usize) -> String {
+    let count = moves(language, found);
+    match found < own {
+        true => say!(
+            language,
+            "There is a shorter solution than yours, with {count}. Is the goal too weak?",
+            "Ada solusi yang lebih pendek dari solusimu, dengan {count}. Apakah tujuannya terlalu \
+             lemah?"
+        ),
+        false => say!(
+            language,
+            "No solution shorter than your {count} was found.",
+            "Tidak ditemukan solusi yang lebih pendek dari {count}."
+        ),
+    }
+}
+
+pub(super) fn named_setting(language: Language, setting: &str) -> String {
+    say!(language, "A setting that works: {setting}.", "Setelan yang berhasil: {setting}.")
+}
