@@ -11,6 +11,7 @@
 //!
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
+pub mod exercise;
 pub mod futures;
 
 use lockstep_core::lab::Session;
@@ -64,6 +65,8 @@ pub enum Errand {
         /// The [question](futures::Question), packed.
         question: String,
     },
+    /// Do a job for the draft of an exercise, whose link this is. Its pieces are empty.
+    Exercise(exercise::Job, String),
 }
 
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
@@ -86,6 +89,7 @@ impl Errand {
             Self::Futures { link, question } => {
                 vec!["futures", link, question]
             }
+            Self::Exercise(job, link) => vec!["exercise", job.name(), link],
         }
     }
 
@@ -145,6 +149,9 @@ pub fn carry_out(
             futures::answer(&session, question, give)
                 .map(|()| String::new())
                 .ok_or_else(String::new)
+        }
+        ["exercise", job, link] => {
+            exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)
         }
         _ => Err(String::new()),
     }

@@ -10,6 +10,7 @@ use crate::app::parts::Part;
 use crate::author;
 use crate::branches;
 use crate::exercise;
+use crate::exercise_editor;
 use crate::film;
 use crate::find;
 use crate::futures;
@@ -108,6 +109,8 @@ pub enum Action {
     Tour(tour::Action),
     /// Something about what is written.
     Author(author::Action),
+    /// An input of the exercise editor.
+    ExerciseEditor(exercise_editor::Action),
     /// Something about the film.
     Film(film::Action),
     /// A part of the program has come.

@@ -13,6 +13,7 @@ use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
 use crate::branches::Branches;
 use crate::exercise::Solving;
+use crate::exercise_editor::Editor;
 use crate::film::Film;
 use crate::find::Find;
 use crate::futures::Futures;
@@ -49,6 +50,8 @@ pub struct Model {
     pub preview: Option<Box<Model>>,
     /// What a person writes about the run.
     pub author: Author,
+    /// The exercise editor, if it is open.
+    pub exercise_editor: Option<Box<Editor>>,
     /// What else a person adds to the run.
     pub branches: Branches,
     /// How the run is looked at in time.
@@ -287,6 +290,7 @@ impl Model {
             find: Find::default(),
             preview: None,
             author: Author::default(),
+            exercise_editor: None,
             timeline: Timeline::default(),
             metrics: Metrics::default(),
             futures: Futures::default(),
@@ -318,6 +322,9 @@ impl Model {
         if let Some(solving) = &self.exercise {
             let cursor = Some(Cursor { branch: 0, at: self.run.session.moment() });
             return Scenario { cursor, ..solving.scenario() };
+        }
+        if let Some(editor) = crate::app::features::exercise_editor::shown(self) {
+            return editor.draft.saved(self.run.session.moment());
         }
         // What is expected of a whole run is not expected of its beginning.
         let is_whole = self.run.scene.moment.time_us >= self.run.until_us;

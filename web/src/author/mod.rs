@@ -27,6 +27,7 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
+use lockstep_core::lab::Timed;
 use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
@@ -139,6 +140,8 @@ pub enum Action {
     Write(bool),
     /// The form opens on an empty run of the same lab.
     New,
+    /// The exercise editor opens on this run.
+    MakeExercise,
     /// The form stops hiding the answers of a received story.
     ShowAnswers,
     /// The story is shown as the class will see it.
@@ -196,6 +199,8 @@ pub enum Request {
     Open(Box<Scenario>),
     /// Replace the story's run, and keep the form as it is.
     Replace(Box<Scenario>),
+    /// Open the exercise editor. These are the choices from before the author's first fault.
+    MakeExercise(Vec<Timed>),
 }
 
 impl Author {

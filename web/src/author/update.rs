@@ -35,6 +35,12 @@ pub(crate) fn update(
             let config = LabConfig::usual(run.scene.lab);
             return vec![Request::Open(Box::new(Scenario { config, ..Scenario::default() }))];
         }
+        Action::MakeExercise => {
+            let first = author.undo.iter().find_map(|draft| Some(draft.run.as_ref()?.open()));
+            return vec![Request::MakeExercise(
+                first.as_ref().unwrap_or(&run.session).choices().into(),
+            )];
+        }
         Action::ShowAnswers => {
             author.answers = Answers::Shown;
             look_ahead(run);

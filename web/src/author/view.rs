@@ -182,6 +182,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                 </button>
                 if !has_selection {
                     { button(page, "button", AuthorWord::New, Action::New) }
+                    { button(page, "button", AuthorWord::MakeExercise, Action::MakeExercise) }
                 }
             </div>
         </div>

@@ -9,6 +9,8 @@ pub enum AuthorWord {
     Write,
     /// A button: the form opens on an empty run.
     New,
+    /// A button: the exercise editor opens.
+    MakeExercise,
     /// How to inject a fault.
     FaultHint,
     /// In place of the questions of a received story.
@@ -68,6 +70,7 @@ impl Language {
         match word {
             AuthorWord::Write => choose!(self, "Write", "Tulis"),
             AuthorWord::New => choose!(self, "New story", "Cerita baru"),
+            AuthorWord::MakeExercise => choose!(self, "Make an exercise", "Buat latihan"),
             AuthorWord::FaultHint => choose!(
                 self,
                 "Tap a node to crash it, pause it or cut it off.",

@@ -202,9 +202,9 @@ impl Runner {
 
     /// Sends a request to a web worker, starting the worker on first use.
     fn ask(&mut self, errand: Errand, language: Language) {
-        let counts = matches!(errand, Errand::Futures { .. });
+        let counts = matches!(errand, Errand::Futures { .. } | Errand::Exercise(..));
         let worker = if counts { &mut self.counter } else { &mut self.worker };
-        // Of futures, only the last question is still asked.
+        // Of futures and trials, only the last question is still asked.
         let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
         if worker.as_ref().is_none_or(is_gone) {
             *worker = WebWorker::call(self.dispatch.clone()).ok();

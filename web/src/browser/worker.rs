@@ -13,6 +13,7 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::browser::files;
+use crate::exercise_editor;
 use crate::futures;
 use crate::labs;
 use crate::labs::sweep::SweepAction;
@@ -122,6 +123,9 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
             Some((_, Errand::Futures { .. }, _)) => {
                 Action::Futures(futures::Action::Part(text(), percent))
             }
+            Some((_, Errand::Exercise(..), _)) => {
+                Action::ExerciseEditor(exercise_editor::Action::Progress(percent))
+            }
             Some((.., pieces)) => {
                 pieces.push(&said.get(1));
                 Action::Saved(saved::Action::Progress(percent))
@@ -159,6 +163,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Futures { .. }, answer) => {
             page.emit(Action::Futures(futures::Action::Done(answer.is_ok())));
+        }
+        (Errand::Exercise(..), answer) => {
+            page.emit(Action::ExerciseEditor(exercise_editor::Action::Answered(answer)));
         }
         (Errand::Export { .. }, Err(problem)) => {
             page.emit(Action::Saved(saved::Action::Written));

@@ -34,6 +34,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             effects.extend(update(model, Action::Write(true)));
             return effects;
         }
+        Request::MakeExercise(set_up) => return super::exercise_editor::begin(model, &set_up),
         Request::Replace(scenario) => return replace(model, &scenario),
     }
     Vec::new()

@@ -69,6 +69,9 @@ pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
     if model.author.writes() {
         return features::author::inject(model, choice);
     }
+    if features::exercise_editor::shown(model).is_some() {
+        return features::exercise_editor::add_move(model, choice);
+    }
     let Model { story, run, .. } = model;
     if let Some(telling) = story {
         story::update::keep(telling, run);

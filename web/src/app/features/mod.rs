@@ -7,6 +7,7 @@
 pub(crate) mod author;
 pub(crate) mod branches;
 pub(crate) mod exercise;
+pub(crate) mod exercise_editor;
 pub(crate) mod film;
 pub(crate) mod find;
 pub(crate) mod futures;

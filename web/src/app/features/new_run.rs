@@ -1,8 +1,8 @@
 //! The form of a new run on the page: what it asks for, done.
 
 use crate::app::effect::Effect;
+use crate::app::features::exercise_editor;
 use crate::app::model::{Dialog, Model};
-use crate::app::update::open;
 use crate::new_run;
 use crate::new_run::{Action, Request};
 use crate::run::Origin;
@@ -16,7 +16,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             if model.dialog == Some(Dialog::NewRun) {
                 model.dialog = None;
             }
-            open::install(model, &scenario, Origin::Own)
+            exercise_editor::install_fresh(model, &scenario, Origin::Own)
         }
     }
 }

@@ -117,6 +117,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
+    effects.extend(features::exercise_editor::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
     effects.extend(features::find::keep_up(model));
@@ -254,6 +255,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Find(action) => features::find::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::author::update(model, action),
+        Action::ExerciseEditor(action) => features::exercise_editor::update(model, action),
         Action::Film(action) => features::film::update(model, action),
     }
 }

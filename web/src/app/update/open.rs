@@ -66,7 +66,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         }
         Open::Lab(lab) => {
             let (scenario, origin) = first_run(lab);
-            install(model, &scenario, origin)
+            features::exercise_editor::install_fresh(model, &scenario, origin)
         }
         Open::Link(link) => {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
@@ -193,6 +193,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.find.shown = None;
     model.film = Film::default();
     model.author = Author::default();
+    features::exercise_editor::restore(model, scenario);
     model.branches = Branches::of(scenario);
     model.run.replay = match scenario.digest {
         Some(expected) => {

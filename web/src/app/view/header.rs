@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::model::{Dialog, Theme};
 use crate::app::view::{Context, about, doors, picker, use_page};
+use crate::exercise_editor;
 use crate::run::Origin;
 use crate::saved;
 use crate::saved::SavedWord;
@@ -127,12 +128,16 @@ fn more(page: &Context, theme: Theme) -> Html {
         }
     };
     let name = choose!(page.language, "More", "Lainnya");
+    let make_exercise = page.click(|| Action::ExerciseEditor(exercise_editor::Action::Begin));
     let (wide_only, key) = (Some("wide-only"), html! { <kbd>{ "?" }</kbd> });
     html! {
         <Dropdown class="page-menu" {name} label={icon(MORE)}>
             { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
             { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
             { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }
+            <button class="button" onclick={make_exercise}>
+                { exercise_editor::words::MAKE.of(page.language) }
+            </button>
             { licenses::link(page.language) }
         </Dropdown>
     }

@@ -9,6 +9,7 @@ pub(crate) mod about;
 pub(crate) mod dialogs;
 pub(crate) mod doors;
 pub(crate) mod exercise;
+pub(crate) mod exercise_editor;
 pub(crate) mod finder;
 pub(crate) mod header;
 pub(crate) mod notice;
@@ -83,6 +84,9 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
     }
     if model.run.window.embed.is_some() {
         return embedded(model, page);
+    }
+    if let Some(editor) = &model.exercise_editor {
+        return exercise_editor::page(model, editor, page);
     }
     let has_tree = model.run.scene.branches.len() > 1 && model.branches.compared.is_none();
     html! {
