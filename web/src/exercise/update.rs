@@ -7,12 +7,13 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{FORM, GOAL, MOVES, NUMBER, REASON};
+use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
 use crate::exercise::{Action, Checked, Request, Solving, Stage};
 use crate::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
 pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    solving.link = None;
     match action {
         Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
         Action::Start if student_key(&solving.number).is_empty() => {
@@ -42,7 +43,7 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         Action::Remove(_) => {}
         Action::StartAgain => {
             solving.moves.clear();
-            return changed(solving, Moment::START);
+            return changed(solving, first_moment(solving));
         }
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
         Action::Check => return check(solving),
@@ -55,6 +56,10 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
             return vec![Request::Focus(REASON)];
         }
         Action::CopyLink => return vec![Request::Share(solving.scenario().encode())],
+        Action::Copied(link, is_copied) => {
+            solving.link = Some((link, is_copied));
+            return vec![Request::Focus(LINK)];
+        }
     }
     Vec::new()
 }
@@ -67,7 +72,13 @@ fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
     }
     student.trim().clone_into(&mut solving.own.student);
-    changed(solving, Moment::START)
+    (solving.stage, solving.checked) = (Stage::Moves, None);
+    vec![Request::Replay(first_moment(solving)), Request::Focus(TASK)]
+}
+
+/// Returns the moment from which the student may make moves.
+fn first_moment(solving: &Solving) -> Moment {
+    Moment::before(solving.assignment.exercise().allow.from_us)
 }
 
 fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {

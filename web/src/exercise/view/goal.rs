@@ -5,7 +5,7 @@ use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::{GOAL, REASON, button, submit};
+use super::{GOAL, LINK, REASON, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon_button, paths};
@@ -19,13 +19,13 @@ pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
             <div class="goal-body">
                 <h3>{ title }</h3>
                 <ul class="goal-lines">{ for lines.map(|index| line(solving, index, language)) }</ul>
-                { named_setting(solving, page) }
                 { moves(solving, page) }
                 if solving.stage == Stage::Moves && !solving.own.reason.is_empty() {
                     <blockquote>{ &solving.own.reason }</blockquote>
                 }
             </div>
             <div class="goal-foot">
+                { named_setting(solving, page) }
                 <p class={classes!("goal-result", solving.is_reached().then_some("reached"))} role="status">
                     { result(solving, language) }
                 </p>
@@ -50,9 +50,9 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
         <li key={index} class={classes!(state)}>
             if let Some(finding) = finding {
                 if finding.is_met {
-                    <span class="unseen">{ choose!(language, "Done:", "Selesai:") }</span>
+                    <span class="unseen">{ choose!(language, "Done: ", "Selesai: ") }</span>
                 } else {
-                    <em>{ choose!(language, "Still to do", "Belum tercapai") }</em>
+                    <em>{ choose!(language, "Still to do: ", "Belum: ") }</em>
                 }
             }
             <b>{ words::goal_line(language, assignment, index) }</b>
@@ -176,6 +176,14 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
             "Masukkan NIM",
         ],
     );
+    let [copied, not_copied] = choose!(
+        page.language,
+        ["Copied. Paste it where your lecturer collects it.", "Copy this link by hand:"],
+        [
+            "Tersalin. Tempelkan di tempat pengumpulan dari dosen.",
+            "Salin tautan ini secara manual:"
+        ],
+    );
     let back = button(page, "button", back, Action::HandingIn(false));
     let oninput = page.dispatch.reform(|event: InputEvent| {
         Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
@@ -203,7 +211,14 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
                     <button class="primary" type="submit">{ copy }</button>
                     { back }
                 </div>
-                <small>{ explains }</small>
+                if let Some((link, is_copied)) = &solving.link {
+                    <label for={LINK} class="goal-result reached">
+                        { if *is_copied { copied } else { not_copied } }
+                    </label>
+                    <input id={LINK} class="field" readonly=true value={link.clone()} />
+                } else {
+                    <small>{ explains }</small>
+                }
             }
         </form>
     }
