@@ -2,6 +2,7 @@
 
 use lockstep_core::exercise::Attempt;
 use lockstep_core::exercise::trial::Flaw;
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::MoveKind;
@@ -138,6 +139,7 @@ fn the_link_to_hand_out_holds_nothing_of_the_solution() {
     let [Effect::Copy(link)] = &edit(&mut model, [Action::CopyLink])[..1] else {
         panic!("no link")
     };
+    assert_eq!(act(&mut model, [PageAction::Share])[0], Effect::Copy(link.clone()));
     let handout = Scenario::decode(link).expect("the link opens");
     let Scenario { config, seed, until_us, choices, .. } =
         Scenario::from_json(RUN).expect("a file");
@@ -186,4 +188,28 @@ fn the_editor_stays_open_in_another_lab() {
     }
     edit(&mut model, [Action::Close]);
     assert!(model.exercise_editor.is_none());
+}
+
+#[test]
+fn back_from_the_students_page_leads_to_the_draft() {
+    let mut model = finished();
+    edit(&mut model, [Action::Show(Step::Trial)]);
+    let (before, state) = (draft(&model).clone(), trail::here(&model).expect("a link").text());
+    edit(&mut model, [Action::TryAsStudent]);
+    assert!(model.exercise.is_some() && model.exercise_editor.is_none());
+    act(&mut model, [PageAction::Open(Open::Visit(Some(state), String::new()))]);
+    assert!(model.exercise.is_none());
+    assert_eq!((draft(&model), editor(&model).step), (&before, Step::Trial));
+}
+
+#[test]
+fn a_goal_can_be_about_a_key_that_only_the_solution_writes() {
+    let mut model = solved();
+    let operation = Ask::parse(Lab::Raft, "put", "fresh 7").expect("a request");
+    make(&mut model, 100, Choice::Operate { node: NodeId(3), operation });
+    edit(&mut model, [Action::Remove(2), Action::Write(Text::Task, "Write 7.".to_owned())]);
+    edit(&mut model, [Action::TypeLine("value fresh is 7".to_owned()), Action::AddLine]);
+    edit(&mut model, [Action::Show(Step::Trial)]);
+    let Work::Done(Ok(passed)) = &editor(&model).trial else { panic!("{:?}", editor(&model)) };
+    assert_eq!(passed.assignment.exercise().vary.value, Some(7));
 }

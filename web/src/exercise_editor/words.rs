@@ -52,8 +52,8 @@ pub(super) const NO_MOVE: Label = Label(
 );
 
 pub(super) const PROPOSED: Label = Label(
-    "Tap what students must achieve. Your solution achieves each of these.",
-    "Ketuk hal yang harus dicapai mahasiswa. Solusimu mencapai semuanya.",
+    "Tap what students must achieve. The proposals follow from your solution.",
+    "Ketuk hal yang harus dicapai mahasiswa. Usulan ini berasal dari solusimu.",
 );
 pub(super) const PROPOSING: Label = Label(
     "Comparing your solution with doing nothing…",
@@ -274,8 +274,8 @@ pub(super) fn shortest(language: Language, found: usize, own: usize) -> String {
         ),
         false => say!(
             language,
-            "No solution shorter than your {count} was found.",
-            "Tidak ditemukan solusi yang lebih pendek dari {count}."
+            "No solution shorter than yours ({count}) was found.",
+            "Tidak ditemukan solusi yang lebih pendek dari solusimu ({count})."
         ),
     }
 }

@@ -1,4 +1,4 @@
-//! The page of the exercise editor: the laboratory's picture and timeline beside the editor's steps.
+//! The page of the exercise editor: the laboratory's picture and timeline beside its steps.
 //!
 //! Its bar has no button to share the run, because that link would hold the solution.
 
@@ -14,6 +14,7 @@ use crate::words::Word;
 pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {
     let own = page.of(Action::ExerciseEditor);
     let new_run = page.on::<MouseEvent>(Action::Page(Page::Dialog(Dialog::NewRun)));
+    let close = own.on::<MouseEvent>(exercise_editor::Action::Close);
     html! {
         <div class="page">
             <header class="bar laboratory-bar editor-bar">
@@ -23,7 +24,7 @@ pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {
                 <button class="button" onclick={new_run}>{ page.word(Word::NewRun) }</button>
                 <div class="page-tools">
                     { header::language(page) }
-                    <button class="button" onclick={own.on::<MouseEvent>(exercise_editor::Action::Close)}>
+                    <button class="button" onclick={close}>
                         { words::CLOSE.of(page.language) }
                     </button>
                 </div>

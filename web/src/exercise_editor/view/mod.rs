@@ -14,6 +14,7 @@ use crate::ui::Page;
 /// Draws the panel. `address` is the page's address as students can open it.
 pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html {
     let language = page.language;
+    let done = words::FINISHED.of(language);
     let step = |(index, step): (usize, Step)| {
         let is_open = step == editor.step;
         let is_done = match step {
@@ -28,7 +29,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
         };
         let next = Step::ALL.get(index + 1).map(|next| page.on::<MouseEvent>(Action::Show(*next)));
         html! {
-            <li key={step.id()} class={classes!(is_open.then_some("open"), is_done.then_some("done"))}>
+            <li key={step.id()} class={classes!(is_open.then_some("open"))}>
                 <h2>
                     <button
                         id={step.id()}
@@ -38,9 +39,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
                         <span class="editor-ordinal">{ index + 1 }</span>
                         { words::step(step).of(language) }
                         if is_done {
-                            <span class="editor-tick" role="img" aria-label={words::FINISHED.of(language)}>
-                                { "✓" }
-                            </span>
+                            <span class="editor-tick" role="img" aria-label={done}>{ "✓" }</span>
                         }
                     </button>
                 </h2>

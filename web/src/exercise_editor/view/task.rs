@@ -96,7 +96,9 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
                     { " " }
                     <span class="editor-hint">{ nodes }</span>
                 </summary>
-                <div class="editor-buttons">{ for names.nodes().filter(|_| has_nodes).map(toggle) }</div>
+                <div class="editor-buttons">
+                    { for names.nodes().filter(|_| has_nodes).map(toggle) }
+                </div>
                 if needed.is_some() {
                     { hint(words::NEEDED.of(language)) }
                 } else {

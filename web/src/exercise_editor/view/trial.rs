@@ -115,7 +115,7 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
 }
 
 fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
-    let language = page.language;
+    let (language, marking) = (page.language, format!("#{}", Shown::Marking.fragment()));
     html! {
         <div class="editor-handout">
             <div class="editor-row">
@@ -136,7 +136,7 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
             </div>
             <p>
                 { words::KEEP_LINK.of(language) }
-                <a href={format!("#{}", Shown::Marking.fragment())}>{ words::MARKING.of(language) }</a>
+                <a href={marking}>{ words::MARKING.of(language) }</a>
                 { ". " }
                 <b>{ words::HOMEWORK.of(language) }</b>
             </p>
