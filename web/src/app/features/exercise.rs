@@ -20,7 +20,8 @@ use crate::run::{Replay, Selection};
 /// Opens the student's page if the scenario is an exercise, and closes it otherwise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
     let before = model.exercise.take();
-    if scenario.exercise.is_none() {
+    // A lecturer's draft has opened in the editor.
+    if scenario.exercise.is_none() || model.exercise_editor.is_some() {
         return;
     }
     match Solving::open(scenario, before.as_ref().map_or("", |before| before.student())) {

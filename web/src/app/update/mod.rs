@@ -224,6 +224,10 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         Action::Interventions(action) => features::interventions::update(model, action),
         Action::Open(open) => open::open(model, open),
+        // The link of a draft's run would hold the solution.
+        Action::Share if features::exercise_editor::shown(model).is_some() => {
+            features::exercise_editor::update(model, crate::exercise_editor::Action::CopyLink)
+        }
         Action::Share => share(model),
         Action::Copied { link, copied } => page::copied(model, link, copied),
         Action::Save => {

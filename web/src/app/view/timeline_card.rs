@@ -29,7 +29,9 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
         None => html! {
             <>
                 { metrics::button(model.metrics.is_open, &page.of(Action::Metrics)) }
-                { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
+                if model.exercise_editor.is_none() {
+                    { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
+                }
             </>
         },
         Some(_) => Html::default(),
