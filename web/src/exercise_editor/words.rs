@@ -27,7 +27,7 @@ pub(super) const REMOVE: Label = Label("Remove", "Hapus");
 pub(super) const RETRY: Label = Label("Try again", "Coba lagi");
 pub(super) const WORKER_FAILED: Label = Label(
     "The calculation could not start. Check your connection.",
-    "Perhitungan tidak dapat dimulai. Periksa koneksimu.",
+    "Perhitungan tidak dapat dimulai. Periksa koneksi Anda.",
 );
 pub(super) const TOO_LARGE: Label = Label(
     "This run is too large to be marked. Let it end earlier in step 1.",
@@ -53,18 +53,18 @@ pub(super) const NO_MOVE: Label = Label(
 
 pub(super) const PROPOSED: Label = Label(
     "Tap what students must achieve. The proposals follow from your solution.",
-    "Ketuk hal yang harus dicapai mahasiswa. Usulan ini berasal dari solusimu.",
+    "Ketuk hal yang harus dicapai mahasiswa. Usulan ini berasal dari solusi Anda.",
 );
 pub(super) const PROPOSING: Label = Label(
     "Comparing your solution with doing nothing…",
-    "Membandingkan solusimu dengan simulasi tanpa langkah…",
+    "Membandingkan solusi Anda dengan simulasi tanpa langkah…",
 );
 pub(super) const NO_DIFFERENCE: Label = Label(
     "No effect of your moves was found. Let the run end later in step 1, or type a condition.",
-    "Tidak ditemukan akibat dari langkahmu. Mundurkan waktu akhir di tahap 1, atau ketik kondisi.",
+    "Langkah Anda tidak tampak berakibat. Mundurkan waktu akhir di tahap 1, atau ketik kondisi.",
 );
 pub(super) const OWN_WORDS: Label =
-    Label("In your own words (optional)", "Dengan kata-katamu sendiri (opsional)");
+    Label("In your own words (optional)", "Dengan kata-kata Anda sendiri (opsional)");
 pub(super) const OWN_LINE: Label = Label("Or type a condition", "Atau ketik kondisi");
 pub(super) const ADD: Label = Label("Add", "Tambah");
 pub(super) const SYNTAX: Label = Label("How to write a condition", "Cara menulis kondisi");
@@ -91,7 +91,7 @@ pub(super) const TASK_HINT: Label =
 pub(super) const TITLE: Label = Label("Title (optional)", "Judul (opsional)");
 pub(super) const ALLOWED: Label = Label("Allowed moves", "Langkah yang diizinkan");
 pub(super) const ALL_NODES: Label = Label("all nodes", "semua node");
-pub(super) const NEEDED: Label = Label("Your solution needs this.", "Solusimu memerlukan ini.");
+pub(super) const NEEDED: Label = Label("Your solution needs this.", "Solusi Anda memerlukan ini.");
 pub(super) const FORBID: Label = Label("Forbid this move", "Larang langkah ini");
 pub(super) const ALLOW_MORE: Label = Label("Allow another move", "Izinkan langkah lain");
 
@@ -99,22 +99,23 @@ pub(super) const TRYING: Label =
     Label("Trying variants and random moves…", "Mencoba varian dan langkah acak…");
 pub(super) const NOT_ALLOWED: Label = Label(
     "Your solution is not among the allowed moves. Check them in step 3.",
-    "Solusimu tidak termasuk langkah yang diizinkan. Periksa di tahap 3.",
+    "Solusi Anda tidak termasuk langkah yang diizinkan. Periksa di tahap 3.",
 );
-pub(super) const UNMET: Label = Label("Your solution does not meet:", "Solusimu tidak memenuhi:");
+pub(super) const UNMET: Label =
+    Label("Your solution does not meet:", "Solusi Anda tidak memenuhi:");
 pub(super) const NEEDS_NO_MOVE: Label = Label(
     "Doing nothing reaches the goal. Add a condition that needs your moves.",
-    "Tujuan tercapai tanpa langkah apa pun. Tambahkan kondisi yang memerlukan langkahmu.",
+    "Tujuan tercapai tanpa langkah apa pun. Tambahkan kondisi yang memerlukan langkah Anda.",
 );
 pub(super) const REACHES: Label = Label(
     "Your solution reaches the goal; doing nothing does not.",
-    "Solusimu mencapai tujuan; tanpa langkah, tujuan tidak tercapai.",
+    "Solusi Anda mencapai tujuan; tanpa langkah, tujuan tidak tercapai.",
 );
 pub(super) const SAME_FOR_ALL: Label = Label(
     "All students get the same exercise, so a copied solution always passes. No variation was \
      found in which your solution works for everyone.",
     "Semua mahasiswa mendapat latihan yang sama, jadi solusi salinan selalu lolos. Tidak ditemukan \
-     variasi yang membuat solusimu berhasil untuk semua.",
+     variasi yang membuat solusi Anda berhasil untuk semua.",
 );
 pub(super) const EASY_TO_COPY: Label = Label(
     "A goal about a particular node or value is harder to copy.",
@@ -133,7 +134,7 @@ pub(super) const LINK: Label = Label("Link for the students", "Tautan untuk maha
 pub(super) const COPY: Label = Label("Copy the link", "Salin tautan");
 pub(super) const TRY: Label = Label("Try it as a student", "Coba sebagai mahasiswa");
 pub(super) const SAVE: Label = Label("Save as a file", "Simpan sebagai berkas");
-pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusiku");
+pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusi saya");
 pub(super) const KEEP_LINK: Label = Label(
     "Hand out only this link: it holds no solution. Keep it, since you need it for ",
     "Bagikan hanya tautan ini, yang tidak memuat solusi. Simpanlah, karena diperlukan untuk ",
@@ -146,12 +147,12 @@ pub(super) const HOMEWORK: Label = Label(
 );
 pub(super) const LOCAL: Label = Label(
     "This address works only on your computer. Give your students the file instead.",
-    "Alamat ini hanya bisa dibuka di komputermu. Berikan berkasnya kepada mahasiswa.",
+    "Alamat ini hanya bisa dibuka di komputer Anda. Berikan berkasnya kepada mahasiswa.",
 );
 
 pub(super) const fn step(step: Step) -> Label {
     match step {
-        Step::Solution => Label("Play your solution", "Mainkan solusimu"),
+        Step::Solution => Label("Play your solution", "Mainkan solusi Anda"),
         Step::Goal => Label("Choose the goal", "Pilih tujuan"),
         Step::Task => Label("Write the task", "Tulis tugasnya"),
         Step::Trial => Label("Test it and hand it out", "Uji dan bagikan"),
@@ -183,7 +184,7 @@ pub(super) fn bounds(language: Language, (low, high): (u64, u64)) -> String {
     say!(
         language,
         "Your solution needs a whole number from {low} to {high}.",
-        "Solusimu memerlukan bilangan bulat dari {low} sampai {high}."
+        "Solusi Anda memerlukan bilangan bulat dari {low} sampai {high}."
     )
 }
 
@@ -269,13 +270,13 @@ pub(super) fn shortest(language: Language, found: usize, own: usize) -> String {
         true => say!(
             language,
             "There is a shorter solution than yours, with {count}. Is the goal too weak?",
-            "Ada solusi yang lebih pendek dari solusimu, dengan {count}. Apakah tujuannya terlalu \
+            "Ada solusi yang lebih pendek dari solusi Anda: {count}. Apakah tujuannya terlalu \
              lemah?"
         ),
         false => say!(
             language,
             "No solution shorter than yours ({count}) was found.",
-            "Tidak ditemukan solusi yang lebih pendek dari solusimu ({count})."
+            "Tidak ditemukan solusi yang lebih pendek dari solusi Anda ({count})."
         ),
     }
 }
