@@ -47,6 +47,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 
     await button("Try it as a student").click();
+    await button("Practise without a number").click();
     await page.getByText(task).first().waitFor();
     assert.equal(await page.locator(".editor").count(), 0);
     await page.goBack();

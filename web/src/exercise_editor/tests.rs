@@ -18,9 +18,8 @@ use crate::author;
 use crate::worker::{Answer, Errand, carry_out};
 
 const RUN: &str = r#"{ lockstep: 1, lab: "raft", until: "900ms", config: { servers: 3 },
-    choices: [{ at: "20ms", timeout: "n1" }],
-    captions: [{ at: "300ms", en: "Now crash n1.", id: "Matikan n1." }],
-    bookmarks: [{ at: "300ms", note: "here" }] }"#;
+    choices: [{ at: "20ms", timeout: "n1" }, { at: "300ms", say: "Now crash n1." }],
+    bookmarks: [{ at: "310ms", say: "Here." }] }"#;
 const N1: NodeId = NodeId(0);
 
 fn editor(model: &Model) -> &Editor {
@@ -57,10 +56,16 @@ fn edit(model: &mut Model, actions: impl IntoIterator<Item = Action>) -> Vec<Eff
     effects
 }
 
-/// Returns a page whose editor has the crash of the leader as its solution.
-fn solved() -> Model {
+fn opened() -> Model {
     let mut model = page();
     open_file(&mut model, RUN);
+    assert_eq!(model.run.captions.len(), 2, "{:?}", model.notice);
+    model
+}
+
+/// Returns a page whose editor has the crash of the leader as its solution.
+fn solved() -> Model {
+    let mut model = opened();
     edit(&mut model, [Action::Begin]);
     make(&mut model, 300, Choice::Crash(N1));
     model
@@ -75,8 +80,7 @@ fn finished() -> Model {
 
 #[test]
 fn faults_from_the_story_editor_are_the_solution() {
-    let mut model = page();
-    open_file(&mut model, RUN);
+    let mut model = opened();
     act(&mut model, [PageAction::Author(author::Action::Write(true))]);
     make(&mut model, 300, Choice::Crash(N1));
     act(&mut model, [PageAction::Author(author::Action::MakeExercise)]);
@@ -86,8 +90,7 @@ fn faults_from_the_story_editor_are_the_solution() {
 
 #[test]
 fn the_laboratorys_current_branch_is_the_solution() {
-    let mut model = page();
-    open_file(&mut model, RUN);
+    let mut model = opened();
     make(&mut model, 500, Choice::Pause(N1));
     make(&mut model, 300, Choice::Crash(N1));
     assert_eq!(model.run.scene.branches.len(), 2);
@@ -184,7 +187,7 @@ fn the_editor_stays_open_in_another_lab() {
     for lab in Lab::ALL {
         act(&mut model, [PageAction::Open(Open::Lab(lab))]);
         assert_eq!((draft(&model).solved.config.lab(), solution(&model)), (lab, Vec::new()));
-        assert!(model.run.captions.is_empty());
+        assert!(model.run.captions.is_empty() && model.run.session.choices().is_empty());
     }
     edit(&mut model, [Action::Close]);
     assert!(model.exercise_editor.is_none());

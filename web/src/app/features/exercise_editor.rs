@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
@@ -31,7 +31,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             let set_up = model.run.session.choices().to_vec();
             begin(model, &set_up)
         }
-        (Action::MakeOwn, _) => begin_fresh(model, &first_run(model.run.scene.lab).0),
+        (Action::MakeOwn, _) => begin_in(model, model.run.scene.lab),
         (Action::Close, Some(open)) => {
             let run = open.draft.run(model.run.session.moment());
             install(model, &run, Origin::Own)
@@ -51,17 +51,17 @@ pub(crate) fn begin(model: &mut Model, set_up: &[Timed]) -> Vec<Effect> {
     open(model, draft, model.run.session.moment())
 }
 
-fn begin_fresh(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
-    let session = scenario.open();
-    open(model, Draft::new(&session, scenario.until_us, session.choices()), Moment::START)
+/// Opens the editor on an empty run of a lab. Its first story shows the lab's scale of time.
+pub(crate) fn begin_in(model: &mut Model, lab: Lab) -> Vec<Effect> {
+    let empty = Scenario { config: LabConfig::usual(lab), ..Scenario::default() };
+    let until_us = empty.until_us.min(first_run(lab).0.until_us);
+    begin_with(model, &Scenario { until_us, ..empty })
 }
 
-/// Opens a new run or another lab: in the editor if that is shown, and else as usual.
-pub(crate) fn install_fresh(model: &mut Model, scenario: &Scenario, origin: Origin) -> Vec<Effect> {
-    match shown(model) {
-        Some(_) => begin_fresh(model, scenario),
-        None => install(model, scenario, origin),
-    }
+/// Opens the editor on a new run, whose choices are the set-up.
+pub(crate) fn begin_with(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
+    let session = scenario.open();
+    open(model, Draft::new(&session, scenario.until_us, session.choices()), Moment::START)
 }
 
 /// Opens a draft as a new entry of the browser's history, so that Back leads to the run before.
