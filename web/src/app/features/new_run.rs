@@ -3,6 +3,7 @@
 use crate::app::effect::Effect;
 use crate::app::features::exercise_editor;
 use crate::app::model::{Dialog, Model};
+use crate::app::update::open;
 use crate::new_run;
 use crate::new_run::{Action, Request};
 use crate::run::Origin;
@@ -16,7 +17,10 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             if model.dialog == Some(Dialog::NewRun) {
                 model.dialog = None;
             }
-            exercise_editor::install_fresh(model, &scenario, Origin::Own)
+            if exercise_editor::shown(model).is_some() {
+                return exercise_editor::begin_with(model, &scenario);
+            }
+            open::install(model, &scenario, Origin::Own)
         }
     }
 }

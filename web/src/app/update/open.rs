@@ -64,9 +64,12 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             let scenario = model.scenario().by_rules(Rules::TODAY);
             install(model, &scenario, model.run.origin)
         }
+        Open::Lab(lab) if features::exercise_editor::shown(model).is_some() => {
+            features::exercise_editor::begin_in(model, lab)
+        }
         Open::Lab(lab) => {
             let (scenario, origin) = first_run(lab);
-            features::exercise_editor::install_fresh(model, &scenario, origin)
+            install(model, &scenario, origin)
         }
         Open::Link(link) => {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))

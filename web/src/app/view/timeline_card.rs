@@ -39,6 +39,8 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let frame = features::timeline::frame(model);
     let steps = search::steps(model.search.target, &model.run, &page.of(Action::Search));
     let notes = notes::buttons(&model.branches, &model.run, &page.of(Action::Branches));
+    // A draft of an exercise keeps no notes.
+    let notes = if model.exercise_editor.is_some() { Html::default() } else { notes };
     let class = classes!("card", "timeline", model.branches.other().map(|_| "compares"));
     html! {
         <section {class} aria-label={page.word(Word::Timeline)}>
