@@ -24,6 +24,7 @@ mod exercise_files;
 mod exercise_rules;
 mod exercise_solutions;
 mod exercise_solving;
+mod exercise_trial;
 mod faults;
 mod figure_3;
 mod gallery;

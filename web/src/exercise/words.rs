@@ -62,7 +62,7 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
     let what = language.condition(config.lab(), config.names(), &line.outcome.condition());
     let sentence = match (&line.outcome, line.is_never) {
         (Outcome::Fails(None), true) => {
-            say!(language, "No check fails.", "Tidak ada pemeriksaan yang gagal.")
+            say!(language, "No check fails.", "Tidak ada uji yang dilanggar.")
         }
         (Outcome::Ends(_), _) => say!(language, "At the end, {what}.", "Pada akhirnya, {what}."),
         (_, true) => say!(language, "At no time: {what}.", "Tidak pernah terjadi: {what}."),

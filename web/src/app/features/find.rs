@@ -10,6 +10,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{arrival, open};
 use crate::author;
+use crate::exercise_editor;
 use crate::find::{self, Action, Request};
 use crate::geometry::Form;
 use crate::playback::update as playback;
@@ -44,7 +45,9 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Print => app::update::update(model, app::action::Action::Page(Page::Print)),
         Request::Write => features::author::update(model, author::Action::New),
         Request::FindBug(lab) => features::exercise::find_bug(model, lab),
-        Request::MakeExercise => Vec::new(),
+        Request::MakeExercise => {
+            features::exercise_editor::update(model, exercise_editor::Action::MakeOwn)
+        }
         Request::Forget => vec![Effect::RememberProgress(String::new())],
     }
 }

@@ -1,6 +1,7 @@
 //! The form of a new run on the page: what it asks for, done.
 
 use crate::app::effect::Effect;
+use crate::app::features::exercise_editor;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::open;
 use crate::new_run;
@@ -15,6 +16,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Some(Request::Open(scenario)) => {
             if model.dialog == Some(Dialog::NewRun) {
                 model.dialog = None;
+            }
+            if exercise_editor::shown(model).is_some() {
+                return exercise_editor::begin_with(model, &scenario);
             }
             open::install(model, &scenario, Origin::Own)
         }

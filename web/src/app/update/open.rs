@@ -64,6 +64,9 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             let scenario = model.scenario().by_rules(Rules::TODAY);
             install(model, &scenario, model.run.origin)
         }
+        Open::Lab(lab) if features::exercise_editor::shown(model).is_some() => {
+            features::exercise_editor::begin_in(model, lab)
+        }
         Open::Lab(lab) => {
             let (scenario, origin) = first_run(lab);
             install(model, &scenario, origin)
@@ -193,6 +196,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.find.shown = None;
     model.film = Film::default();
     model.author = Author::default();
+    features::exercise_editor::restore(model, scenario);
     model.branches = Branches::of(scenario);
     model.run.replay = match scenario.digest {
         Some(expected) => {

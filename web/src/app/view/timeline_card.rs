@@ -29,7 +29,9 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
         None => html! {
             <>
                 { metrics::button(model.metrics.is_open, &page.of(Action::Metrics)) }
-                { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
+                if model.exercise_editor.is_none() {
+                    { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
+                }
             </>
         },
         Some(_) => Html::default(),
@@ -37,6 +39,8 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let frame = features::timeline::frame(model);
     let steps = search::steps(model.search.target, &model.run, &page.of(Action::Search));
     let notes = notes::buttons(&model.branches, &model.run, &page.of(Action::Branches));
+    // A draft of an exercise keeps no notes.
+    let notes = if model.exercise_editor.is_some() { Html::default() } else { notes };
     let class = classes!("card", "timeline", model.branches.other().map(|_| "compares"));
     html! {
         <section {class} aria-label={page.word(Word::Timeline)}>

@@ -12,13 +12,15 @@ use crate::ui::icons::{icon_button, paths};
 use crate::words::{Language, choose, say};
 
 pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
-    let (language, lines) = (page.language, 0..solving.assignment.goal().len());
+    let language = page.language;
+    let lines = (0..solving.assignment.goal().len()).map(|index| line(solving, index, language));
+    let class = classes!("goal-result", solving.is_reached().then_some("reached"));
     let title = choose!(language, "The goal", "Tujuan");
     html! {
         <section id={GOAL} class="card goal-card" aria-label={title} tabindex="-1">
             <div class="goal-body">
                 <h3>{ title }</h3>
-                <ul class="goal-lines">{ for lines.map(|index| line(solving, index, language)) }</ul>
+                <ul class="goal-lines">{ for lines }</ul>
                 { moves(solving, page) }
                 if solving.stage == Stage::Moves && !solving.own.reason.is_empty() {
                     <blockquote>{ &solving.own.reason }</blockquote>
@@ -26,9 +28,7 @@ pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
             </div>
             <div class="goal-foot">
                 { named_setting(solving, page) }
-                <p class={classes!("goal-result", solving.is_reached().then_some("reached"))} role="status">
-                    { result(solving, language) }
-                </p>
+                <p {class} role="status">{ result(solving, language) }</p>
                 if solving.stage == Stage::Reason {
                     { hand_in(solving, page) }
                 } else {
@@ -41,6 +41,7 @@ pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
 
 fn line(solving: &Solving, index: usize, language: Language) -> Html {
     let assignment = &solving.assignment;
+    let (config, condition) = (assignment.config(), &assignment.goal()[index]);
     let finding = match &solving.checked {
         Some(Checked::Judged(verdict)) => verdict.lines.get(index),
         _ => None,
@@ -57,9 +58,7 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
             }
             <b>{ words::goal_line(language, assignment, index) }</b>
             if let Some(finding) = finding.filter(|finding| !finding.is_met) {
-                <small>
-                    { words::finding(language, assignment.config(), &assignment.goal()[index], finding) }
-                </small>
+                <small>{ words::finding(language, config, condition, finding) }</small>
             }
         </li>
     }

@@ -45,7 +45,8 @@ pub(crate) struct Additions {
 pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Additions) -> Html {
     let Additions { picture, last_step, notice } = added;
     if solving.stage == Stage::Number {
-        return html! { <main class="exercise-start">{ number::form(solving, page) }{ notice }</main> };
+        let form = number::form(solving, page);
+        return html! { <main class="exercise-start">{ form }{ notice }</main> };
     }
     html! {
         <main class="exercise">
@@ -166,7 +167,8 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
 
 /// Draws a button that sends `action`.
 fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action) -> Html {
-    html! { <button type="button" {class} onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
+    let onclick = page.on::<MouseEvent>(action);
+    html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
 
 /// Makes the callback of a form that sends `action`, if any, in place of leaving the page.

@@ -129,7 +129,7 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
 fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {
     let is_partition = form.permission.kind == MoveKind::Partition;
     let group = form.groups.iter().find(|(other, _)| is_partition && *other == node);
-    let group = group.map(|(_, group)| char::from(b'A' + group));
+    let group = group.map(|(_, group)| char::from(b'A' + group).to_string());
     let reaches_all = choose!(page.language, "all groups", "semua grup");
     let is_toggle = !is_partition && !form.takes_one_pick();
     html! {
@@ -137,13 +137,13 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
             <button
                 type="button"
                 class="button node-chip"
-                data-group={group.map(String::from)}
+                data-group={group.clone()}
                 aria-pressed={is_toggle.then(|| form.picked.contains(&node).to_string())}
                 onclick={page.on::<MouseEvent>(Action::Pick(node))}
             >
                 { names.name(node).to_string() }
                 if is_partition {
-                    { " " }<small>{ group.map_or_else(|| reaches_all.to_owned(), String::from) }</small>
+                    { " " }<small>{ group.as_deref().unwrap_or(reaches_all) }</small>
                 }
             </button>
         </li>
@@ -158,7 +158,9 @@ fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
         let onclick = page.on::<MouseEvent>(Action::Form(Some(changed)));
         html! {
             <li key={label.clone()}>
-                <button type="button" class="button" aria-pressed={pressed} {onclick}>{ label }</button>
+                <button type="button" class="button" aria-pressed={pressed} {onclick}>
+                    { label }
+                </button>
             </li>
         }
     };
