@@ -4,7 +4,7 @@
 //! that was seen, and `split-vote:2=right` or `split-vote:2=wrong` for the latest guess at a step.
 //! Records of unknown stories are kept, because another version of the page may have written them.
 
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{ShortLink, Story};
 
 use crate::run::Run;
 use crate::story::Telling;
@@ -34,6 +34,11 @@ fn subject(record: &str) -> &str {
     record.split('=').next().unwrap_or(record)
 }
 
+/// Returns the record of an answer at a story's step, whose `number` counts from 1.
+fn answer_record(name: &str, number: usize, is_right: bool) -> String {
+    format!("{name}:{number}{}", if is_right { RIGHT } else { WRONG })
+}
+
 impl Progress {
     /// Adds the records of a stored line. Each replaces an earlier one on the same subject.
     pub(crate) fn add(&mut self, line: &str) {
@@ -60,7 +65,7 @@ impl Progress {
         let guess = guess.filter(|_| is_at_step).map(|verdict| {
             // A verdict appears at the step after its question, unless no step follows.
             let number = if telling.answered == Some(step) { step + 1 } else { step };
-            format!("{name}:{number}{}", if verdict.said == verdict.found { RIGHT } else { WRONG })
+            answer_record(name, number, verdict.said == verdict.found)
         });
         let seen = telling.is_at_end(run).then(|| name.to_owned());
         let records = guess.into_iter().chain(seen);
@@ -68,6 +73,21 @@ impl Progress {
         let line = Some(new.join(" ")).filter(|line| !line.is_empty())?;
         self.add(&line);
         Some(line)
+    }
+
+    /// Records an answer that was given outside its story. Returns the new record.
+    pub(crate) fn answer(&mut self, question: ShortLink, is_right: bool) -> String {
+        let record = answer_record(question.story.name(), question.step + 1, is_right);
+        self.add(&record);
+        record
+    }
+
+    /// Tells whether the latest answer to a question was right; `None` if there was none.
+    pub(crate) fn was_right(&self, question: ShortLink) -> Option<bool> {
+        let right = answer_record(question.story.name(), question.step + 1, true);
+        let asked = subject(&right);
+        let found = self.records.iter().find(|record| subject(record) == asked)?;
+        Some(*found == right)
     }
 
     /// Adds up the progress in `stories`.
