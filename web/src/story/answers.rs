@@ -8,6 +8,7 @@ use crate::run::Run;
 use crate::story::words::TellWord;
 use crate::story::{Action, Telling};
 use crate::ui::Page;
+use crate::words::Language;
 
 /// Next to the sentence, the answers to choose from, as long as a sentence asks.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<Html> {
@@ -18,8 +19,7 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<H
     Some(html! {
         <div class="foot-row" role="group" aria-label={guess}>
             <span class="guess">{ guess }</span>
-            { for nodes(telling, run, page) }
-            { for buttons(telling, run, page) }
+            { for buttons(page, options(telling, run, page.language)) }
         </div>
     })
 }
@@ -37,34 +37,40 @@ pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
         },
     };
     let [is_hidden, _] = run.window.room().lacks(&run.scene.layout);
-    let nodes = if is_hidden { nodes(telling, run, page) } else { Vec::new() };
+    let nodes = if is_hidden { nodes(telling, run) } else { Vec::new() };
     let tap = tap.filter(|_| nodes.is_empty());
     html! {
         <span class="answers" role="group" aria-label={page.language.telling(TellWord::Guess)}>
             { for tap.map(|tap| html! { <b class="tap">{ page.language.telling(tap) }</b> }) }
-            { for nodes }
-            { for buttons(telling, run, page) }
+            { for buttons(page, nodes) }
+            { for buttons(page, others(telling, run, page.language)) }
         </span>
     }
 }
 
+/// Lists all answers, each with its text and the action that gives it.
+pub(crate) fn options(telling: &Telling, run: &Run, language: Language) -> Vec<(String, Action)> {
+    let mut all = nodes(telling, run);
+    all.extend(others(telling, run, language));
+    all
+}
+
 /// The answers that are in the picture.
-fn nodes(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
+fn nodes(telling: &Telling, run: &Run) -> Vec<(String, Action)> {
     let nodes = run.session.names().nodes();
     let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
-    nodes.map(|name| button(page, name.clone(), Action::Guess(name))).collect()
+    nodes.map(|name| (name.clone(), Action::Guess(name))).collect()
 }
 
 /// The answers that are not in the picture.
-fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
+fn others(telling: &Telling, run: &Run, language: Language) -> Vec<(String, Action)> {
     let of_run = |answer: &&'static str| {
-        let text = page.language.told_option(run.scene.lab, answer);
-        button(page, text, Action::Guess((*answer).to_owned()))
+        (language.told_option(run.scene.lab, answer), Action::Guess((*answer).to_owned()))
     };
     match telling.asked(run).map(|question| &question.answer) {
         Some(Answer::Written { all, .. }) => {
-            let texts = all.iter().map(|answer| page.language.text(answer).to_owned());
-            texts.enumerate().map(|(nth, text)| button(page, text, Action::Choose(nth))).collect()
+            let texts = all.iter().map(|answer| language.text(answer).to_owned());
+            texts.enumerate().map(|(nth, text)| (text, Action::Choose(nth))).collect()
         }
         _ => match telling.answers(run) {
             Some(Answers::OneOf(words)) => words.iter().map(of_run).collect(),
@@ -74,7 +80,10 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
     }
 }
 
-fn button(page: &Page<Action>, text: String, answer: Action) -> Html {
-    let onclick = page.on::<MouseEvent>(answer);
-    html! { <button key={text.clone()} class="button" {onclick}>{ text }</button> }
+fn buttons(page: &Page<Action>, answers: Vec<(String, Action)>) -> Vec<Html> {
+    let button = |(text, answer): (String, Action)| {
+        let onclick = page.on::<MouseEvent>(answer);
+        html! { <button key={text.clone()} class="button" {onclick}>{ text }</button> }
+    };
+    answers.into_iter().map(button).collect()
 }

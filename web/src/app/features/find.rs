@@ -88,8 +88,13 @@ fn preview(model: &Model, story: Story) -> Model {
     let step = steps.position(|note| note.ask.is_some()).unwrap_or(0);
     // The pane is about as wide as a phone.
     let window = Surroundings { form: Form::Narrow, stage_px: None, ..model.run.window };
+    told_at(model, ShortLink { story, step }, window)
+}
+
+/// Makes a page of its own that tells a story at one of its steps. The story's lab is loaded.
+pub(crate) fn told_at(model: &Model, link: ShortLink, window: Surroundings) -> Model {
     let mut preview = Model::new(model.preferences, window);
-    open::tell(&mut preview, ShortLink { story, step });
+    open::tell(&mut preview, link);
     while preview.run.session.is_travelling() {
         playback::travel(&mut preview.run);
     }
