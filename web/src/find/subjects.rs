@@ -1,0 +1,52 @@
+//! The catalogue in the larger units that a student revises: whole labs, and the parts of a lab
+//! that the registry divides.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::Wording;
+use lockstep_core::scenario::gallery::Story;
+
+use crate::find::catalogue::Group;
+use crate::find::register::{SHELVES, practised_under};
+use crate::words::Language;
+
+/// Stories that are revised together.
+#[derive(Debug)]
+pub(crate) struct Subject {
+    pub(crate) name: Wording,
+    pub(crate) stories: Vec<Story>,
+}
+
+impl Subject {
+    /// Collects the stories that `belongs` accepts.
+    pub(crate) fn new(name: impl Fn(Language) -> String, belongs: impl Fn(Story) -> bool) -> Self {
+        let [english, indonesian] = Language::ALL.map(name);
+        let stories = Story::ALL.into_iter().filter(|story| belongs(*story)).collect();
+        Self { name: Wording { english, indonesian }, stories }
+    }
+
+    fn of_labs(labs: &[Lab]) -> Self {
+        let name = |language: Language| language.lab(labs[0]).to_owned();
+        Self::new(name, |story| labs.contains(&story.section().lab()))
+    }
+}
+
+/// Lists the subjects in teaching order. A lab includes its planted bugs and its real outages.
+pub(crate) fn subjects() -> Vec<Subject> {
+    let mut subjects = Vec::new();
+    for shelf in &SHELVES {
+        subjects.push(Subject::of_labs(shelf.labs));
+        for topic in shelf.topics {
+            let name = |language: Language| language.heading(Group::Topic(shelf, topic));
+            let belongs =
+                |story| practised_under(story).is_some_and(|its| std::ptr::eq(its, topic));
+            subjects.push(Subject::new(name, belongs));
+        }
+    }
+    for group in Group::unshelved() {
+        let stories = group.stories();
+        let name = |language: Language| language.group(group);
+        subjects.push(Subject::new(name, |story| stories.contains(&story)));
+    }
+    subjects.retain(|subject| !subject.stories.is_empty());
+    subjects
+}

@@ -1,0 +1,135 @@
+//! Practice before an exam: rounds of ten questions from the stories, with a score.
+//!
+//! A question is a step of a built-in story. Its picture is a run of its own, which the story's
+//! code moves on and judges, so the run that the page shows stays untouched. Results go into the
+//! reader's [progress](crate::find::progress), as the answers given in a story do.
+//!
+//! - `pool`: the questions that can be reasoned out, by topic, and the drawing of a round;
+//! - `question`: the texts of one question;
+//! - `update`: action handling;
+//! - `view`: the list of topics, a question, and the score;
+//! - `words`: the texts, in every language.
+
+mod pool;
+mod question;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+mod words;
+
+use lockstep_core::scenario::gallery::{ShortLink, Story};
+
+use crate::practice::pool::Topic;
+use crate::practice::question::Question;
+use crate::run::Run;
+use crate::story::{self, Telling, Verdict};
+
+/// The number of questions in a round.
+const ROUND_LENGTH: usize = 10;
+/// The id of the heading that gets the focus when a view appears.
+const HEADING: &str = "practice-heading";
+/// The id of the button that leads to the next question.
+const NEXT: &str = "practice-next";
+
+/// The state of practice.
+#[derive(Debug)]
+pub struct Practice {
+    topics: Vec<Topic>,
+    /// The round in progress or just finished; `None` while a topic is chosen.
+    round: Option<Round>,
+    /// The run of the current question, once its lab has loaded.
+    pub(crate) stage: Option<Stage>,
+    /// The story that the student has left the round to watch.
+    pub(crate) watched: Option<Story>,
+}
+
+/// A round of questions.
+#[derive(Debug)]
+struct Round {
+    /// The index of its topic.
+    topic: usize,
+    questions: Vec<Question>,
+    /// The verdicts on the questions answered so far.
+    verdicts: Vec<Verdict>,
+    /// The index of the question that is shown. After the last one, the score is shown.
+    position: usize,
+}
+
+/// A story, told at a question or at its answer.
+#[derive(Debug)]
+pub(crate) struct Stage {
+    pub(crate) run: Run,
+    pub(crate) telling: Telling,
+}
+
+/// The questions from which a round is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Selection {
+    /// All questions of the topic with this index.
+    Topic(usize),
+    /// The questions of that topic whose latest answer was wrong.
+    Mistakes(usize),
+    /// The questions that were answered wrongly in the round just finished.
+    RoundMistakes,
+}
+
+/// An input to practice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Asks for a new round.
+    Start(Selection),
+    /// Begins that round, with the seed that the browser has drawn.
+    Drawn(Selection, u64),
+    /// Answers the current question, as in its story.
+    Answer(story::Action),
+    /// Goes on to the next question, or to the score.
+    Next,
+    /// Opens the run behind the answer to the question with this index.
+    Watch(usize),
+    /// Ends the round and shows the topics.
+    Quit,
+}
+
+/// Work for the rest of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// Draw a seed for a round.
+    Draw(Selection),
+    /// Store this record of the reader's progress.
+    Remember(String),
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+    /// Tell a story at this step, and play the way that leads to it.
+    Watch(ShortLink),
+}
+
+impl Practice {
+    /// Collects the questions of all built-in stories.
+    pub(crate) fn new() -> Self {
+        Self { topics: pool::topics(), round: None, stage: None, watched: None }
+    }
+
+    /// Returns the step of the current question, if its run is still to be opened.
+    pub(crate) fn awaited(&self) -> Option<ShortLink> {
+        let round = self.round.as_ref().filter(|_| self.stage.is_none())?;
+        round.questions.get(round.position).map(|question| question.link)
+    }
+
+    /// Tells whether the current question has been answered.
+    pub(crate) fn is_answered(&self) -> bool {
+        self.round.as_ref().is_some_and(|round| round.position < round.verdicts.len())
+    }
+}
+
+impl Round {
+    /// Lists the questions that were answered wrongly.
+    fn mistakes(&self) -> Vec<ShortLink> {
+        let answered = self.questions.iter().zip(&self.verdicts);
+        answered.filter(|(_, verdict)| !is_right(verdict)).map(|(asked, _)| asked.link).collect()
+    }
+}
+
+fn is_right(verdict: &Verdict) -> bool {
+    verdict.said == verdict.found
+}

@@ -1,0 +1,90 @@
+//! The views of practice: the list of `topics`, a `question`, and the `score`.
+
+mod question;
+mod score;
+mod topics;
+
+use yew::prelude::*;
+
+use crate::find::BODY;
+use crate::find::progress::Progress;
+use crate::practice::words::PracticeWord;
+use crate::practice::{Action, Practice, Round, is_right};
+use crate::story::Verdict;
+use crate::ui::Page;
+use crate::words::Language;
+
+/// Draws everything below the bar. `picture` is the drawing of the current question's run.
+pub(crate) fn view(
+    practice: &Practice,
+    progress: &Progress,
+    page: &Page<Action>,
+    picture: Option<Html>,
+    notice: Html,
+) -> Html {
+    let (key, head, body) = match &practice.round {
+        None => ("topics", topics::head(page), topics::list(&practice.topics, progress, page)),
+        Some(round) if round.position == round.questions.len() => {
+            ("score", head(practice, round, page), score::score(round, page))
+        }
+        Some(round) => {
+            let body = question::question(round, practice.stage.as_ref(), page, picture);
+            ("question", head(practice, round, page), body)
+        }
+    };
+    html! {
+        <main class="finder practice">
+            { head }
+            <div class="finder-body"><div {key} id={BODY} tabindex="-1">{ body }</div></div>
+            { notice }
+        </main>
+    }
+}
+
+/// Draws the button that leads from a watched story back to the round.
+pub(crate) fn way_back(language: Language, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button class="button tour" {onclick}>{ language.practice(PracticeWord::Return) }</button>
+    }
+}
+
+/// Draws the topic of a round, and a mark for each of its questions.
+fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
+    let (language, count) = (page.language, round.questions.len());
+    let mark = |index: usize| {
+        let verdict = round.verdicts.get(index);
+        let sign = verdict.map(|verdict| if is_right(verdict) { "✓" } else { "✕" });
+        let class = classes!(verdict.map(class_of), (index == round.position).then_some("current"));
+        html! { <span key={index} {class}>{ sign.unwrap_or_default() }</span> }
+    };
+    html! {
+        <header class="finder-head practice-head">
+            <h2>{ language.text(&practice.topics[round.topic].name) }</h2>
+            <p>
+                if round.position < count {
+                    { language.question_number(round.position + 1, count) }
+                }
+            </p>
+            <div class="practice-marks" aria-hidden="true">{ for (0..count).map(mark) }</div>
+            { button(page, "button", PracticeWord::Topics, Action::Quit) }
+        </header>
+    }
+}
+
+fn class_of(verdict: &Verdict) -> &'static str {
+    if is_right(verdict) { "is-right" } else { "is-wrong" }
+}
+
+fn button(page: &Page<Action>, class: &'static str, word: PracticeWord, action: Action) -> Html {
+    html! { <button {class} onclick={once(page, action)}>{ page.language.practice(word) }</button> }
+}
+
+/// Ignores the second click of a double click, which would hit the next view's button.
+fn once(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            dispatch.emit(action.clone());
+        }
+    })
+}

@@ -1,0 +1,96 @@
+//! A question beside its picture, and after the answer the verdict and the explanation.
+
+use yew::prelude::*;
+
+use crate::find::is_rule;
+use crate::practice::view::{button, class_of, once};
+use crate::practice::words::PracticeWord;
+use crate::practice::{Action, HEADING, NEXT, Round, Stage};
+use crate::story::answers::options;
+use crate::ui::Page;
+use crate::words::Word;
+
+pub(super) fn question(
+    round: &Round,
+    stage: Option<&Stage>,
+    page: &Page<Action>,
+    picture: Option<Html>,
+) -> Html {
+    let loading = || html! { <p class="practice-loading">{ page.word(Word::Loading) }</p> };
+    html! {
+        <div class="practice-question">
+            <div class="practice-picture">
+                <div class="room" inert=true>{ picture.unwrap_or_else(loading) }</div>
+            </div>
+            <div key={round.position} class="practice-card">
+                { texts(round, page) }
+                if round.position < round.verdicts.len() {
+                    { ways(round, page) }
+                } else {
+                    { answers(stage, page) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Draws the story up to the question. Its title may give the answer away, so only a planted bug's
+/// name is shown.
+fn texts(round: &Round, page: &Page<Action>) -> Html {
+    let (question, language) = (&round.questions[round.position], page.language);
+    let story = question.link.story;
+    let sentence = |(index, text): (usize, &str)| html! { <li key={index}>{ text }</li> };
+    html! {
+        <section
+            class="practice-texts"
+            tabindex="0"
+            aria-label={language.practice(PracticeWord::Context)}
+        >
+            <div>
+                if is_rule(story) {
+                    <p class="practice-bug">
+                        <b>{ language.practice(PracticeWord::PlantedBug) }</b>
+                        { format!(" {}", language.story(story)) }
+                    </p>
+                }
+                <ol>{ for question.context(language).into_iter().enumerate().map(sentence) }</ol>
+                <h3 id={HEADING} tabindex="-1">{ question.words(language) }</h3>
+                <div role="status">
+                    if let Some(verdict) = round.verdicts.get(round.position) {
+                        <p class={classes!("practice-verdict", class_of(verdict))}>
+                            <b>{ language.verdict(verdict) }</b>
+                            { format!(" {}", question.explanation(language)) }
+                        </p>
+                    }
+                </div>
+            </div>
+        </section>
+    }
+}
+
+fn answers(stage: Option<&Stage>, page: &Page<Action>) -> Html {
+    let options = stage.map(|stage| options(&stage.telling, &stage.run, page.language));
+    let option = |(text, choice): (String, _)| {
+        let onclick = once(page, Action::Answer(choice));
+        html! { <button key={text.clone()} class="button strong" {onclick}>{ text }</button> }
+    };
+    let label = page.language.practice(PracticeWord::YourAnswer);
+    html! {
+        <div class="practice-ways practice-answers" role="group" aria-label={label}>
+            { for options.into_iter().flatten().map(option) }
+        </div>
+    }
+}
+
+fn ways(round: &Round, page: &Page<Action>) -> Html {
+    let is_last = round.position + 1 == round.questions.len();
+    let next = if is_last { PracticeWord::ShowScore } else { PracticeWord::Next };
+    html! {
+        <div class="practice-ways">
+            { button(page, "button", PracticeWord::Watch, Action::Watch(round.position)) }
+            <button id={NEXT} class="primary" onclick={once(page, Action::Next)}>
+                { page.language.practice(next) }
+            </button>
+        </div>
+    }
+}
