@@ -20,6 +20,7 @@ use crate::interventions::Command;
 use crate::labs;
 use crate::metrics;
 use crate::new_run;
+use crate::practice;
 use crate::quiz;
 use crate::run;
 use crate::run::embed::{Control, Embed};
@@ -99,6 +100,8 @@ pub enum Action {
     NewRun(new_run::Action),
     /// Something about the bug that is to be found.
     Quiz(quiz::Action),
+    /// An input to practice.
+    Practice(practice::Action),
     /// A story is looked for.
     Find(find::Action),
     /// A part of the tour leads into the laboratory.

@@ -7,6 +7,7 @@
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Part;
 use crate::film::Shot;
+use crate::practice::Selection;
 use crate::saved::Memory;
 use crate::saved::trail::Step;
 use crate::words::Language;
@@ -36,6 +37,8 @@ pub enum Effect {
     DrawSeed,
     /// Draw a bug to be found.
     DrawBug,
+    /// Draw the seed for a round of practice.
+    DrawRound(Selection),
     /// Put the focus on the element of this id, once it is drawn.
     Focus(&'static str),
     /// Scroll the tree of branches to so many pixels from its top, once it is drawn.

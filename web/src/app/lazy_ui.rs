@@ -308,6 +308,7 @@ impl LazyUi for WholeLazyUi {
         let offer = view::story_futures::offer(model, telling, page);
         let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
+        let of_tour = view::practice::way_back(model, page).or(of_tour);
         let result = crate::find::view::progress::tour_result(
             &model.find,
             telling,
@@ -318,7 +319,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::finder::finder(model, page)
+        view::practice::view(model, page).or_else(|| view::finder::finder(model, page))
     }
 
     fn doors(&self, model: &Model, page: &Context) -> Html {

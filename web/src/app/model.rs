@@ -21,6 +21,7 @@ use crate::labs::Labs;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
+use crate::practice::Practice;
 use crate::quiz::Quiz;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
@@ -72,6 +73,8 @@ pub struct Model {
     pub new_run: NewRun,
     /// The search for the planted bug, if there is one to be found.
     pub quiz: Option<Quiz>,
+    /// The practice questions, once they have been opened.
+    pub practice: Option<Box<Practice>>,
     /// The film that is made of the run.
     pub film: Film,
     /// What is looked for in the run, and what was found.
@@ -295,6 +298,7 @@ impl Model {
             notice: None,
             new_run: NewRun::default(),
             quiz: None,
+            practice: None,
             film: Film::default(),
             search: Search::default(),
             labs: Labs::default(),

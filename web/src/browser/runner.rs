@@ -16,6 +16,7 @@ use crate::browser::measure::Measure;
 use crate::browser::worker::WebWorker;
 use crate::browser::{camera, chores, files, memory, surroundings, visits, worker};
 use crate::new_run;
+use crate::practice;
 use crate::quiz;
 use crate::saved;
 use crate::saved::trail;
@@ -153,6 +154,9 @@ impl Runner {
             Effect::Fullscreen(on) => fullscreen(on),
             Effect::DrawSeed => self.dispatch.emit(Action::NewRun(new_run::Action::Seed(drawn()))),
             Effect::DrawBug => self.dispatch.emit(Action::Quiz(quiz::Action::Drawn(drawn()))),
+            Effect::DrawRound(selection) => {
+                self.dispatch.emit(Action::Practice(practice::Action::Drawn(selection, drawn())));
+            }
             Effect::Memory(asked) => {
                 let answer = memory::ask(&asked);
                 let answer = answer.map_or(saved::Action::Refused, |(kept, last)| {

@@ -64,6 +64,12 @@ impl Shelf {
     }
 }
 
+impl Topic {
+    pub(super) fn has(&self, story: Story) -> bool {
+        self.stories.iter().any(|(other, _)| *other == story)
+    }
+}
+
 impl Week {
     pub(super) fn stories(&self) -> impl Iterator<Item = Story> {
         self.topics.iter().flat_map(|topic| topic.stories).map(|(story, _)| *story)
@@ -126,7 +132,7 @@ impl Group {
 }
 
 /// Whether a story is about a rule that is broken on purpose.
-pub(super) const fn is_rule(story: Story) -> bool {
+pub(crate) const fn is_rule(story: Story) -> bool {
     matches!(story.section(), Section::BrokenRules | Section::BrokenOf(_))
 }
 

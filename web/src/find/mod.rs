@@ -5,6 +5,7 @@
 //!
 //! - `catalogue`: labs, topics and stories, in teaching order;
 //! - `register`: the registry of catalogue and course entries, lab by lab;
+//! - `subjects`: the catalogue in the units that a student revises;
 //! - `query`: the typed query, and the texts that it matches;
 //! - `hits`: the search results and their order;
 //! - `hints`: suggestions for a search without results;
@@ -19,6 +20,7 @@ mod hits;
 pub mod progress;
 mod query;
 mod register;
+mod subjects;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -27,8 +29,11 @@ mod words;
 
 use lockstep_core::scenario::gallery::Story;
 
+pub(crate) use crate::find::catalogue::is_rule;
 use crate::find::hits::Hits;
 use crate::find::progress::Progress;
+pub(crate) use crate::find::register::NOT_PRACTISED;
+pub(crate) use crate::find::subjects::{Subject, subjects};
 use crate::words::Language;
 
 /// The id of the search field.

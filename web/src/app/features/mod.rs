@@ -15,6 +15,7 @@ pub(crate) mod labs;
 pub(crate) mod metrics;
 pub(crate) mod new_run;
 pub(crate) mod paper;
+pub(crate) mod practice;
 pub(crate) mod quiz;
 pub(crate) mod saved;
 pub(crate) mod search;

@@ -113,6 +113,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     }
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
+    effects.extend(features::practice::keep_up(model));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
@@ -246,6 +247,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
+        Action::Practice(action) => features::practice::update(model, action),
         Action::Find(action) => features::find::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::author::update(model, action),

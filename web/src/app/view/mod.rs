@@ -14,6 +14,7 @@ pub(crate) mod notice;
 pub(crate) mod panel;
 pub(crate) mod paper;
 pub(crate) mod picker;
+pub(crate) mod practice;
 pub(crate) mod stage_card;
 pub(crate) mod story;
 pub(crate) mod story_futures;

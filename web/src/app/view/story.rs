@@ -26,7 +26,10 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
         let bar = bar(model, telling, page);
-        return html! { <div class="page told asking">{ bar }{ finder }</div> };
+        let explains = matches!(model.find.shown, Some(Shown::Practice))
+            && model.practice.as_ref().is_some_and(|practice| practice.is_answered());
+        let class = if explains { "page told" } else { "page told asking" };
+        return html! { <div {class}>{ bar }{ finder }</div> };
     }
     if let Some(form) = lazy_ui().and_then(|lazy_ui| lazy_ui.form(model, page)) {
         return written(model, telling, page, form);

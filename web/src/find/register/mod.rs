@@ -3,6 +3,7 @@
 
 mod course;
 mod pictures;
+mod practice;
 mod topics;
 
 use lockstep_core::lab::Lab;
@@ -12,6 +13,8 @@ use lockstep_core::scenario::gallery::{
 
 use crate::find::catalogue::{Shelf, Topic};
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
+pub(crate) use crate::find::register::practice::NOT_PRACTISED;
+pub(super) use crate::find::register::practice::practised_under;
 pub(super) use crate::find::register::topics::INCIDENTS;
 use crate::find::register::topics::*;
 
