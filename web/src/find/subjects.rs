@@ -1,12 +1,13 @@
-//! The catalogue in the larger units that a student revises: whole labs, and the parts of a lab
-//! that the registry divides.
+//! The catalogue in the units that a student revises: each whole lab, and each of its topics.
+
+use std::ptr;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Wording;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::catalogue::Group;
-use crate::find::register::{SHELVES, practised_under};
+use crate::find::register::{SHELVES, also_practised_under};
 use crate::words::Language;
 
 /// Stories that are revised together.
@@ -37,9 +38,9 @@ pub(crate) fn subjects() -> Vec<Subject> {
         subjects.push(Subject::of_labs(shelf.labs));
         for topic in shelf.topics {
             let name = |language: Language| language.heading(Group::Topic(shelf, topic));
-            let belongs =
-                |story| practised_under(story).is_some_and(|its| std::ptr::eq(its, topic));
-            subjects.push(Subject::new(name, belongs));
+            let is_added =
+                |story| also_practised_under(story).is_some_and(|it| ptr::eq(it, *topic));
+            subjects.push(Subject::new(name, |story| topic.has(story) || is_added(story)));
         }
     }
     for group in Group::unshelved() {
@@ -47,6 +48,5 @@ pub(crate) fn subjects() -> Vec<Subject> {
         let name = |language: Language| language.group(group);
         subjects.push(Subject::new(name, |story| stories.contains(&story)));
     }
-    subjects.retain(|subject| !subject.stories.is_empty());
     subjects
 }

@@ -25,23 +25,31 @@ impl Question {
         Self { link, steps: steps(link.story) }
     }
 
-    /// Returns what the story says up to the question, step by step.
-    pub(super) fn context(&self, language: Language) -> Vec<&str> {
-        let said = self.steps[..self.link.step].iter().map(|step| sentence(step, language));
-        let (now, _) = split(&self.steps[self.link.step], language);
-        said.chain([now]).filter(|text| !text.is_empty()).collect()
+    /// Returns what the story says and asks before the question, step by step.
+    pub(super) fn context(&self, language: Language) -> Vec<String> {
+        let said = |step: usize| split(&self.steps[step], language).0;
+        let earlier = |step| format!("{} {}", said(step), self.asked_at(step, language));
+        let mut context: Vec<String> = (0..self.link.step).map(earlier).collect();
+        context.push(said(self.link.step).to_owned());
+        context.retain(|text| !text.trim().is_empty());
+        context
     }
 
     /// Returns the question itself.
     pub(super) fn words(&self, language: Language) -> String {
-        let step = &self.steps[self.link.step];
-        match step.ask.as_ref().map(|question| (&question.words, &question.answer)) {
+        self.asked_at(self.link.step, language)
+    }
+
+    /// Returns the question at a step; an empty text if the step asks none.
+    fn asked_at(&self, step: usize, language: Language) -> String {
+        let caption = &self.steps[step];
+        match caption.ask.as_ref().map(|question| (&question.words, &question.answer)) {
             Some((Words::Written(words), _)) => language.text(words).to_owned(),
             Some((Words::Usual, Answer::Run(query))) => {
                 let words = language.question(self.link.story.section().lab(), query);
-                language.asked_at(&words, self.steps[self.link.step + 1].at.time_us)
+                language.asked_at(&words, self.steps[step + 1].at.time_us)
             }
-            _ => split(step, language).1.to_owned(),
+            _ => split(caption, language).1.to_owned(),
         }
     }
 
@@ -56,13 +64,9 @@ impl Question {
     }
 }
 
-fn sentence(step: &Caption, language: Language) -> &str {
-    language.pick(&step.english, &step.indonesian)
-}
-
 /// Splits a step's text into what it states and what it asks.
 fn split(step: &Caption, language: Language) -> (&str, &str) {
-    let text = sentence(step, language);
+    let text = language.pick(&step.english, &step.indonesian);
     if step.ask.as_ref().is_none_or(|question| question.words != Words::Sentence) {
         return (text, "");
     }

@@ -2,7 +2,7 @@
 
 use lockstep_core::analysis::futures::Tally;
 use lockstep_core::scenario::Answer;
-use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::scenario::gallery::{ExamStory, ShortLink, Story};
 use lockstep_core::sim::run::Goal;
 
 use crate::app::action::{Action as PageAction, Open, Page, Window};
@@ -147,6 +147,13 @@ fn a_question_is_shown_with_the_story_before_it_and_nothing_after_it() {
     assert!(context[3].ends_with("The partition is about to heal."));
     assert_eq!(question.words(Language::English), "Will x = 2 survive?");
     assert!(question.explanation(Language::English).starts_with("No. n4 sees"));
+}
+
+#[test]
+fn an_earlier_question_in_a_line_of_its_own_precedes_its_answer() {
+    let story = Story::Exam(ExamStory::PossibleLogs);
+    let context = Question::new(ShortLink { story, step: 2 }).context(Language::English);
+    assert!(context[0].ends_with('?') && context[1].starts_with("No."), "{context:?}");
 }
 
 #[test]

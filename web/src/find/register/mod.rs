@@ -14,7 +14,7 @@ use lockstep_core::scenario::gallery::{
 use crate::find::catalogue::{Shelf, Topic};
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
 pub(crate) use crate::find::register::practice::NOT_PRACTISED;
-pub(super) use crate::find::register::practice::practised_under;
+pub(super) use crate::find::register::practice::also_practised_under;
 pub(super) use crate::find::register::topics::INCIDENTS;
 use crate::find::register::topics::*;
 

@@ -1,10 +1,10 @@
 //! The registry's entries for practice: how Raft is divided, and which questions are left out.
 
 use lockstep_core::labs::raft::planted::Area;
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{ExamStory, Story};
 
 use crate::find::catalogue::Topic;
-use crate::find::register::topics::{ELECTION, MEMBERSHIP, REPLICATION, SPLIT_BRAIN};
+use crate::find::register::topics::{ELECTION, EXAMS, MEMBERSHIP, REPLICATION, SPLIT_BRAIN};
 
 /// Questions that practice leaves out although their stories do not call them guesses. Each is
 /// given by its story's name and its step, counted from 1 as in a short link.
@@ -24,19 +24,22 @@ pub(crate) const NOT_PRACTISED: &[(&str, usize)] = &[
     // The answer rests on a setting or an event that neither the sentences nor the picture show.
     ("incident-io-2022", 2),
     ("system-tour-7", 3),
+    // The question is about the tour's other parts.
+    ("system-tour-10", 1),
 ];
 
-/// Returns the topic under which a story is practised apart from the rest of its lab, if any.
-pub(in crate::find) fn practised_under(story: Story) -> Option<&'static Topic> {
-    if let Story::Broken(bug) = story {
-        return Some(match Area::of(bug) {
+/// Returns the topic under which a story is practised, besides the one that lists it. These
+/// entries give each of Raft's three parts enough questions for a round.
+pub(in crate::find) fn also_practised_under(story: Story) -> Option<&'static Topic> {
+    match story {
+        Story::Broken(bug) => Some(match Area::of(bug) {
             Area::Elections | Area::Reads => &ELECTION,
             Area::Replication | Area::Commitment | Area::Snapshots => &REPLICATION,
             Area::Membership => &MEMBERSHIP,
-        });
+        }),
+        Story::Exam(ExamStory::AcrossTheWorld | ExamStory::VoteLost) => Some(&ELECTION),
+        Story::Exam(ExamStory::EarlyStepDown) => Some(&MEMBERSHIP),
+        _ if EXAMS.has(story) => Some(&REPLICATION),
+        _ => SPLIT_BRAIN.has(story).then_some(&ELECTION),
     }
-    if SPLIT_BRAIN.has(story) {
-        return Some(&ELECTION);
-    }
-    [&ELECTION, &REPLICATION, &MEMBERSHIP].into_iter().find(|topic| topic.has(story))
 }

@@ -39,7 +39,7 @@ pub(super) fn question(
 fn texts(round: &Round, page: &Page<Action>) -> Html {
     let (question, language) = (&round.questions[round.position], page.language);
     let story = question.link.story;
-    let sentence = |(index, text): (usize, &str)| html! { <li key={index}>{ text }</li> };
+    let sentence = |(index, text): (usize, String)| html! { <li key={index}>{ text }</li> };
     html! {
         <section
             class="practice-texts"
