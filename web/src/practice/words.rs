@@ -45,7 +45,7 @@ impl Language {
             ),
             PracticeWord::Everything => choose!(self, "Everything", "Semua topik"),
             PracticeWord::Start => choose!(self, "Start", "Mulai"),
-            PracticeWord::Topics => choose!(self, "Topics", "Daftar topik"),
+            PracticeWord::Topics => choose!(self, "Topics", "Topik"),
             PracticeWord::Context => choose!(self, "Situation and question", "Situasi dan soal"),
             PracticeWord::PlantedBug => choose!(self, "Planted bug:", "Bug yang ditanam:"),
             PracticeWord::YourAnswer => choose!(self, "Your answer", "Jawaban Anda"),

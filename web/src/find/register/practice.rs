@@ -24,6 +24,9 @@ pub(crate) const NOT_PRACTISED: &[(&str, usize)] = &[
     // The answer rests on a setting or an event that neither the sentences nor the picture show.
     ("incident-io-2022", 2),
     ("system-tour-7", 3),
+    // The planted bug's name, which stands above the question, states the answer.
+    ("bug-no-step-down", 2),
+    ("bug-one-follower-enough", 2),
     // The question is about the tour's other parts.
     ("system-tour-10", 1),
 ];
