@@ -27,6 +27,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
 pub(crate) use crate::find::catalogue::is_rule;
@@ -55,6 +56,8 @@ pub struct Find {
     pub shown: Option<Shown>,
     /// What the search has found.
     hits: Hits,
+    /// The names of the exercises that it has found.
+    exercises: Vec<&'static str>,
     /// The hit that is previewed, and that Enter plays.
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.
@@ -150,6 +153,10 @@ pub enum Action {
     Print,
     /// A new story is to be written.
     Write,
+    /// A new exercise is to be made.
+    MakeExercise,
+    /// The search for a planted bug is to begin in this lab.
+    FindBug(Lab),
     /// The reader's progress is to be forgotten.
     Forget,
 }
@@ -167,6 +174,10 @@ pub enum Request {
     Print,
     /// Open the editor on an empty run.
     Write,
+    /// Open the exercise editor on a new run.
+    MakeExercise,
+    /// Begin the search for a planted bug in this lab.
+    FindBug(Lab),
     /// Remove the reader's progress from the browser.
     Forget,
 }

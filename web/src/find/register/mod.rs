@@ -2,6 +2,7 @@
 //! of the course. A new story needs a line in `topics`; a test fails if it has none.
 
 mod course;
+mod exercises;
 mod pictures;
 mod practice;
 mod topics;
@@ -13,6 +14,7 @@ use lockstep_core::scenario::gallery::{
 
 use crate::find::catalogue::{Shelf, Topic};
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
+pub(super) use crate::find::register::exercises::topic_of_exercise;
 pub(crate) use crate::find::register::practice::NOT_PRACTISED;
 pub(super) use crate::find::register::practice::also_practised_under;
 pub(super) use crate::find::register::topics::INCIDENTS;
