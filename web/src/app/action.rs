@@ -22,6 +22,7 @@ use crate::interventions::Command;
 use crate::labs;
 use crate::metrics;
 use crate::new_run;
+use crate::practice;
 use crate::quiz;
 use crate::run;
 use crate::run::embed::{Control, Embed};
@@ -101,6 +102,8 @@ pub enum Action {
     NewRun(new_run::Action),
     /// Something about the bug that is to be found.
     Quiz(quiz::Action),
+    /// An input to practice.
+    Practice(practice::Action),
     /// An input of a student who works on an exercise.
     Exercise(exercise::Action),
     /// A story is looked for.

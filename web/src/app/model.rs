@@ -23,6 +23,7 @@ use crate::labs::Labs;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
+use crate::practice::Practice;
 use crate::quiz::Quiz;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
@@ -76,6 +77,8 @@ pub struct Model {
     pub new_run: NewRun,
     /// The search for the planted bug, if there is one to be found.
     pub quiz: Option<Quiz>,
+    /// The practice questions, once they have been opened.
+    pub practice: Option<Box<Practice>>,
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
     /// The film that is made of the run.
@@ -302,6 +305,7 @@ impl Model {
             notice: None,
             new_run: NewRun::default(),
             quiz: None,
+            practice: None,
             exercise: None,
             film: Film::default(),
             search: Search::default(),

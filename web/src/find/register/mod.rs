@@ -4,6 +4,7 @@
 mod course;
 mod exercises;
 mod pictures;
+mod practice;
 mod topics;
 
 use lockstep_core::lab::Lab;
@@ -14,6 +15,8 @@ use lockstep_core::scenario::gallery::{
 use crate::find::catalogue::{Shelf, Topic};
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
 pub(super) use crate::find::register::exercises::topic_of_exercise;
+pub(crate) use crate::find::register::practice::NOT_PRACTISED;
+pub(super) use crate::find::register::practice::also_practised_under;
 pub(super) use crate::find::register::topics::INCIDENTS;
 use crate::find::register::topics::*;
 
