@@ -9,6 +9,8 @@
 //! time. After `never`, a plain fact must not be so at any time. A replay judges the same choices
 //! with one setting changed.
 
+use serde::{Deserialize, Serialize};
+
 use super::condition::Occasion;
 use super::condition::scope::Scope;
 use super::condition::watch::Watch;
@@ -55,7 +57,7 @@ pub enum Replay {
 }
 
 /// The result of one goal line.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     /// Whether the line is met.
     pub is_met: bool,

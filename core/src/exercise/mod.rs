@@ -18,6 +18,8 @@ pub use built_in::BuiltIn;
 pub use review::{Difference, Objection, Review};
 pub use variant::{Variant, student_key};
 
+use serde::{Deserialize, Serialize};
+
 use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate, value_names};
 use crate::lab::numbered::AnySetting;
 use crate::lab::session::Excess;
@@ -47,7 +49,7 @@ pub struct Attempt {
 }
 
 /// A broken rule of an exercise. Moves are given by their index in the attempt.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Breach {
     /// This move's kind is not allowed.
     Kind(usize),

@@ -4,6 +4,8 @@
 //! gives, takes the moves as the difference from that variant's script, and runs the lecturer's
 //! exercise with those moves. The link's own configuration, end and goal are never run.
 
+use serde::{Deserialize, Serialize};
+
 use super::{Assignment, Attempt, Breach, Verdict, student_key};
 use crate::lab::session::Excess;
 use crate::lab::{LabConfig, Timed};
@@ -24,7 +26,7 @@ pub struct Review {
 }
 
 /// A reason why a hand-in cannot count as it is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Objection {
     /// The link is of another task.
     Differs(Difference),
@@ -40,7 +42,7 @@ pub enum Objection {
 }
 
 /// The first part in which a link differs from the exercise. Wording is not compared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Difference {
     /// The lab.
     Lab,

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::{MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES};
 use crate::scenario::{Problem, Scenario};
 
@@ -36,7 +38,7 @@ pub struct Source {
 }
 
 /// A local date and time. Later times compare greater.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Timestamp {
     /// The year, with its century.
     pub year: u16,
@@ -75,7 +77,7 @@ pub struct Link {
 }
 
 /// The reason why a file cannot be searched for links.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unreadable {
     /// A PDF document.
     Pdf,
@@ -94,7 +96,7 @@ pub enum Unreadable {
 }
 
 /// The reason why a whole file is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReadError {
     /// The file has more than [`MAX_FILE_BYTES`].
     TooLarge,

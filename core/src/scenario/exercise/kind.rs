@@ -117,7 +117,8 @@ impl MoveKind {
     }
 
     /// Returns the kind with this name. Any unknown name is taken for a request's verb.
-    pub(crate) fn named(name: &str) -> Self {
+    #[must_use]
+    pub fn named(name: &str) -> Self {
         let fault = FAULTS.into_iter().find(|(_, other)| *other == name).map(|(kind, _)| kind);
         let set = || AnySetting::named(name.strip_prefix("set ")?).map(Self::Set);
         fault.or_else(set).unwrap_or_else(|| Self::Request(name.to_owned()))
