@@ -32,6 +32,7 @@ mod lock_assumptions;
 mod lock_gallery;
 mod lock_outcome;
 mod lock_situation;
+mod marking;
 mod metrics;
 mod odds;
 mod operation_outcome;

@@ -12,6 +12,7 @@
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
 pub mod futures;
+pub mod marking;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
@@ -64,6 +65,8 @@ pub enum Errand {
         /// The [question](futures::Question), packed.
         question: String,
     },
+    /// Do a step of marking hand-ins.
+    Marking(marking::Job),
 }
 
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
@@ -86,6 +89,7 @@ impl Errand {
             Self::Futures { link, question } => {
                 vec!["futures", link, question]
             }
+            Self::Marking(job) => job.parts(),
         }
     }
 
@@ -94,6 +98,7 @@ impl Errand {
     pub fn file(&self) -> Option<&[u8]> {
         match self {
             Self::Read(bytes) => Some(bytes),
+            Self::Marking(job) => job.file(),
             _ => None,
         }
     }
@@ -146,6 +151,7 @@ pub fn carry_out(
                 .map(|()| String::new())
                 .ok_or_else(String::new)
         }
+        ["marking", job @ ..] => marking::answer(job, file).ok_or_else(String::new),
         _ => Err(String::new()),
     }
 }

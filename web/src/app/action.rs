@@ -18,6 +18,7 @@ use crate::inspect::Tab;
 use crate::interventions;
 use crate::interventions::Command;
 use crate::labs;
+use crate::marking;
 use crate::metrics;
 use crate::new_run;
 use crate::quiz;
@@ -87,6 +88,8 @@ pub enum Action {
     Page(Page),
     /// Something about the timeline.
     Timeline(timeline::Action),
+    /// Something about marking hand-ins.
+    Marking(marking::Action),
     /// Something about metrics.
     Metrics(metrics::Action),
     /// Something about futures.

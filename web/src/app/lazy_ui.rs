@@ -189,6 +189,7 @@ impl LazyUi for WholeLazyUi {
                 _ => None,
             },
             Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),
+            Action::Marking(action) => action.lab(),
             Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
             Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
             _ => None,

@@ -18,6 +18,7 @@ use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::Labs;
+use crate::marking::Marking;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
@@ -72,6 +73,8 @@ pub struct Model {
     pub new_run: NewRun,
     /// The search for the planted bug, if there is one to be found.
     pub quiz: Option<Quiz>,
+    /// The hand-ins that are being marked. They stay when another run is opened.
+    pub marking: Option<Box<Marking>>,
     /// The film that is made of the run.
     pub film: Film,
     /// What is looked for in the run, and what was found.
@@ -295,6 +298,7 @@ impl Model {
             notice: None,
             new_run: NewRun::default(),
             quiz: None,
+            marking: None,
             film: Film::default(),
             search: Search::default(),
             labs: Labs::default(),

@@ -8,6 +8,7 @@ use web_sys::{Blob, BlobPropertyBag, DragEvent, HtmlAnchorElement, Url};
 use yew::Callback;
 
 use crate::app::action::{Action, Open};
+use crate::browser::chores;
 use crate::saved;
 use crate::ui::file::read;
 
@@ -23,7 +24,8 @@ pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventList
     let drop = EventListener::new_with_options(&window, "drop", options(), move |event| {
         event.prevent_default();
         let files = event.dyn_ref::<DragEvent>().and_then(|event| event.data_transfer()?.files());
-        if opens && let Some(file) = files.and_then(|files| files.get(0)) {
+        let is_taken = |files: &_| chores().is_some_and(|it| it.takes_files(files, &dispatch));
+        if opens && let Some(file) = files.filter(|it| !is_taken(it)).and_then(|it| it.get(0)) {
             let opens = |bytes| Action::Open(Open::File(bytes));
             read(&file, dispatch.reform(opens));
         }

@@ -21,7 +21,7 @@ use std::fmt::Debug;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use web_sys::KeyboardEvent;
+use web_sys::{FileList, KeyboardEvent};
 use yew::Callback;
 
 use crate::app::action::Action;
@@ -36,6 +36,9 @@ pub trait Chores: Debug + Sync {
 
     /// Answers a key that is pressed while a story is looked for. `false`: it is for the page.
     fn takes(&self, event: &KeyboardEvent) -> bool;
+
+    /// Reads dropped files as hand-ins if marking is shown. `false`: it is not.
+    fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool;
 
     /// Shows the page to other programs, and tells it its own address.
     fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>);
@@ -55,6 +58,10 @@ impl Chores for AllChores {
 
     fn takes(&self, event: &KeyboardEvent) -> bool {
         finder::takes(event)
+    }
+
+    fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool {
+        crate::marking::files::take_dropped(files, dispatch.reform(Action::Marking))
     }
 
     fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {

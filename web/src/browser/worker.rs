@@ -16,6 +16,7 @@ use crate::browser::files;
 use crate::futures;
 use crate::labs;
 use crate::labs::sweep::SweepAction;
+use crate::marking;
 use crate::saved;
 use crate::words::Language;
 use crate::worker::{Answer, Errand, sent};
@@ -89,7 +90,7 @@ impl WebWorker {
     pub fn dismiss(self) -> Vec<(Language, Errand)> {
         let errands = std::mem::take(&mut *self.errands.borrow_mut());
         let left = errands.into_iter().map(|(language, errand, _)| (language, errand));
-        let is_left = |errand: &Errand| matches!(errand, Errand::Read(_) | Errand::Write { .. });
+        let is_left = |errand: &Errand| matches!(errand, Errand::Read(_) | Errand::Write { .. } | Errand::Marking(_));
         left.filter(|(_, errand)| is_left(errand)).collect()
     }
 
@@ -159,6 +160,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Futures { .. }, answer) => {
             page.emit(Action::Futures(futures::Action::Done(answer.is_ok())));
+        }
+        (Errand::Marking(job), answer) => {
+            page.emit(Action::Marking(marking::Action::Done(Box::new(job), answer)));
         }
         (Errand::Export { .. }, Err(problem)) => {
             page.emit(Action::Saved(saved::Action::Written));

@@ -12,6 +12,7 @@ pub(crate) mod futures;
 pub(crate) mod history;
 pub(crate) mod interventions;
 pub(crate) mod labs;
+pub(crate) mod marking;
 pub(crate) mod metrics;
 pub(crate) mod new_run;
 pub(crate) mod paper;

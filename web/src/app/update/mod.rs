@@ -116,6 +116,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
+    effects.extend(features::marking::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
     effects.extend(features::find::keep_up(model));
@@ -240,6 +241,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Search(action) => features::search::update(model, action),
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
+        Action::Marking(action) => features::marking::update(model, action),
         Action::Metrics(action) => features::metrics::update(model, action),
         Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),

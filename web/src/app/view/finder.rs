@@ -12,6 +12,9 @@ use crate::tour;
 /// All below the bar; `None` where nothing is looked for.
 pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
+    if *shown == find::Shown::Marking {
+        return Some(crate::app::features::marking::view(model, page));
+    }
     let play = own.dispatch.reform(find::Action::Play);
     let added = Additions {
         tour: tour::view::button(tour::view::entry(&model.tour, page.language), &play),
