@@ -1,0 +1,32 @@
+//! `lockstep exercises`: lists the built-in exercises, or prints one as a scenario file.
+
+use std::process::ExitCode;
+
+use lexopt::{Arg, Parser, ValueExt};
+use lockstep_core::exercise::BuiltIn;
+
+use super::{Failure, print};
+
+pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
+    let mut name = None;
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Arg::Value(value) if name.is_none() => name = Some(value.string()?),
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    let Some(name) = name else { return print(&list()) };
+    let unknown = || format!("unknown exercise {name:?}; see `lockstep exercises`");
+    let built_in = BuiltIn::named(&name).ok_or_else(|| Failure::Input(unknown()))?;
+    print(&built_in.scenario().to_json())
+}
+
+/// Returns one line for each exercise: its name, lab and title.
+fn list() -> String {
+    let width = BuiltIn::all().map(|built_in| built_in.name.len()).max().unwrap_or_default();
+    let line = |built_in: BuiltIn| {
+        let title = built_in.scenario().title.english;
+        format!("{:width$}  {:9}  {title}\n", built_in.name, built_in.lab.name())
+    };
+    BuiltIn::all().map(line).collect()
+}

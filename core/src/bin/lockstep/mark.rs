@@ -1,0 +1,88 @@
+//! `lockstep mark`: marks a class's hand-ins, and prints the table as CSV.
+
+mod input;
+
+use std::ffi::OsString;
+use std::num::NonZeroUsize;
+use std::panic::resume_unwind;
+use std::path::Path;
+use std::process::ExitCode;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
+
+use lexopt::{Arg, Parser, ValueExt};
+use lockstep_core::exercise::Assignment;
+use lockstep_core::marking::{Class, Group, Judgement, Table, exercise_in, linked_scenario};
+use lockstep_core::scenario::{Scenario, Wrong};
+
+use super::{Failure, HINT, cores, file_or_link, print};
+
+pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
+    let (mut arguments, mut jobs): (Vec<OsString>, _) = (Vec::new(), cores());
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Arg::Long("jobs") => jobs = parser.value()?.parse::<NonZeroUsize>()?.get(),
+            Arg::Value(value) => arguments.push(value),
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    let (exercise, hand_ins) = match arguments.as_slice() {
+        [] => return Err(Failure::Input(format!("mark: missing EXERCISE; {HINT}"))),
+        [_] => return Err(Failure::Input(format!("mark: missing HAND-IN; {HINT}"))),
+        [exercise, hand_ins @ ..] => (read_exercise(&exercise.clone().string()?)?, hand_ins),
+    };
+    let mut class = Class::default();
+    for (number, argument) in (1..).zip(hand_ins) {
+        if !class.add(input::entries(argument, number)?) {
+            eprintln!("lockstep: warning: {} is given twice", argument.display());
+        }
+    }
+    let judgements = judge(&exercise, &class.unmarked(), jobs);
+    class.judgements.extend(judgements);
+    let table = Table::new(&exercise, &class);
+    let code = print(&table.to_csv(&exercise))?;
+    eprintln!("lockstep: {}", summary(&table));
+    Ok(code)
+}
+
+/// Reads the exercise from a file, a built-in name or a link. A folder is not looked at, since
+/// the hand-ins' folder may well have the exercise's name.
+fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
+    let scenario = if Path::new(argument).is_file() {
+        file_or_link(argument)?.0
+    } else {
+        linked_scenario(argument).map_err(|problem| {
+            let is_no_link = problem.wrong == Wrong::NotALink;
+            let hint = if is_no_link { " (and no file of that name exists)" } else { "" };
+            Failure::Input(format!("{problem}{hint}"))
+        })?
+    };
+    exercise_in(&scenario).map_err(|refusal| Failure::Input(format!("EXERCISE: {refusal}")))
+}
+
+/// Judges the links on up to `jobs` threads. A scenario cannot be sent to another thread, so each
+/// decodes the exercise for itself.
+fn judge(exercise: &Assignment, links: &[&str], jobs: usize) -> Vec<(String, Judgement)> {
+    let (handout, next) = (exercise.handout().encode(), AtomicUsize::new(0));
+    let work = || {
+        let exercise = Scenario::decode(&handout).and_then(|it| Assignment::new(&it));
+        let exercise = exercise.expect("an exercise survives its link");
+        let taken = std::iter::from_fn(|| links.get(next.fetch_add(1, Ordering::Relaxed)));
+        Vec::from_iter(taken.map(|&link| (link.to_owned(), Judgement::new(&exercise, link))))
+    };
+    thread::scope(|scope| {
+        let threads: Vec<_> = (0..jobs.min(links.len())).map(|_| scope.spawn(work)).collect();
+        let results = threads.into_iter().map(|thread| thread.join());
+        results.flat_map(|result| result.unwrap_or_else(|panic| resume_unwind(panic))).collect()
+    })
+}
+
+fn summary(table: &Table) -> String {
+    let (reached, students) = (table.reached_count(), table.rows.len());
+    let attention = table.group(Group::Attention).len();
+    let summary = format!("reached the goal: {reached} of {students}; need attention: {attention}");
+    match table.replaced_count() {
+        0 => summary,
+        replaced => format!("{summary}; hand-ins replaced by later ones: {replaced}"),
+    }
+}

@@ -1,0 +1,140 @@
+//! A row in English, for the CSV and the page. The texts state facts and accuse nobody.
+
+use std::fmt;
+
+use super::{Damage, Flag, Likeness, Missing, Move, Outcome, Row, UnmetLine};
+use crate::exercise::{Assignment, Breach, Difference};
+use crate::format::text::duration;
+
+impl Outcome {
+    /// Returns the name in the CSV's column `result`. Scripts rely on these names.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Reached => "reached",
+            Self::NotReached => "not reached",
+            Self::WrongNumber(_) | Self::WrongSeed(_) => "wrong variant",
+            Self::Differs(_) => "task differs",
+            Self::Breach(Breach::TooMany) => "too many moves",
+            Self::Breach(_) => "move not allowed",
+            Self::TooLarge => "too large",
+            Self::NoStudent => "no student number",
+            Self::Missing(Missing::Damaged(_)) => "damaged link",
+            Self::Missing(Missing::Unreadable(_)) => "unreadable",
+            Self::Missing(Missing::NoLink) => "no link",
+            Self::Missing(Missing::Nothing) => "nothing handed in",
+            Self::NotMarked => "not marked yet",
+        }
+    }
+}
+
+impl Row {
+    /// Explains the outcome in a sentence or two. Unmet goal lines are not part of it.
+    #[must_use]
+    pub fn cause(&self, exercise: &Assignment) -> Option<String> {
+        let number = self.entry.link_number().unwrap_or_default();
+        let max_moves = exercise.exercise().allow.max_moves;
+        Some(match &self.outcome {
+            Outcome::Reached | Outcome::NotReached | Outcome::NotMarked => return None,
+            Outcome::Missing(Missing::Nothing) => return None,
+            Outcome::WrongNumber(None) => format!("The link was made for number {number}."),
+            Outcome::WrongNumber(Some(owner)) => {
+                format!("The link was made for number {number}, which belongs to {owner}.")
+            }
+            Outcome::WrongSeed(None) => format!("The run is not the variant of number {number}."),
+            Outcome::WrongSeed(Some(owner)) => format!("The run is the variant of {owner}."),
+            Outcome::Differs(difference) => match self.other_limit(exercise) {
+                Some(limit) => {
+                    format!("The link's limit on moves is {limit}; the exercise's is {max_moves}.")
+                }
+                None => format!("The link differs from the exercise in its {}.", part(*difference)),
+            },
+            Outcome::Breach(breach) => {
+                let moves = self.moves().unwrap_or_default();
+                match *breach {
+                    Breach::Kind(index) => format!("{}: this kind is not allowed.", moves[index]),
+                    Breach::Node(index, node) => {
+                        let node = exercise.config().names().name(node);
+                        format!("{}: this move may not name {node}.", moves[index])
+                    }
+                    Breach::TooEarly(index) => format!("{}: this is too early.", moves[index]),
+                    Breach::TooMany => format!("{} moves; the limit is {max_moves}.", moves.len()),
+                    Breach::Setting => "The exercise does not offer the named setting.".to_owned(),
+                }
+            }
+            Outcome::TooLarge => "The moves make the run too large to be judged.".to_owned(),
+            Outcome::NoStudent => "The link belongs to no student's variant.".to_owned(),
+            Outcome::Missing(Missing::Damaged(damage)) => damage.to_string(),
+            Outcome::Missing(Missing::Unreadable(cause)) => {
+                format!("{}: {cause}.", self.entry.source)
+            }
+            Outcome::Missing(Missing::NoLink) => "The hand-in holds no Lockstep link.".to_owned(),
+        })
+    }
+
+    /// Lists the remarks on which hand-in and which link count.
+    #[must_use]
+    pub fn notes(&self) -> Vec<String> {
+        let (hand_ins, links) = (self.hand_in_count, self.entry.link_count);
+        let notes = [
+            (hand_ins > 1).then(|| format!("{hand_ins} hand-ins; the last with a link counts.")),
+            (links > 1).then(|| format!("{links} links; the student's last counts.")),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+}
+
+const fn part(difference: Difference) -> &'static str {
+    match difference {
+        Difference::Lab => "lab",
+        Difference::Engine => "engine version",
+        Difference::Config => "configuration",
+        Difference::Script => "script",
+        Difference::End => "end time",
+        Difference::Allowed => "allowed moves",
+        Difference::Goal => "goal",
+    }
+}
+
+impl fmt::Display for Damage {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Incomplete => "The link is cut short or garbled. Ask for it again.",
+            Self::Newer => "The link needs a newer version of Lockstep.",
+            Self::Invalid => "The link does not hold a valid run. Ask for it again.",
+        })
+    }
+}
+
+impl fmt::Display for Move {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{} at {}", self.text, duration(self.time_us))
+    }
+}
+
+impl fmt::Display for UnmetLine {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "Not met: {}", self.condition)?;
+        match (&self.finding.answer, self.finding.seen_at) {
+            (Some(answer), _) => write!(formatter, " (the run answers {answer})."),
+            (None, Some(at)) => write!(formatter, " (it happens at {}).", duration(at.time_us)),
+            (None, None) => formatter.write_str("."),
+        }
+    }
+}
+
+impl fmt::Display for Flag {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut others = self.named.join(", ");
+        if self.unnamed_count > 0 {
+            others = format!("{others} and {} more", self.unnamed_count);
+        }
+        let sentence = match self.likeness {
+            Likeness::Link => format!("Same link as {others}"),
+            Likeness::Number => format!("Same student number as {others}"),
+            Likeness::Moves => format!("Same moves as {others}, at the same microseconds"),
+            Likeness::Identity => format!("Replaces a hand-in under the name {others}"),
+        };
+        write!(formatter, "{}.", sentence.trim_end_matches('.'))
+    }
+}

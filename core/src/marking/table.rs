@@ -1,0 +1,211 @@
+//! The table: one row for each student, with what needs attention first.
+
+use std::collections::BTreeMap;
+
+use super::flags::add_flags;
+use super::{Claim, Class, Entry, Flag, Judgement, Missing, Move};
+use crate::exercise::{Assignment, Breach, Difference, Objection, student_key};
+
+/// The marks of a class.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    /// The rows, by group. Within a group, flagged rows come first; then by result and name.
+    pub rows: Vec<Row>,
+}
+
+/// One student.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// The hand-in that counts.
+    pub entry: Entry,
+    /// The number of this student's hand-ins.
+    pub hand_in_count: usize,
+    /// The result.
+    pub outcome: Outcome,
+    /// The verified facts of the link.
+    pub judgement: Option<Judgement>,
+    /// The likenesses to other rows.
+    pub flags: Vec<Flag>,
+}
+
+/// The result of a hand-in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The goal is reached within the rules.
+    Reached,
+    /// The rules are kept, but the goal is not reached.
+    NotReached,
+    /// The link's number is not the given one. Holds the student whose number it is, if known.
+    WrongNumber(Option<String>),
+    /// The link's seed is not its number's. Holds the student whose seed it is, if known.
+    WrongSeed(Option<String>),
+    /// The link is of another task.
+    Differs(Difference),
+    /// A move breaks a rule.
+    Breach(Breach),
+    /// The run is too large to be judged.
+    TooLarge,
+    /// The link has no student number. The judgement says whether it reaches the goal.
+    NoStudent,
+    /// The hand-in has no link to run.
+    Missing(Missing),
+    /// The link has not been run yet.
+    NotMarked,
+}
+
+/// A part of the table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Group {
+    /// Rows with a flag, or with a result that the lecturer has to decide on.
+    Attention,
+    /// The other rows that do not reach the goal.
+    NotReached,
+    /// The other rows that reach it.
+    Reached,
+    /// Rows whose link has not been run yet.
+    NotMarked,
+}
+
+impl Group {
+    /// All groups, in the order of the table.
+    pub const ALL: [Self; 4] = [Self::Attention, Self::NotReached, Self::Reached, Self::NotMarked];
+}
+
+impl Table {
+    /// Builds the table from the judgements that are known so far.
+    #[must_use]
+    pub fn new(exercise: &Assignment, class: &Class) -> Self {
+        let students = class.students();
+        let entries: Vec<Entry> = students.iter().map(|student| student.merged()).collect();
+        let owners = Owners::new(exercise, &entries);
+        let mut rows = Vec::with_capacity(entries.len());
+        for (student, entry) in students.iter().zip(entries) {
+            let judgement = entry.claim.as_ref().ok().and_then(|it| class.judgements.get(&it.link));
+            let outcome = match (&entry.claim, judgement) {
+                (Err(missing), _) => Outcome::Missing(*missing),
+                (Ok(_), None) => Outcome::NotMarked,
+                (Ok(claim), Some(judgement)) => outcome(&entry, claim, judgement, &owners),
+            };
+            let flags = Vec::from_iter(Flag::of_other_names(student, &entry));
+            let (hand_in_count, judgement) = (student.hand_in_count(), judgement.cloned());
+            rows.push(Row { entry, hand_in_count, outcome, judgement, flags });
+        }
+        add_flags(&mut rows);
+        rows.sort_by_cached_key(|row| {
+            let label = row.entry.label().to_lowercase();
+            (row.group(), row.flags.is_empty(), row.outcome.rank(), label)
+        });
+        Self { rows }
+    }
+
+    /// Returns the rows of a group.
+    #[must_use]
+    pub fn group(&self, group: Group) -> &[Row] {
+        let start = self.rows.partition_point(|row| row.group() < group);
+        &self.rows[start..self.rows.partition_point(|row| row.group() <= group)]
+    }
+
+    /// Counts the students whose result is [`Outcome::Reached`], with a flag or without.
+    #[must_use]
+    pub fn reached_count(&self) -> usize {
+        self.rows.iter().filter(|row| row.outcome == Outcome::Reached).count()
+    }
+
+    /// Counts the hand-ins that another of the same student has replaced.
+    #[must_use]
+    pub fn replaced_count(&self) -> usize {
+        self.rows.iter().map(|row| row.hand_in_count.saturating_sub(1)).sum()
+    }
+}
+
+impl Row {
+    /// Returns the part of the table that the row is in.
+    #[must_use]
+    pub fn group(&self) -> Group {
+        match self.outcome {
+            Outcome::NotMarked => Group::NotMarked,
+            Outcome::Reached if self.flags.is_empty() => Group::Reached,
+            Outcome::NotReached if self.flags.is_empty() => Group::NotReached,
+            _ => Group::Attention,
+        }
+    }
+
+    /// Returns the link that counts, without `#`.
+    #[must_use]
+    pub fn link(&self) -> Option<&str> {
+        self.entry.claim.as_ref().ok().map(|claim| &*claim.link)
+    }
+
+    /// Returns the verified moves, if they are known.
+    #[must_use]
+    pub fn moves(&self) -> Option<&[Move]> {
+        self.judgement.as_ref()?.moves.as_deref()
+    }
+
+    /// Returns the number of moves that the link allows, if its task differs in that.
+    #[must_use]
+    pub fn other_limit(&self, exercise: &Assignment) -> Option<u8> {
+        let claimed = self.entry.claim.as_ref().ok()?.max_moves;
+        let differs = self.outcome == Outcome::Differs(Difference::Allowed);
+        claimed.filter(|claimed| differs && *claimed != exercise.exercise().allow.max_moves)
+    }
+}
+
+impl Outcome {
+    /// Returns the outcome's place within its group.
+    const fn rank(&self) -> u8 {
+        match self {
+            Self::WrongNumber(_) | Self::WrongSeed(_) => 0,
+            Self::Differs(_) => 1,
+            Self::Breach(_) | Self::TooLarge => 2,
+            Self::NoStudent => 3,
+            Self::NotReached => 4,
+            Self::Reached | Self::NotMarked => 5,
+            Self::Missing(Missing::Damaged(_) | Missing::Unreadable(_)) => 6,
+            Self::Missing(Missing::NoLink) => 7,
+            Self::Missing(Missing::Nothing) => 8,
+        }
+    }
+}
+
+fn outcome(entry: &Entry, claim: &Claim, judgement: &Judgement, owners: &Owners) -> Outcome {
+    let given = entry.given_number.as_deref().map(student_key);
+    let linked = claim.number.as_deref().map(student_key);
+    let foreign = linked.filter(|linked| given.is_some_and(|given| given != *linked));
+    match (judgement.objection, foreign) {
+        (Some(Objection::Differs(difference)), _) => Outcome::Differs(difference),
+        (_, Some(number)) => Outcome::WrongNumber(owners.by_number.get(&number).cloned()),
+        (Some(Objection::WrongVariant), _) => {
+            Outcome::WrongSeed(owners.by_seed.get(&claim.seed).cloned())
+        }
+        (Some(Objection::Breach(breach)), _) => Outcome::Breach(breach),
+        (Some(Objection::TooLarge(_)), _) => Outcome::TooLarge,
+        (Some(Objection::NoStudent), _) => Outcome::NoStudent,
+        (None, _) if judgement.is_reached() == Some(true) => Outcome::Reached,
+        (None, _) => Outcome::NotReached,
+    }
+}
+
+/// The students' labels, by their numbers' keys and by their variants' seeds.
+#[derive(Default)]
+struct Owners {
+    by_number: BTreeMap<String, String>,
+    by_seed: BTreeMap<u64, String>,
+}
+
+impl Owners {
+    fn new(exercise: &Assignment, entries: &[Entry]) -> Self {
+        let mut owners = Self::default();
+        // A given number outweighs one that is only in a link, so it is inserted later.
+        let (given, linked): (Vec<_>, Vec<_>) =
+            entries.iter().rev().partition(|entry| entry.given_number.is_some());
+        for entry in linked.into_iter().chain(given) {
+            let Some(number) = entry.number() else { continue };
+            owners.by_number.insert(student_key(number), entry.label().to_owned());
+            if !exercise.exercise().vary.has_common_seed {
+                owners.by_seed.insert(exercise.variant(number).seed, entry.label().to_owned());
+            }
+        }
+        owners
+    }
+}

@@ -1,0 +1,172 @@
+//! Marking: a lecturer chooses her exercise, adds the class's hand-ins, and gets a table.
+//!
+//! The web worker reads the files and runs the links ([`crate::worker::marking`]). The page keeps
+//! the class and builds the table from it, with the same code as the command line. Nothing is
+//! stored: the hand-ins are gone when the page closes.
+//!
+//! - `files`: reading of chosen and dropped files;
+//! - `update`: action handling;
+//! - `view`: rendering;
+//! - `words`: the texts, in every language.
+
+pub(crate) mod files;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+mod words;
+
+use lockstep_core::exercise::{Assignment, BuiltIn};
+use lockstep_core::lab::Lab;
+use lockstep_core::marking::read::ReadError;
+use lockstep_core::marking::{Class, Group, Refusal, Table, linked_scenario};
+
+use crate::worker::Answer;
+use crate::worker::marking::Job;
+
+/// The id of the part that scrolls.
+const BODY: &str = crate::find::BODY;
+/// The id of the field for pasted hand-ins.
+const PASTE_FIELD: &str = "marking-paste";
+/// The id of the link that was watched last.
+const WATCHED: &str = "marking-watched";
+
+/// The state of marking one class.
+#[derive(Debug, Default)]
+pub struct Marking {
+    exercise: Option<Exercise>,
+    /// The text in the field for the exercise's link.
+    exercise_text: String,
+    /// The reason why the last choice of an exercise was not taken.
+    rejection: Option<Rejection>,
+    /// A built-in exercise that the hand-ins match, while none is chosen.
+    proposal: Option<BuiltIn>,
+    /// The text in the field for hand-ins.
+    pasted: String,
+    paste_count: usize,
+    /// Every file and pasted text, in the order given.
+    inputs: Vec<Input>,
+    class: Class,
+    /// The table of `class`; empty while no exercise is chosen.
+    table: Table,
+    /// Whether the web worker has a batch of links.
+    is_judging: bool,
+    is_stopped: bool,
+    /// Whether the web worker's last job has failed.
+    has_failed: bool,
+    /// Whether the form for more hand-ins is open above the table.
+    is_adding: bool,
+    unfolded: Vec<Group>,
+    /// The source of the row that was watched last.
+    watched: Option<String>,
+    /// Whether another view is shown.
+    is_away: bool,
+}
+
+/// The chosen exercise. Its lab is loaded.
+#[derive(Debug)]
+struct Exercise {
+    assignment: Assignment,
+    /// The link that is handed out, without `#`.
+    link: String,
+}
+
+/// The reason why a link or file is not taken as the exercise.
+#[derive(Debug, PartialEq, Eq)]
+enum Rejection {
+    Refused(Refusal),
+    /// The file is no scenario. The web worker has put the reason into words.
+    BadFile(String),
+}
+
+/// A file or pasted text.
+#[derive(Debug, PartialEq, Eq)]
+struct Input {
+    name: String,
+    status: Status,
+}
+
+/// The result of reading an input.
+#[derive(Debug, PartialEq, Eq)]
+enum Status {
+    /// The web worker has not answered yet.
+    Reading,
+    /// It holds this many entries.
+    Read(usize),
+    /// The same file was added before.
+    Repeated,
+    /// It is an exercise's file, with this link.
+    Exercise(String),
+    Refused(ReadError),
+    /// The browser or the web worker could not read it.
+    Failed,
+}
+
+/// An input of marking.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Shows marking for an exercise, given by its link or built-in name. The hand-ins of another
+    /// exercise are put away.
+    Open(String),
+    /// The text in the field for the exercise's link has changed.
+    TypeExercise(String),
+    /// An exercise is chosen, by its link or built-in name.
+    Choose(String),
+    /// An exercise is chosen by the bytes of its file.
+    ChooseFile(Vec<u8>),
+    /// Another exercise is to be chosen. The hand-ins stay.
+    ChangeExercise,
+    /// The text in the field for hand-ins has changed.
+    TypeHandIns(String),
+    /// The text in that field is added.
+    AddPasted,
+    /// A file is added: its name, and its bytes unless the browser cannot read it.
+    AddFile(String, Option<Vec<u8>>),
+    /// The form for more hand-ins opens or closes.
+    ToggleAdding,
+    /// All hand-ins are removed.
+    Clear,
+    /// Marking stops, or continues.
+    ToggleStop,
+    /// A group shows all its rows, or only the first few.
+    ToggleFold(Group),
+    /// The link of the row with this source is followed.
+    Watch(String),
+    /// The table is saved as CSV.
+    Save,
+    /// The table is printed.
+    Print,
+    /// The web worker has answered a job.
+    Done(Box<Job>, Answer),
+}
+
+/// Work that marking needs from the rest of the page.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// Show marking in place of the run.
+    Show,
+    /// Send a job to the web worker.
+    Work(Job),
+    /// Apply [`Action::Choose`] to this link, once its lab is loaded.
+    Choose(String),
+    /// Offer a text as a file.
+    Save { name: String, text: String },
+    /// Print the page.
+    Print,
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+}
+
+impl Action {
+    /// Returns the lab that must be loaded before this action: a goal cannot be parsed without it.
+    pub(crate) fn lab(&self) -> Option<Lab> {
+        let (Self::Open(text) | Self::Choose(text)) = self else { return None };
+        linked_scenario(text).ok().map(|scenario| scenario.config.lab())
+    }
+}
+
+impl Marking {
+    fn is_reading(&self) -> bool {
+        self.inputs.iter().any(|input| input.status == Status::Reading)
+    }
+}

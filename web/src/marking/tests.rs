@@ -1,0 +1,1 @@
+//! Tests of marking through the whole page.

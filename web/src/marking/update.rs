@@ -1,0 +1,209 @@
+//! Action handling. Links go to the web worker in small batches, one batch at a time.
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::marking::{
+    Class, Judgement, Refusal, Table, exercise_in, linked_scenario,
+};
+
+use crate::marking::{
+    Action, BODY, Exercise, Input, Marking, PASTE_FIELD, Rejection, Request, Status, WATCHED, words,
+};
+use crate::words::Language;
+use crate::worker::Answer;
+use crate::worker::futures::{pack, unpack};
+use crate::worker::marking::{Contents, Job};
+
+/// The number of links in one job.
+const BATCH: usize = 10;
+/// The number of links from which a built-in exercise is proposed.
+const SAMPLE: usize = 5;
+
+/// Applies an action.
+pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) -> Vec<Request> {
+    match action {
+        Action::Open(text) => {
+            let had_exercise = marking.exercise.is_some();
+            if choose(marking, &text) && had_exercise {
+                clear(marking);
+            }
+            [Request::Show].into_iter().chain(advance(marking)).collect()
+        }
+        Action::TypeExercise(text) => {
+            (marking.exercise_text, marking.rejection) = (text, None);
+            Vec::new()
+        }
+        Action::Choose(text) => {
+            choose(marking, &text);
+            let next = advance(marking);
+            // The table takes the place of the control that has the focus.
+            let focus = (!marking.table.rows.is_empty()).then_some(Request::Focus(BODY));
+            focus.into_iter().chain(next).collect()
+        }
+        Action::ChooseFile(bytes) => vec![Request::Work(Job::ReadExercise(bytes))],
+        Action::ChangeExercise => {
+            marking.exercise = None;
+            marking.class.judgements.clear();
+            [Request::Focus(BODY)].into_iter().chain(advance(marking)).collect()
+        }
+        Action::TypeHandIns(text) => {
+            marking.pasted = text;
+            Vec::new()
+        }
+        Action::AddPasted if marking.pasted.trim().is_empty() => vec![Request::Focus(PASTE_FIELD)],
+        Action::AddPasted => {
+            marking.paste_count += 1;
+            let name = words::pasted_text(language, marking.paste_count);
+            let bytes = std::mem::take(&mut marking.pasted).into_bytes();
+            add(marking, name, Some(bytes))
+        }
+        Action::AddFile(name, bytes) => add(marking, name, bytes),
+        Action::ToggleAdding => {
+            marking.is_adding = !marking.is_adding;
+            Vec::from_iter(marking.is_adding.then_some(Request::Focus(PASTE_FIELD)))
+        }
+        Action::Clear => {
+            clear(marking);
+            vec![Request::Focus(BODY)]
+        }
+        Action::ToggleStop => {
+            marking.is_stopped = !marking.is_stopped;
+            Vec::from_iter(advance(marking))
+        }
+        Action::ToggleFold(group) => {
+            match marking.unfolded.iter().position(|other| *other == group) {
+                Some(index) => _ = marking.unfolded.remove(index),
+                None => marking.unfolded.push(group),
+            }
+            Vec::new()
+        }
+        Action::Watch(source) => {
+            marking.watched = Some(source);
+            Vec::new()
+        }
+        Action::Save => {
+            let job = |exercise: &Exercise| Job::Export(exercise.link.clone(), pack(&marking.class));
+            Vec::from_iter(marking.exercise.as_ref().map(job).map(Request::Work))
+        }
+        Action::Print => vec![Request::Print],
+        Action::Done(job, answer) => Vec::from_iter(finish(marking, *job, answer)),
+    }
+}
+
+/// Returns the element that gets the focus, if marking has just come back after Watch.
+pub(crate) fn focus_on_return(marking: &mut Marking, is_shown: bool) -> Option<&'static str> {
+    let was_away = std::mem::replace(&mut marking.is_away, !is_shown);
+    (is_shown && was_away && marking.watched.is_some()).then_some(WATCHED)
+}
+
+/// Takes the exercise of a link or name, or notes why not. Returns whether the exercise changed.
+fn choose(marking: &mut Marking, text: &str) -> bool {
+    match linked_scenario(text).map_err(Refusal::Invalid).and_then(|it| exercise_in(&it)) {
+        Ok(assignment) => {
+            let link = assignment.handout().encode();
+            let is_other = marking.exercise.as_ref().is_none_or(|before| before.link != link);
+            if is_other {
+                marking.class.judgements.clear();
+            }
+            marking.exercise = Some(Exercise { assignment, link });
+            (marking.rejection, marking.is_stopped) = (None, false);
+            marking.exercise_text.clear();
+            is_other
+        }
+        Err(refusal) => {
+            marking.rejection = Some(Rejection::Refused(refusal));
+            false
+        }
+    }
+}
+
+/// Removes all hand-ins. Files that are still being read count as added afterwards.
+fn clear(marking: &mut Marking) {
+    marking.inputs.retain(|input| input.status == Status::Reading);
+    (marking.class, marking.table) = (Class::default(), Table::default());
+    (marking.proposal, marking.watched, marking.is_adding) = (None, None, false);
+    marking.unfolded.clear();
+}
+
+fn add(marking: &mut Marking, name: String, bytes: Option<Vec<u8>>) -> Vec<Request> {
+    let status = if bytes.is_some() { Status::Reading } else { Status::Failed };
+    marking.inputs.push(Input { name: name.clone(), status });
+    (marking.is_adding, marking.is_stopped) = (false, false);
+    let work = bytes.map(|bytes| Request::Work(Job::Read(name, bytes)));
+    [Request::Focus(BODY)].into_iter().chain(work).collect()
+}
+
+/// Handles the web worker's answer to a job. An empty error means that the worker has failed.
+fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
+    marking.has_failed = answer.as_ref().is_err_and(String::is_empty);
+    match job {
+        Job::ReadExercise(_) => match answer {
+            Ok(link) => Some(Request::Choose(link)),
+            Err(problem) => {
+                marking.rejection = (!marking.has_failed).then_some(Rejection::BadFile(problem));
+                None
+            }
+        },
+        Job::Read(..) => {
+            // Jobs are answered in order.
+            let input = marking.inputs.iter_mut().find(|it| it.status == Status::Reading)?;
+            input.status = match answer.ok().and_then(|packed| unpack(&packed)) {
+                Some(Contents::Entries(entries)) => {
+                    let count = entries.len();
+                    if marking.class.add(entries) { Status::Read(count) } else { Status::Repeated }
+                }
+                Some(Contents::Exercise(link)) => Status::Exercise(link),
+                Some(Contents::Refused(error)) => Status::Refused(error),
+                None => Status::Failed,
+            };
+            advance(marking)
+        }
+        Job::Propose(_) => {
+            marking.proposal = answer.ok().and_then(|name| BuiltIn::named(&name));
+            None
+        }
+        Job::Judge(exercise, links) => {
+            marking.is_judging = false;
+            match answer.ok().and_then(|packed| unpack::<Vec<Judgement>>(&packed)) {
+                Some(found) if marking.exercise.as_ref().is_some_and(|it| it.link == exercise) => {
+                    marking.class.judgements.extend(links.into_iter().zip(found));
+                }
+                // Another exercise was chosen meanwhile.
+                Some(_) => {}
+                None => marking.is_stopped = true,
+            }
+            advance(marking)
+        }
+        Job::Export(..) => {
+            let name = file_name(&marking.exercise.as_ref()?.assignment.start().title.english);
+            Some(Request::Save { name, text: answer.ok()? })
+        }
+    }
+}
+
+/// Builds the table again, and returns the web worker's next job.
+fn advance(marking: &mut Marking) -> Option<Request> {
+    let table = |exercise: &Exercise| Table::new(&exercise.assignment, &marking.class);
+    marking.table = marking.exercise.as_ref().map(table).unwrap_or_default();
+    let unmarked = marking.class.unmarked();
+    // A file that is still being read may replace some of these links.
+    if unmarked.is_empty() || marking.is_reading() {
+        return None;
+    }
+    let first = |count| unmarked.iter().take(count).map(|&link| link.to_owned()).collect();
+    let job = match &marking.exercise {
+        None => Job::Propose(first(SAMPLE)),
+        Some(_) if marking.is_judging || marking.is_stopped => return None,
+        Some(exercise) => {
+            marking.is_judging = true;
+            Job::Judge(exercise.link.clone(), first(BATCH))
+        }
+    };
+    Some(Request::Work(job))
+}
+
+/// Returns the CSV's name, such as `marks-the-vanishing-entry.csv`.
+fn file_name(title: &str) -> String {
+    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let words = ["marks"].into_iter().chain(words.filter(|word| !word.is_empty()));
+    format!("{}.csv", Vec::from_iter(words).join("-").to_ascii_lowercase())
+}

@@ -1,0 +1,135 @@
+//! The forms in which the exercise is chosen and hand-ins are added.
+
+use lockstep_core::exercise::BuiltIn;
+use web_sys::{FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::button;
+use crate::marking::words::{self, Text, text};
+use crate::marking::{Action, Marking, PASTE_FIELD, files};
+use crate::ui::{Page, file};
+
+/// Draws the form for the exercise.
+pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::TypeExercise(event.target_unchecked_into::<HtmlInputElement>().value())
+    });
+    let onsubmit = submit(page, Action::Choose(marking.exercise_text.clone()));
+    let chosen = page.dispatch.reform(Action::ChooseFile);
+    let read = move |list: &FileList| list.get(0).iter().for_each(|it| file::read(it, chosen.clone()));
+    let rejection = marking.rejection.as_ref().map(|it| words::rejection(language, it));
+    html! {
+        <section class="card marking-form">
+            <h3>{ text(language, words::EXERCISE) }</h3>
+            { current(marking, page) }
+            <label>{ text(language, words::BUILT_IN) }{ built_ins(marking, page) }</label>
+            <form class="marking-link" {onsubmit}>
+                <label>
+                    { text(language, words::OWN_LINK) }
+                    <input
+                        class="field"
+                        required=true
+                        autocomplete="off"
+                        spellcheck="false"
+                        value={marking.exercise_text.clone()}
+                        {oninput}
+                    />
+                </label>
+                <button class="button">{ text(language, words::USE_LINK) }</button>
+            </form>
+            { file_button(text(language, words::OWN_FILE), false, read) }
+            <p class="marking-rejection" role="alert">{ rejection.unwrap_or_default() }</p>
+        </section>
+    }
+}
+
+/// Shows the chosen exercise, or else the built-in one that the hand-ins match.
+fn current(marking: &Marking, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let content = match (&marking.exercise, marking.proposal) {
+        (Some(exercise), _) => html! {
+            <p>
+                <b>{ language.text(&exercise.assignment.start().title) }</b>
+                { language.text(&exercise.assignment.exercise().task) }
+            </p>
+        },
+        (None, Some(built_in)) => html! {
+            <>
+                <p>{ words::proposal(language, language.text(&built_in.scenario().title)) }</p>
+                { button(page, "primary", words::USE_EXERCISE, Action::Choose(built_in.name.into())) }
+            </>
+        },
+        (None, None) => Html::default(),
+    };
+    html! { <div class="marking-current" role="status">{ content }</div> }
+}
+
+fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
+    let chosen = marking.exercise.as_ref().map(|exercise| exercise.assignment.handout());
+    let all: Vec<_> = BuiltIn::all().map(|it| (it.name, it.scenario())).collect();
+    let chosen = all.iter().find(|(_, it)| Some(it) == chosen.as_ref()).map_or("", |(name, _)| name);
+    let option = |(name, title): (&'static str, &str)| {
+        let (selected, disabled) = (name == chosen, name.is_empty());
+        html! { <option key={name} value={name} {selected} {disabled}>{ title }</option> }
+    };
+    let titled = all.iter().map(|(name, scenario)| (*name, page.language.text(&scenario.title)));
+    let options = [("", text(page.language, words::CHOOSE))].into_iter().chain(titled);
+    let onchange = page.dispatch.reform(|event: Event| {
+        Action::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
+    });
+    html! { <select class="field" {onchange}>{ for options.map(option) }</select> }
+}
+
+/// Draws the form for hand-ins.
+pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) -> Html {
+    let (language, dispatch) = (page.language, page.dispatch.clone());
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::TypeHandIns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let add = move |list: &FileList| files::add(list, dispatch.clone());
+    html! {
+        <section class="card marking-form">
+            <h3>{ text(language, heading) }</h3>
+            <div class="marking-drop">
+                <p>{ text(language, words::DROP) }</p>
+                { file_button(text(language, words::CHOOSE_FILES), true, add) }
+            </div>
+            <label>
+                { text(language, words::PASTE) }
+                <textarea
+                    id={PASTE_FIELD}
+                    class="field"
+                    rows="5"
+                    wrap="off"
+                    spellcheck="false"
+                    value={marking.pasted.clone()}
+                    {oninput}
+                />
+            </label>
+            { button(page, "primary", words::ADD_PASTED, Action::AddPasted) }
+        </section>
+    }
+}
+
+fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
+    page.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        action.clone()
+    })
+}
+
+fn file_button(label: &'static str, multiple: bool, take: impl Fn(&FileList) + 'static) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        input.files().iter().for_each(&take);
+        // The same file can then be chosen again.
+        input.set_value("");
+    });
+    html! {
+        <label class="button file-button">
+            { label }
+            <input type="file" {multiple} {onchange} />
+        </label>
+    }
+}

@@ -1,0 +1,176 @@
+//! The marking page: a headline, then the `forms` or the `table`, then an account of every input.
+
+mod forms;
+mod row;
+mod table;
+
+use lockstep_core::marking::Group;
+use yew::prelude::*;
+
+use crate::marking::words::{self, Text, text};
+use crate::marking::{Action, BODY, Input, Marking, Status};
+use crate::ui::Page;
+
+/// The most inputs that the footer lists without folding.
+const MAX_LISTED: usize = 6;
+
+/// Draws the page. Nothing is folded if it `is_printed`.
+pub(crate) fn marking(
+    marking: &Marking,
+    page: &Page<Action>,
+    is_printed: bool,
+    notice: Html,
+) -> Html {
+    let exercise = marking.exercise.as_ref().filter(|_| !marking.table.rows.is_empty());
+    let body = match exercise {
+        Some(exercise) => html! {
+            <>
+                if marking.is_adding {
+                    { forms::hand_ins(marking, page, words::ADD_MORE) }
+                }
+                { progress(marking, page) }
+                { table::tiles(&marking.table, page.language) }
+                { table::table(marking, &exercise.assignment, page, is_printed) }
+            </>
+        },
+        None => html! {
+            <div class="marking-forms">
+                { forms::exercise(marking, page) }
+                { forms::hand_ins(marking, page, words::HAND_INS) }
+            </div>
+        },
+    };
+    html! {
+        <main class="finder marking">
+            { head(marking, page) }
+            <div class="finder-body">
+                <div id={BODY} tabindex="-1">
+                    { troubles(marking, page) }
+                    { body }
+                    { footer(marking, page, is_printed) }
+                </div>
+            </div>
+            { notice }
+        </main>
+    }
+}
+
+fn head(marking: &Marking, page: &Page<Action>) -> Html {
+    let (language, table) = (page.language, &marking.table);
+    let title = marking.exercise.as_ref().map(|it| language.text(&it.assignment.start().title));
+    let path = [text(language, words::MARKING)].into_iter().chain(title.filter(|it| !it.is_empty()));
+    let headline = match (table.rows.len(), table.group(Group::NotMarked).len()) {
+        (0, _) if marking.exercise.is_none() && entry_count(marking) > 0 => {
+            text(language, words::WHICH_EXERCISE).to_owned()
+        }
+        (0, _) => text(language, words::INVITATION).to_owned(),
+        (students, 0) => words::headline(language, table.reached_count(), students),
+        (_, left) if marking.is_stopped => words::stopped(language, left),
+        _ => text(language, words::WORKING).to_owned(),
+    };
+    let (expanded, add) = (marking.is_adding.to_string(), page.on(Action::ToggleAdding));
+    html! {
+        <header class="marking-head">
+            <div>
+                <p>{ Vec::from_iter(path).join(" · ") }</p>
+                <h2 aria-live="polite">{ headline }</h2>
+            </div>
+            if !table.rows.is_empty() {
+                <div class="marking-tools">
+                    <button class="button" aria-expanded={expanded} onclick={add}>
+                        { text(language, words::ADD_MORE) }
+                    </button>
+                    { button(page, "button", words::PRINT, Action::Print) }
+                    { button(page, "primary", words::SAVE, Action::Save) }
+                </div>
+            }
+        </header>
+    }
+}
+
+fn progress(marking: &Marking, page: &Page<Action>) -> Html {
+    let (students, left) = (marking.table.rows.len(), marking.table.group(Group::NotMarked).len());
+    let label = if marking.is_stopped { words::CONTINUE } else { words::STOP };
+    html! {
+        if left > 0 {
+            <div class="marking-progress">
+                <label>
+                    { words::progress(page.language, students - left, students) }
+                    <progress max={students.to_string()} value={(students - left).to_string()} />
+                </label>
+                { button(page, "button", label, Action::ToggleStop) }
+            </div>
+        }
+    }
+}
+
+/// Lists the inputs that added no hand-ins. They stand above the table, where they are seen.
+fn troubles(marking: &Marking, page: &Page<Action>) -> Html {
+    let is_trouble = |(_, input): &(usize, &Input)| match &input.status {
+        Status::Refused(_) | Status::Failed => true,
+        Status::Exercise(link) => marking.exercise.as_ref().is_none_or(|it| it.link != *link),
+        Status::Reading | Status::Read(_) | Status::Repeated => false,
+    };
+    let trouble = |(key, input): (usize, &Input)| {
+        html! {
+            <p {key}>
+                { account(input, page) }
+                if let Status::Exercise(link) = &input.status {
+                    { button(page, "button", words::USE_EXERCISE, Action::Choose(link.clone())) }
+                }
+            </p>
+        }
+    };
+    html! {
+        <div class="marking-troubles" role="alert">
+            if marking.has_failed {
+                <p>{ text(page.language, words::FAILED) }</p>
+            }
+            <div>{ for marking.inputs.iter().enumerate().filter(is_trouble).map(trouble) }</div>
+        </div>
+    }
+}
+
+fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
+    let (language, students) = (page.language, marking.table.rows.len());
+    let item = |(key, input)| html! { <li {key}>{ account(input, page) }</li> };
+    let list = html! { <ul>{ for marking.inputs.iter().enumerate().map(item) }</ul> };
+    let total = (students > 0).then(|| words::total(language, entry_count(marking), students));
+    html! {
+        <footer class="marking-footer">
+            if marking.inputs.len() > MAX_LISTED && !is_printed {
+                <details>
+                    <summary>{ words::inputs(language, marking.inputs.len()) }</summary>
+                    { list }
+                </details>
+            } else {
+                { list }
+            }
+            <p>{ total.unwrap_or_default() }{ " " }{ text(language, words::PRIVATE) }</p>
+            <div class="marking-tools">
+                if students > 0 {
+                    { button(page, "button", words::CHANGE, Action::ChangeExercise) }
+                }
+                if !marking.inputs.is_empty() {
+                    { button(page, "button", words::CLEAR, Action::Clear) }
+                }
+            </div>
+        </footer>
+    }
+}
+
+/// Says what became of an input.
+fn account(input: &Input, page: &Page<Action>) -> Html {
+    let status = words::status(page.language, &input.status);
+    html! { <span><bdi>{ &input.name }</bdi>{ ": " }{ status }</span> }
+}
+
+fn entry_count(marking: &Marking) -> usize {
+    let count = |input: &Input| if let Status::Read(count) = input.status { count } else { 0 };
+    marking.inputs.iter().map(count).sum()
+}
+
+fn button(page: &Page<Action>, class: &'static str, label: Text, action: Action) -> Html {
+    let onclick = page.on::<MouseEvent>(action);
+    html! { <button type="button" {class} {onclick}>{ text(page.language, label) }</button> }
+}

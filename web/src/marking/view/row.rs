@@ -1,0 +1,154 @@
+//! One student's row.
+
+use lockstep_core::exercise::Assignment;
+use lockstep_core::marking::{Group, Move, Outcome, Row, UnmetLine};
+use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
+use yew::prelude::*;
+
+use crate::exercise::words::{finding, goal_line, move_kind};
+use crate::marking::words::{self, text};
+use crate::marking::{Action, WATCHED};
+use crate::ui::Page;
+use crate::ui::icons::icon;
+use crate::words::Language;
+
+/// The most characters of an explanation that is never folded.
+const MAX_SHORT_REASON_CHARS: usize = 80;
+
+/// Returns a group's name in the style sheet.
+pub(super) const fn class(group: Group) -> &'static str {
+    match group {
+        Group::Attention => "needs-look",
+        Group::NotReached => "not-reached",
+        Group::Reached => "is-reached",
+        Group::NotMarked => "not-marked",
+    }
+}
+
+/// Draws a group's sign, which tells it apart without colour.
+pub(super) fn sign(group: Group) -> Html {
+    icon(match group {
+        Group::Attention => "M10 1.5 19.5 18H.5zM9 7v6h2V7zm0 7.2v2h2v-2z",
+        Group::NotReached => {
+            "M5 3.3 10 8.3l5-5L16.7 5l-5 5 5 5-1.7 1.7-5-5-5 5L3.3 15l5-5-5-5z"
+        }
+        Group::Reached => {
+            "M10 1a9 9 0 1 1 0 18 9 9 0 0 1 0-18zM6.2 8.9l-1.4 1.4 3.7 3.7 6.7-6.7\
+             -1.4-1.4-5.3 5.3z"
+        }
+        Group::NotMarked => "M3 9h2v2H3zm6 0h2v2H9zm6 0h2v2h-2z",
+    })
+}
+
+/// Draws a row. On a phone it is a card, whose cells carry their own labels.
+pub(super) fn row(
+    key: usize,
+    row: &Row,
+    exercise: &Assignment,
+    page: &Page<Action>,
+    was_watched: bool,
+) -> Html {
+    let (language, entry) = (page.language, &row.entry);
+    let (claim, word) = (entry.claim.as_ref().ok(), |word| text(language, word));
+    let number = entry.number().filter(|number| *number != entry.label());
+    let beside: Vec<&str> = number.into_iter().chain(entry.is_late.then(|| word(words::LATE))).collect();
+    // A flag moves a row up, but its result keeps its own sign.
+    let look = match row.outcome {
+        Outcome::Reached => Group::Reached,
+        Outcome::NotReached => Group::NotReached,
+        _ => row.group(),
+    };
+    let count = |class: &'static str, label, count: Option<usize>| {
+        let class = classes!(class, count.is_none().then_some("none"));
+        let count = count.map_or("–".to_owned(), |count| count.to_string());
+        html! { <td {class} data-label={word(label)}>{ count }</td> }
+    };
+    html! {
+        <tr {key}>
+            <th scope="row" title={entry.source.clone()}>
+                <bdi>{ entry.label() }</bdi>{ " " }<small>{ beside.join(" · ") }</small>
+            </th>
+            <td class="mark-result">
+                <div class={class(look)}>
+                    { sign(look) }<span>{ words::row::result(language, &row.outcome) }</span>
+                </div>
+            </td>
+            <td class="mark-deeds">{ chips(row, language) }{ remarks(row, exercise, language) }</td>
+            { count("mark-moves", words::MOVES, row.moves().map(<[_]>::len)) }
+            { count("mark-tries", words::TRIES, claim.and_then(|it| it.tries).map(usize::from)) }
+            <td class="mark-reason">{ reason(claim.map_or("", |claim| &claim.reason)) }</td>
+            <td class="to-run">
+                if let Some(link) = row.link() {
+                    <a
+                        id={was_watched.then_some(WATCHED)}
+                        href={format!("#{link}")}
+                        aria-label={format!("{}: {}", word(words::WATCH), entry.label())}
+                        onclick={page.on::<MouseEvent>(Action::Watch(entry.source.clone()))}
+                    >
+                        { word(words::WATCH) }
+                    </a>
+                }
+            </td>
+        </tr>
+    }
+}
+
+/// Draws the moves, and the setting that the student names.
+fn chips(row: &Row, language: Language) -> Html {
+    let chip = |it: &Move| {
+        (move_kind(language, &MoveKind::named(&it.kind)), Some(words::row::a_move(language, it)))
+    };
+    let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into()).map(chip);
+    let setting = row.judgement.as_ref().and_then(|it| Some((it.setting.clone()?, None)));
+    let item = |(key, (label, title)): (usize, (String, Option<String>))| {
+        html! { <li {key} {title}>{ label }</li> }
+    };
+    html! { <ol class="mark-chips">{ for moves.chain(setting).enumerate().map(item) }</ol> }
+}
+
+/// Draws the cause of the result, the flags, the unmet goal lines and the notes.
+fn remarks(row: &Row, exercise: &Assignment, language: Language) -> Html {
+    let unmet = row.judgement.as_ref().and_then(|judgement| judgement.unmet.as_deref());
+    let is_also_reached = unmet.is_some_and(<[_]>::is_empty) && row.outcome != Outcome::Reached;
+    let cause = words::row::cause(language, row, exercise).into_iter();
+    let cause = cause.chain(is_also_reached.then(|| words::row::reaches_goal(language)));
+    let flags = row.flags.iter().map(|flag| words::row::flag(language, flag));
+    let unmet = unmet_lines(row, unmet.unwrap_or_default(), exercise, language);
+    let quiet = unmet.into_iter().chain(words::row::notes(language, row));
+    let all = (flags.map(|it| ("mark-flag", it)))
+        .chain(cause.map(|it| ("mark-cause", it)))
+        .chain(quiet.map(|it| ("mark-note", it)));
+    let item = |(key, (class, remark)): (usize, (&'static str, String))| {
+        html! { <span {key} {class}>{ remark }{ " " }</span> }
+    };
+    html! { <span>{ for all.enumerate().map(item) }</span> }
+}
+
+/// Words the unmet goal lines as they are in the student's variant.
+fn unmet_lines(
+    row: &Row,
+    unmet: &[UnmetLine],
+    exercise: &Assignment,
+    language: Language,
+) -> Vec<String> {
+    if unmet.is_empty() {
+        return Vec::new();
+    }
+    let own = exercise.for_student(row.entry.link_number().unwrap_or_default());
+    let line = |line: &UnmetLine| {
+        let found = finding(language, own.config(), &own.goal()[line.index], &line.finding);
+        words::row::unmet(language, &goal_line(language, &own, line.index), &found)
+    };
+    unmet.iter().map(line).collect()
+}
+
+/// Draws an explanation. A long one shows its beginning until it is opened.
+fn reason(reason: &str) -> Html {
+    html! {
+        if reason.chars().count() > MAX_SHORT_REASON_CHARS {
+            <details><summary><bdi>{ reason }</bdi></summary></details>
+        } else if !reason.is_empty() {
+            <bdi>{ reason }</bdi>
+        }
+    }
+}
