@@ -74,21 +74,6 @@ pub enum Damage {
 }
 
 impl Entry {
-    /// Returns an entry without a link for a whole file, named after that file.
-    #[must_use]
-    pub fn of_file(file_name: &str, missing: Missing) -> Self {
-        Self {
-            name: String::new(),
-            id: None,
-            given_number: None,
-            source: file_name.to_owned(),
-            time: None,
-            is_late: false,
-            link_count: 0,
-            claim: Err(missing),
-        }
-    }
-
     /// Returns the student number in the link.
     #[must_use]
     pub fn link_number(&self) -> Option<&str> {

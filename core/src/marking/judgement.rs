@@ -12,7 +12,7 @@ use crate::scenario::json::write_choice;
 use crate::sim::time::MILLISECOND_US;
 
 /// The fields of a choice's JSON that come after the one that names its kind.
-const DETAILS: [&str; 3] = ["by", "one_way", "timer"];
+const DETAILS: [&str; 2] = ["by", "one_way"];
 
 /// The verified facts of one link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

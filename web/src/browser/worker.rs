@@ -90,7 +90,9 @@ impl WebWorker {
     pub fn dismiss(self) -> Vec<(Language, Errand)> {
         let errands = std::mem::take(&mut *self.errands.borrow_mut());
         let left = errands.into_iter().map(|(language, errand, _)| (language, errand));
-        let is_left = |errand: &Errand| matches!(errand, Errand::Read(_) | Errand::Write { .. } | Errand::Marking(_));
+        let is_left = |errand: &Errand| {
+            matches!(errand, Errand::Read(_) | Errand::Write { .. } | Errand::Marking(_))
+        };
         left.filter(|(_, errand)| is_left(errand)).collect()
     }
 

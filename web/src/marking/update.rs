@@ -1,9 +1,7 @@
 //! Action handling. Links go to the web worker in small batches, one batch at a time.
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::marking::{
-    Class, Judgement, Refusal, Table, exercise_in, linked_scenario,
-};
+use lockstep_core::marking::{Class, Judgement, Refusal, Table, exercise_in, linked_scenario};
 
 use crate::marking::{
     Action, BODY, Exercise, Input, Marking, PASTE_FIELD, Rejection, Request, Status, WATCHED, words,
@@ -81,7 +79,8 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             Vec::new()
         }
         Action::Save => {
-            let job = |exercise: &Exercise| Job::Export(exercise.link.clone(), pack(&marking.class));
+            let job =
+                |exercise: &Exercise| Job::Export(exercise.link.clone(), pack(&marking.class));
             Vec::from_iter(marking.exercise.as_ref().map(job).map(Request::Work))
         }
         Action::Print => vec![Request::Print],

@@ -17,7 +17,8 @@ pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
     });
     let onsubmit = submit(page, Action::Choose(marking.exercise_text.clone()));
     let chosen = page.dispatch.reform(Action::ChooseFile);
-    let read = move |list: &FileList| list.get(0).iter().for_each(|it| file::read(it, chosen.clone()));
+    let read =
+        move |list: &FileList| list.get(0).iter().for_each(|it| file::read(it, chosen.clone()));
     let rejection = marking.rejection.as_ref().map(|it| words::rejection(language, it));
     html! {
         <section class="card marking-form">
@@ -68,7 +69,8 @@ fn current(marking: &Marking, page: &Page<Action>) -> Html {
 fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
     let chosen = marking.exercise.as_ref().map(|exercise| exercise.assignment.handout());
     let all: Vec<_> = BuiltIn::all().map(|it| (it.name, it.scenario())).collect();
-    let chosen = all.iter().find(|(_, it)| Some(it) == chosen.as_ref()).map_or("", |(name, _)| name);
+    let chosen =
+        all.iter().find(|(_, it)| Some(it) == chosen.as_ref()).map_or("", |(name, _)| name);
     let option = |(name, title): (&'static str, &str)| {
         let (selected, disabled) = (name == chosen, name.is_empty());
         html! { <option key={name} value={name} {selected} {disabled}>{ title }</option> }

@@ -58,7 +58,8 @@ pub(crate) fn marking(
 fn head(marking: &Marking, page: &Page<Action>) -> Html {
     let (language, table) = (page.language, &marking.table);
     let title = marking.exercise.as_ref().map(|it| language.text(&it.assignment.start().title));
-    let path = [text(language, words::MARKING)].into_iter().chain(title.filter(|it| !it.is_empty()));
+    let path =
+        [text(language, words::MARKING)].into_iter().chain(title.filter(|it| !it.is_empty()));
     let headline = match (table.rows.len(), table.group(Group::NotMarked).len()) {
         (0, _) if marking.exercise.is_none() && entry_count(marking) > 0 => {
             text(language, words::WHICH_EXERCISE).to_owned()

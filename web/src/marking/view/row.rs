@@ -29,9 +29,7 @@ pub(super) const fn class(group: Group) -> &'static str {
 pub(super) fn sign(group: Group) -> Html {
     icon(match group {
         Group::Attention => "M10 1.5 19.5 18H.5zM9 7v6h2V7zm0 7.2v2h2v-2z",
-        Group::NotReached => {
-            "M5 3.3 10 8.3l5-5L16.7 5l-5 5 5 5-1.7 1.7-5-5-5 5L3.3 15l5-5-5-5z"
-        }
+        Group::NotReached => "M5 3.3 10 8.3l5-5L16.7 5l-5 5 5 5-1.7 1.7-5-5-5 5L3.3 15l5-5-5-5z",
         Group::Reached => {
             "M10 1a9 9 0 1 1 0 18 9 9 0 0 1 0-18zM6.2 8.9l-1.4 1.4 3.7 3.7 6.7-6.7\
              -1.4-1.4-5.3 5.3z"
@@ -40,7 +38,7 @@ pub(super) fn sign(group: Group) -> Html {
     })
 }
 
-/// Draws a row. On a phone it is a card, whose cells carry their own labels.
+/// Draws a row. On a phone it is a card, which has no column heads and so labels its claims.
 pub(super) fn row(
     key: usize,
     row: &Row,
@@ -50,18 +48,20 @@ pub(super) fn row(
 ) -> Html {
     let (language, entry) = (page.language, &row.entry);
     let (claim, word) = (entry.claim.as_ref().ok(), |word| text(language, word));
+    let tries = claim.and_then(|claim| claim.tries).map(usize::from);
     let number = entry.number().filter(|number| *number != entry.label());
-    let beside: Vec<&str> = number.into_iter().chain(entry.is_late.then(|| word(words::LATE))).collect();
+    let beside: Vec<&str> =
+        number.into_iter().chain(entry.is_late.then(|| word(words::LATE))).collect();
     // A flag moves a row up, but its result keeps its own sign.
     let look = match row.outcome {
         Outcome::Reached => Group::Reached,
         Outcome::NotReached => Group::NotReached,
         _ => row.group(),
     };
-    let count = |class: &'static str, label, count: Option<usize>| {
+    let count = |class: &'static str, label: Option<&'static str>, count: Option<usize>| {
         let class = classes!(class, count.is_none().then_some("none"));
         let count = count.map_or("–".to_owned(), |count| count.to_string());
-        html! { <td {class} data-label={word(label)}>{ count }</td> }
+        html! { <td {class} data-label={label}>{ count }</td> }
     };
     html! {
         <tr {key}>
@@ -74,8 +74,8 @@ pub(super) fn row(
                 </div>
             </td>
             <td class="mark-deeds">{ chips(row, language) }{ remarks(row, exercise, language) }</td>
-            { count("mark-moves", words::MOVES, row.moves().map(<[_]>::len)) }
-            { count("mark-tries", words::TRIES, claim.and_then(|it| it.tries).map(usize::from)) }
+            { count("mark-moves", None, row.moves().map(<[_]>::len)) }
+            { count("mark-tries", Some(word(words::CLAIMED_TRIES)), tries) }
             <td class="mark-reason">{ reason(claim.map_or("", |claim| &claim.reason)) }</td>
             <td class="to-run">
                 if let Some(link) = row.link() {

@@ -51,10 +51,13 @@ pub(super) fn table(
         let can_fold = rows.len() > folded_len + 1 && !is_printed;
         let is_folded = can_fold && !marking.unfolded.contains(&group);
         let shown = if is_folded { &rows[..folded_len] } else { rows };
-        let watched = shown.iter().position(|it| Some(&it.entry.source) == marking.watched.as_ref());
+        let watched =
+            shown.iter().position(|it| Some(&it.entry.source) == marking.watched.as_ref());
         let shown = shown.iter().enumerate();
-        let rows_html = shown.map(|(index, it)| row(index, it, exercise, page, watched == Some(index)));
-        let fold = can_fold.then(|| fold(group, is_folded.then_some(rows.len() - folded_len), page));
+        let rows_html =
+            shown.map(|(index, it)| row(index, it, exercise, page, watched == Some(index)));
+        let fold =
+            can_fold.then(|| fold(group, is_folded.then_some(rows.len() - folded_len), page));
         html! { <tbody class={class(group)}>{ for rows_html.chain(fold) }</tbody> }
     };
     let [attention, not_reached, reached, not_marked] = Group::ALL.map(body);

@@ -65,6 +65,7 @@ pub(super) const RESULT: Text = ["Result", "Hasil"];
 pub(super) const DEEDS: Text = ["What they did", "Yang dilakukan"];
 pub(super) const MOVES: Text = ["Moves", "Langkah"];
 pub(super) const TRIES: Text = ["Tries", "Percobaan"];
+pub(super) const CLAIMED_TRIES: Text = ["Not checked · Tries", "Tidak diperiksa · Percobaan"];
 pub(super) const REASON: Text = ["Their explanation", "Penjelasan"];
 pub(super) const WATCH: Text = ["Watch", "Tonton"];
 pub(super) const FEWER: Text = ["Show fewer", "Tampilkan lebih sedikit"];
@@ -114,7 +115,8 @@ pub(super) fn flagged_reached(language: Language, count: usize) -> String {
 
 /// Labels the button that unfolds a group.
 pub(super) fn more(language: Language, of: Group, count: usize) -> String {
-    let (who, name) = (if of == Group::NotMarked { "" } else { "who " }, group(language, of, count));
+    let (who, name) =
+        (if of == Group::NotMarked { "" } else { "who " }, group(language, of, count));
     say!(language, "{count} more {who}{name}", "{count} lagi yang {name}")
 }
 

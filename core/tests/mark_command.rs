@@ -1,0 +1,117 @@
+//! The contract of `lockstep mark` and `exercises`, on the program itself.
+
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::HandIn;
+
+/// Returns the standard output, the standard error and the exit code.
+fn lockstep(arguments: &[&str], input: &str) -> (String, String, Option<i32>) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));
+    command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().expect("the program runs");
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    let output = child.wait_with_output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
+    (text(output.stdout), text(output.stderr), output.status.code())
+}
+
+fn exercise() -> BuiltIn {
+    BuiltIn::named("vanishing-entry").unwrap()
+}
+
+/// Returns the address of a hand-in without moves.
+fn hand_in(number: &str) -> String {
+    let own = HandIn { student: number.into(), ..HandIn::default() };
+    let link = exercise().assignment().for_student(number).hand_in(&[], own).encode();
+    format!("https://example.edu/lockstep/#{link}")
+}
+
+/// Creates a folder with these files.
+fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    for (path, text) in files {
+        fs::create_dir_all(folder.join(path).parent().unwrap()).unwrap();
+        fs::write(folder.join(path), text).unwrap();
+    }
+    folder
+}
+
+#[test]
+fn files_folders_links_and_standard_input_give_one_table() {
+    let moodle = [
+        (
+            "Ayu_11_assignsubmission_onlinetext/onlinetext.html",
+            &*format!("<p>{}</p>", hand_in("1")),
+        ),
+        ("Bima_12_assignsubmission_file/answer.pdf", "%PDF-1.7\n"),
+    ];
+    let form = format!("Nama;NIM;Tautan\nCitra;3;{}\n", hand_in("3"));
+    let form = folder("mark-form", &[("form.csv", &form)]).join("form.csv");
+    let moodle = folder("mark-moodle", &moodle);
+    let [form, moodle] = [&form, &moodle].map(|path| path.to_str().unwrap());
+    let arguments = ["mark", exercise().name, moodle, form, &hand_in("4"), "-"];
+    let input = format!("Eka {}\n", hand_in("5"));
+    let (csv, summary, code) = lockstep(&arguments, &input);
+    let start = |line: &str| Vec::from_iter(line.split(',').take(4)).join(",");
+    let expected = [
+        "Bima,,12,unreadable",
+        ",4,,not reached",
+        "Ayu,1,11,not reached",
+        "Citra,3,,not reached",
+        "Eka,5,,not reached",
+    ];
+    assert_eq!(Vec::from_iter(csv.lines().skip(1).map(start)), expected);
+    assert_eq!(summary, "lockstep: reached the goal: 0 of 5; need attention: 1\n");
+    assert_eq!(code, Some(0));
+    assert_eq!(lockstep(&[&arguments[..], &["--jobs", "1"]].concat(), &input).0, csv);
+}
+
+#[test]
+fn the_exercise_is_a_name_a_file_or_a_link() {
+    let (file, ..) = lockstep(&["exercises", exercise().name], "");
+    assert_eq!(Scenario::from_json(&file), Ok(exercise().scenario()));
+    let path = folder("mark-exercise", &[("exercise.json", &file)]).join("exercise.json");
+    let marked = |exercise: &str| lockstep(&["mark", exercise, &hand_in("1")], "");
+    let by_name = marked(exercise().name);
+    assert_eq!((by_name.0.lines().count(), by_name.2), (2, Some(0)));
+    let link = exercise().scenario().encode();
+    for other in [path.to_str().unwrap(), "#exercise=vanishing-entry", &link] {
+        assert_eq!(marked(other), by_name, "{other}");
+    }
+}
+
+#[test]
+fn every_built_in_exercise_is_listed() {
+    let (list, _, code) = lockstep(&["exercises"], "");
+    let names = list.lines().map(|line| line.split(' ').next().unwrap());
+    assert!(names.eq(BuiltIn::all().map(|built_in| built_in.name)), "{list}");
+    assert_eq!(code, Some(0));
+}
+
+#[test]
+fn bad_input_is_refused_in_one_line() {
+    let (name, link, plain) = (exercise().name, hand_in("1"), Scenario::default().encode());
+    let empty = folder("mark-empty", &[]);
+    let cases: [(&[&str], &str); 8] = [
+        (&["mark"], "mark: missing EXERCISE"),
+        (&["mark", name], "mark: missing HAND-IN"),
+        (&["mark", &link, &link], "EXERCISE: this is a student's hand-in"),
+        (&["mark", &plain, &link], "EXERCISE: this is no exercise"),
+        (&["mark", "vanishing-entri", &link], "did you mean \"vanishing-entry\"?"),
+        (&["mark", name, "class.zip"], "class.zip: not a link, and no file or folder"),
+        (&["mark", name, empty.to_str().unwrap()], "holds no hand-ins"),
+        (&["exercises", "none"], "unknown exercise \"none\""),
+    ];
+    for (arguments, expected) in cases {
+        let (output, complaint, code) = lockstep(arguments, "");
+        assert_eq!((&*output, complaint.lines().count(), code), ("", 1, Some(2)), "{complaint}");
+        assert!(complaint.contains(expected), "{complaint}");
+    }
+}
