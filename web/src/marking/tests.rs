@@ -1,1 +1,133 @@
-//! Tests of marking through the whole page.
+//! Tests of marking through the whole page, with the web worker's jobs done in place.
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::marking::Group;
+use lockstep_core::scenario::exercise::HandIn;
+
+use super::{Action, Marking, Refusal, Rejection, Status};
+use crate::app;
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::update::tests::{act, page};
+use crate::find::Shown;
+use crate::worker::{Errand, carry_out};
+
+fn exercise() -> BuiltIn {
+    BuiltIn::named("vanishing-entry").unwrap()
+}
+
+fn hand_in(number: usize) -> String {
+    let own = HandIn { student: number.to_string(), ..HandIn::default() };
+    exercise().assignment().for_student(&own.student).hand_in(&[], own).encode()
+}
+
+fn list(count: usize) -> Action {
+    let lines = Vec::from_iter((1..=count).map(|number| format!("#{}", hand_in(number))));
+    Action::AddFile("list.txt".to_owned(), Some(lines.join("\n").into()))
+}
+
+fn choose() -> Action {
+    Action::Choose(exercise().name.to_owned())
+}
+
+fn state(model: &Model) -> &Marking {
+    model.marking.as_ref().unwrap()
+}
+
+fn unmarked(model: &Model) -> usize {
+    state(model).table.group(Group::NotMarked).len()
+}
+
+/// Applies an action, and returns the answer to the job that it starts, if it starts one.
+fn step(model: &mut Model, action: Action) -> Option<Action> {
+    act(model, [app::action::Action::Marking(action)]).into_iter().find_map(|effect| {
+        let Effect::Ask(errand, language) = effect else { return None };
+        let file = errand.file().unwrap_or_default().to_vec();
+        let answer = carry_out(language, &errand.parts(), file, &mut |_| ());
+        let Errand::Marking(job) = errand else { return None };
+        Some(Action::Done(Box::new(job), answer))
+    })
+}
+
+/// Applies an action, and answers jobs until there are no more.
+fn finish(model: &mut Model, action: Action) {
+    let mut next = Some(action);
+    while let Some(action) = next {
+        next = step(model, action);
+    }
+}
+
+#[test]
+fn hand_ins_wait_for_the_exercise_and_a_student_s_link_is_never_taken_for_it() {
+    let mut model = page();
+    finish(&mut model, list(2));
+    assert_eq!(state(&model).proposal, Some(exercise()));
+    finish(&mut model, Action::Choose(hand_in(1)));
+    assert_eq!(state(&model).rejection, Some(Rejection::Refused(Refusal::HandIn)));
+    assert!(state(&model).table.rows.is_empty());
+    finish(&mut model, Action::ChooseFile(exercise().scenario().to_json().into()));
+    assert_eq!(state(&model).table.group(Group::NotReached).len(), 2);
+}
+
+#[test]
+fn stopping_keeps_the_rows_so_far_and_marking_can_continue() {
+    let mut model = page();
+    finish(&mut model, list(13));
+    let first_batch = step(&mut model, choose()).unwrap();
+    finish(&mut model, Action::ToggleStop);
+    finish(&mut model, first_batch);
+    assert_eq!((state(&model).table.rows.len(), unmarked(&model)), (13, 3));
+    finish(&mut model, Action::ToggleStop);
+    assert_eq!(unmarked(&model), 0);
+}
+
+#[test]
+fn an_answer_about_the_exercise_before_is_not_used() {
+    let mut model = page();
+    finish(&mut model, list(1));
+    let late = step(&mut model, choose()).unwrap();
+    let mut other = exercise().scenario();
+    other.until_us += 1;
+    finish(&mut model, Action::Choose(other.encode()));
+    finish(&mut model, late);
+    assert_eq!(state(&model).table.rows[0].outcome.name(), "task differs");
+}
+
+#[test]
+fn a_failed_worker_stops_marking_until_it_is_continued() {
+    let mut model = page();
+    finish(&mut model, list(1));
+    let Some(Action::Done(job, _)) = step(&mut model, choose()) else { panic!("no job") };
+    finish(&mut model, Action::Done(job, Err(String::new())));
+    assert_eq!((state(&model).has_failed, unmarked(&model)), (true, 1));
+    finish(&mut model, Action::ToggleStop);
+    assert_eq!((state(&model).has_failed, unmarked(&model)), (false, 0));
+}
+
+#[test]
+fn every_input_is_accounted_for() {
+    let mut model = page();
+    let file = |name: &str, bytes: Option<Vec<u8>>| Action::AddFile(name.to_owned(), bytes);
+    let scenario = exercise().scenario();
+    let own = file("exercise.json", Some(scenario.to_json().into()));
+    for action in [list(1), list(1), own, file("folder", None), file("empty", Some(Vec::new()))] {
+        finish(&mut model, action);
+    }
+    let statuses = Vec::from_iter(state(&model).inputs.iter().map(|input| &input.status));
+    let empty = Status::Refused(super::ReadError::Empty);
+    let own = Status::Exercise(scenario.encode());
+    assert_eq!(statuses, [&Status::Read(1), &Status::Repeated, &own, &Status::Failed, &empty]);
+}
+
+#[test]
+fn opening_marking_keeps_the_hand_ins_of_the_same_exercise_only() {
+    let (mut model, mut scenario) = (page(), exercise().scenario());
+    finish(&mut model, list(1));
+    for _ in 0..2 {
+        finish(&mut model, Action::Open(scenario.encode()));
+        assert_eq!((&model.find.shown, state(&model).table.rows.len()), (&Some(Shown::Marking), 1));
+    }
+    scenario.until_us += 1;
+    finish(&mut model, Action::Open(scenario.encode()));
+    assert!(state(&model).inputs.is_empty() && state(&model).table.rows.is_empty());
+}

@@ -1,0 +1,84 @@
+// Marking in the page: from dropped files to the table, a student's run and back, and the saved CSV.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { assertAccessible, open, site, withPage } from "./harness.mjs";
+
+const folder = mkdtempSync(join(tmpdir(), "lockstep-marking-"));
+after(() => rmSync(folder, { recursive: true }));
+const lockstep = (...words) => execFileSync(site.cli, words, { cwd: folder, encoding: "utf8", stdio: "pipe" });
+
+// Returns the link of an exercise that is the same for every student, or of a hand-in that crashes `node`.
+function link(student, node) {
+  const exercise = { task: "Remove the leader.", allow: ["crash"], max_moves: 1, goal: ["leader is nobody"], vary: { common_seed: true } };
+  const config = { servers: 3, clients: 0, election_timeout: ["5s", "6s"] };
+  const choices = [{ at: "20ms", timeout: "n1" }, ...(student ? [{ at: "200ms", crash: node }] : [])];
+  const hand_in = student && { student, reason: "<img src=x> is text", tries: 2 };
+  const scenario = { lockstep: 1, lab: "raft", until: "400ms", title: "No leader", config, choices, exercise, hand_in };
+  writeFileSync(join(folder, "scenario.json"), JSON.stringify(scenario));
+  return `https://example.edu/lockstep/${lockstep("link", "scenario.json").trim()}`;
+}
+
+const exercise = link();
+const reached = ["Ayu", "Eka", "Gita", "Hana", "Indra", "=Putri"].map((name, index) => `${name},230${index},${link(`230${index}`, "n1")}`);
+const others = [`Bima,2310,${link("2300", "n1")}`, `Citra,2311,${link("2311", "n2")}`, "Dewi,2312,"];
+const form = ["Nama,NIM,Tautan", ...reached, ...others].join("\n");
+
+const drop = (page, name, text) =>
+  page.evaluate(([name, text]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    document.querySelector(".bar").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }, [name, text]);
+
+const names = (page) => page.locator(".marking tbody th bdi").allInnerTexts();
+const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
+
+async function choose(page, text) {
+  await page.getByLabel("Or the link that you handed out").fill(text);
+  await page.getByRole("button", { name: "Use link" }).click();
+}
+
+test("a dropped file waits for its exercise, and the table outlasts a student's run", () =>
+  withPage({}, async (page) => {
+    await open(page, { fragment: "#marking", told: true });
+    await drop(page, "form.csv", form);
+    await heading(page, "Which exercise are these hand-ins for?");
+    await choose(page, link("2300", "n1"));
+    await page.getByText("it is a student's hand-in").waitFor();
+    await assertAccessible(page);
+    await choose(page, exercise);
+    await heading(page, "6 of 9 students reached the goal.");
+    assert.deepEqual(await names(page), ["Bima", "Ayu", "Dewi", "Citra", "=Putri", "Eka", "Gita"]);
+    assert.match(await page.locator(".marking tbody tr").first().innerText(), /Same link as Ayu.*<img src=x> is text/s);
+    await assertAccessible(page);
+
+    await page.getByRole("button", { name: "2 more who reached the goal" }).click();
+    await page.getByRole("link", { name: "Watch: Indra" }).click();
+    await page.waitForSelector(".marking", { state: "detached" });
+    await page.goBack();
+    await page.locator("a:focus[aria-label='Watch: Indra']").waitFor();
+    assert.equal((await names(page)).length, 9);
+
+    const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as CSV" }).click()]);
+    writeFileSync(join(folder, "form.csv"), form);
+    assert.equal(download.suggestedFilename(), "marks-no-leader.csv");
+    assert.equal(readFileSync(await download.path(), "utf8"), lockstep("mark", exercise, "form.csv"));
+  }));
+
+test("links are pasted on a phone, and a file that cannot be read is named", () =>
+  withPage({ width: 390, height: 844, theme: "dark" }, async (page) => {
+    await open(page, { fragment: "#marking", told: true });
+    await choose(page, exercise);
+    await page.getByLabel("Or paste links").fill(`Ayu ${link("2300", "n1")}\nCitra ${link("2311", "n2")}`);
+    await page.getByRole("button", { name: "Add these links" }).click();
+    await heading(page, "1 of 2 students reached the goal.");
+    await drop(page, "answers.pdf", "%PDF-1.7\n");
+    await page.getByRole("alert").getByText("answers.pdf: this is a PDF").waitFor();
+    assert.equal(await page.locator(".marking").evaluate((main) => main.scrollWidth), 390);
+    await assertAccessible(page);
+  }));

@@ -1,0 +1,55 @@
+//! Writes a Moodle archive with 300 different hand-ins of a built-in exercise, for measuring how
+//! fast it is marked: `cargo run -p lockstep-tests --example class -- NAME OUT.zip`.
+//!
+//! Each student makes one simple move, if the exercise allows one, at a time of their own. Marking
+//! runs a link to its end whether or not it reaches the goal, so wrong answers cost as much as
+//! right ones.
+
+use std::error::Error;
+use std::fs::File;
+use std::io::Write;
+
+use lockstep_core::exercise::{Assignment, BuiltIn};
+use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::scenario::exercise::{HandIn, MoveKind};
+use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+use zip::ZipWriter;
+use zip::write::SimpleFileOptions;
+
+const STUDENTS: u64 = 300;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [name, path] = arguments.as_slice() else { return Err("usage: class NAME OUT.zip".into()) };
+    let exercise = BuiltIn::named(name).ok_or("unknown exercise")?.assignment();
+    let mut archive = ZipWriter::new(File::create(path)?);
+    for index in 0..STUDENTS {
+        let student = (2_301_140_000 + index).to_string();
+        let own = exercise.for_student(&student);
+        let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
+        let moves = Vec::from_iter(a_move(&own, index));
+        let link = own.hand_in(&moves, HandIn { student, reason, setting, tries: 1 }).encode();
+        let folder = format!("Student {index}_{}_assignsubmission_onlinetext", 7_000 + index);
+        archive.start_file(format!("{folder}/onlinetext.html"), SimpleFileOptions::default())?;
+        write!(archive, "<html><body><p>https://example.edu/lockstep/#{link}</p></body></html>")?;
+    }
+    archive.finish()?;
+    Ok(())
+}
+
+fn a_move(own: &Assignment, index: u64) -> Option<Timed> {
+    let allow = &own.exercise().allow;
+    let choice = allow.moves.iter().find_map(|permission| {
+        let nodes = own.nodes(permission);
+        match (&permission.kind, nodes.split_first()?) {
+            (MoveKind::Crash, (node, _)) => Some(Choice::Crash(*node)),
+            (MoveKind::Pause, (node, _)) => Some(Choice::Pause(*node)),
+            (MoveKind::Partition, (node, others)) => {
+                Some(Choice::Partition(vec![vec![*node], others.to_vec()]))
+            }
+            _ => None,
+        }
+    })?;
+    let span_ms = (own.start().until_us - allow.from_us) / MILLISECOND_US;
+    Some((Moment::before(allow.from_us + span_ms * index / STUDENTS * MILLISECOND_US), choice))
+}
