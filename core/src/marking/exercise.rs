@@ -44,12 +44,17 @@ pub fn linked_scenario(text: &str) -> Result<Scenario, Problem> {
 /// Returns the exercise in a lecturer's scenario.
 ///
 /// # Errors
-/// If the scenario is a hand-in, or no valid exercise.
+/// If the scenario is a hand-in, no valid exercise, or too large to be handed out as a link.
 pub fn exercise_in(scenario: &Scenario) -> Result<Assignment, Refusal> {
     match scenario {
         Scenario { hand_in: Some(_), .. } => Err(Refusal::HandIn),
         Scenario { exercise: None, .. } => Err(Refusal::NoExercise),
-        _ => Assignment::new(scenario).map_err(Refusal::Invalid),
+        _ => {
+            let exercise = Assignment::new(scenario).map_err(Refusal::Invalid)?;
+            // A file can hold more than a link, which is how the exercise reaches other threads.
+            Scenario::decode(&exercise.handout().encode()).map_err(Refusal::Invalid)?;
+            Ok(exercise)
+        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! Marking of a class's hand-ins, shared by the command line and the page.
 //!
-//! Each submission that [`mod@read`] finds becomes an [`Entry`] of a [`Class`]. Each link that counts
-//! gets a [`Judgement`]; this is the slow part, which callers spread over threads or batches. A
-//! [`Table`] then has one row for each student.
+//! Each submission that [`mod@read`] finds becomes an [`Entry`] of a [`Class`]. Each link that
+//! counts gets a [`Judgement`]; this is the slow part, which callers spread over threads or
+//! batches. A [`Table`] then has one row for each student.
 //!
 //! - `class`: the entries, and which of them belong to one student.
 //! - `english`: a row's cause, flags and notes in English.

@@ -48,6 +48,7 @@ pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
 /// Shows the chosen exercise, or else the built-in one that the hand-ins match.
 fn current(marking: &Marking, page: &Page<Action>) -> Html {
     let language = page.language;
+    let choose = |built_in: BuiltIn| Action::Choose(built_in.name.to_owned());
     let content = match (&marking.exercise, marking.proposal) {
         (Some(exercise), _) => html! {
             <p>
@@ -58,7 +59,7 @@ fn current(marking: &Marking, page: &Page<Action>) -> Html {
         (None, Some(built_in)) => html! {
             <>
                 <p>{ words::proposal(language, language.text(&built_in.scenario().title)) }</p>
-                { button(page, "primary", words::USE_EXERCISE, Action::Choose(built_in.name.into())) }
+                { button(page, "primary", words::USE_EXERCISE, choose(built_in)) }
             </>
         },
         (None, None) => Html::default(),

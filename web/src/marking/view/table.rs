@@ -69,8 +69,12 @@ pub(super) fn table(
                         <th rowspan="2" scope="col">
                             { word(words::NAME) }{ " " }<small>{ word(words::AS_GIVEN) }</small>
                         </th>
-                        <th class="checked" colspan="3" scope="colgroup">{ word(words::CHECKED) }</th>
-                        <th class="claimed" colspan="2" scope="colgroup">{ word(words::CLAIMED) }</th>
+                        <th class="checked" colspan="3" scope="colgroup">
+                            { word(words::CHECKED) }
+                        </th>
+                        <th class="claimed" colspan="2" scope="colgroup">
+                            { word(words::CLAIMED) }
+                        </th>
                         <th class="to-run" rowspan="2" scope="col">
                             <span class="unseen">{ word(words::WATCH) }</span>
                         </th>
