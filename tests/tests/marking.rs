@@ -132,11 +132,11 @@ fn every_result_has_its_cause_and_attention_comes_first() {
     ]);
     let expected = [
         ("Reseeded", "wrong variant", "The run is not the variant of number 10."),
-        ("Generous", "task differs", "The link's limit on moves is 9; the exercise's is 1."),
+        ("Generous", "task differs", "Moves allowed: 9 in the link, 1 in the exercise."),
         ("Short", "task differs", "The link differs from the exercise in its end time."),
-        ("Early", "move not allowed", "crash n1 at 50ms: this is too early."),
-        ("Other node", "move not allowed", "crash n3 at 200ms: this move may not name n3."),
-        ("Paused", "move not allowed", "pause n1 at 200ms: this kind is not allowed."),
+        ("Early", "move not allowed", "This move is too early: crash n1 at 50ms."),
+        ("Other node", "move not allowed", "This move may not name n3: crash n3 at 200ms."),
+        ("Paused", "move not allowed", "This kind of move is not allowed: pause n1 at 200ms."),
         ("Twice", "too many moves", "2 moves; the limit is 1."),
         ("Unnumbered", "no student number", "The link belongs to no student's variant."),
         ("Cut", "damaged link", "The link is cut short or garbled. Ask for it again."),

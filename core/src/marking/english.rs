@@ -45,19 +45,21 @@ impl Row {
             Outcome::WrongSeed(Some(owner)) => format!("The run is the variant of {owner}."),
             Outcome::Differs(difference) => match self.other_limit(exercise) {
                 Some(limit) => {
-                    format!("The link's limit on moves is {limit}; the exercise's is {max_moves}.")
+                    format!("Moves allowed: {limit} in the link, {max_moves} in the exercise.")
                 }
                 None => format!("The link differs from the exercise in its {}.", part(*difference)),
             },
             Outcome::Breach(breach) => {
                 let moves = self.moves().unwrap_or_default();
                 match *breach {
-                    Breach::Kind(index) => format!("{}: this kind is not allowed.", moves[index]),
+                    Breach::Kind(index) => {
+                        format!("This kind of move is not allowed: {}.", moves[index])
+                    }
                     Breach::Node(index, node) => {
                         let node = exercise.config().names().name(node);
-                        format!("{}: this move may not name {node}.", moves[index])
+                        format!("This move may not name {node}: {}.", moves[index])
                     }
-                    Breach::TooEarly(index) => format!("{}: this is too early.", moves[index]),
+                    Breach::TooEarly(index) => format!("This move is too early: {}.", moves[index]),
                     Breach::TooMany => format!("{} moves; the limit is {max_moves}.", moves.len()),
                     Breach::Setting => "The exercise does not offer the named setting.".to_owned(),
                 }

@@ -59,13 +59,15 @@ fn cause_in_indonesian(row: &Row, exercise: &Assignment) -> Option<String> {
             None => format!("Tautan ini berbeda dari latihan dalam hal {}.", part(*difference)),
         },
         Outcome::Breach(Breach::Kind(index)) => {
-            format!("{}: jenis langkah ini tidak diizinkan.", nth(index))
+            format!("Jenis langkah ini tidak diizinkan: {}.", nth(index))
         }
         Outcome::Breach(Breach::Node(index, node)) => {
             let node = exercise.config().names().name(*node);
-            format!("{}: langkah ini tidak boleh mengenai {node}.", nth(index))
+            format!("Langkah ini tidak boleh mengenai {node}: {}.", nth(index))
         }
-        Outcome::Breach(Breach::TooEarly(index)) => format!("{}: terlalu awal.", nth(index)),
+        Outcome::Breach(Breach::TooEarly(index)) => {
+            format!("Langkah ini terlalu awal: {}.", nth(index))
+        }
         Outcome::Breach(Breach::TooMany) => {
             format!("{} langkah; batasnya {max_moves}.", moves.len())
         }
