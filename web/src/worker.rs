@@ -13,6 +13,7 @@
 
 pub mod exercise;
 pub mod futures;
+pub mod marking;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
@@ -67,6 +68,8 @@ pub enum Errand {
     },
     /// Do a job for the draft of an exercise, whose link this is. Its pieces are empty.
     Exercise(exercise::Job, String),
+    /// Do a step of marking hand-ins.
+    Marking(marking::Job),
 }
 
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
@@ -90,6 +93,7 @@ impl Errand {
                 vec!["futures", link, question]
             }
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
+            Self::Marking(job) => job.parts(),
         }
     }
 
@@ -98,6 +102,7 @@ impl Errand {
     pub fn file(&self) -> Option<&[u8]> {
         match self {
             Self::Read(bytes) => Some(bytes),
+            Self::Marking(job) => job.file(),
             _ => None,
         }
     }
@@ -153,6 +158,7 @@ pub fn carry_out(
         ["exercise", job, link] => {
             exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)
         }
+        ["marking", job @ ..] => marking::answer(job, file).ok_or_else(String::new),
         _ => Err(String::new()),
     }
 }

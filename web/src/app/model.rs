@@ -20,6 +20,7 @@ use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::Labs;
+use crate::marking::Marking;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
@@ -79,6 +80,8 @@ pub struct Model {
     pub quiz: Option<Quiz>,
     /// The practice questions, once they have been opened.
     pub practice: Option<Box<Practice>>,
+    /// The hand-ins that are being marked. They stay when another run is opened.
+    pub marking: Option<Box<Marking>>,
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
     /// The film that is made of the run.
@@ -306,6 +309,7 @@ impl Model {
             new_run: NewRun::default(),
             quiz: None,
             practice: None,
+            marking: None,
             exercise: None,
             film: Film::default(),
             search: Search::default(),
