@@ -7,6 +7,8 @@
 //! `LOCKSTEP_STUDENTS` changes the size of the class, and `--nocapture` shows how often a copied
 //! solution passes.
 
+#![allow(clippy::print_stdout, reason = "the share of copies that pass is a documented figure")]
+
 use std::collections::BTreeSet;
 
 use lockstep_core::exercise::{Attempt, BuiltIn};

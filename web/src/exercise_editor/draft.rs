@@ -158,11 +158,8 @@ impl Draft {
         for permission in proposed.moves {
             let needed = self.needs(&permission.kind);
             match allow.moves.iter_mut().find(|it| it.kind == permission.kind) {
-                Some(own) => {
-                    if !needed.iter().flatten().all(|node| own.covers(*node)) {
-                        *own = permission;
-                    }
-                }
+                Some(own) if needed.iter().flatten().all(|node| own.covers(*node)) => {}
+                Some(own) => *own = permission,
                 None if needed.is_some() || !self.edited.kinds => allow.moves.push(permission),
                 None => {}
             }
