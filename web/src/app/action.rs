@@ -239,7 +239,7 @@ impl Action {
             | Self::Timeline(_)
             | Self::Fetch(_)
             | Self::Saved(saved::Action::OpenAlone) => true,
-            Self::Interventions(_) | Self::Exercise(_) => embed.has(Control::Act),
+            Self::Interventions(_) => embed.has(Control::Act),
             _ => false,
         }
     }

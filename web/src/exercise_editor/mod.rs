@@ -143,6 +143,8 @@ pub enum Action {
     SaveDraft,
     /// Opens the link to hand out.
     TryAsStudent,
+    /// Opens marking with this exercise.
+    Mark,
 }
 
 /// Work that the editor needs from the rest of the page.
@@ -160,6 +162,8 @@ pub enum Request {
     Save(&'static str, String),
     /// Open the link with this fragment.
     Open(String),
+    /// Open marking with the exercise of this link.
+    Mark(String),
 }
 
 impl Step {

@@ -112,6 +112,7 @@ fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Requ
             return Some(Request::Save("exercise-with-solution.json", link));
         }
         Action::TryAsStudent => return link.map(Request::Open),
+        Action::Mark => return link.map(Request::Mark),
     }
     None
 }

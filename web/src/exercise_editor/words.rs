@@ -136,12 +136,13 @@ pub(super) const TRY: Label = Label("Try it as a student", "Coba sebagai mahasis
 pub(super) const SAVE: Label = Label("Save as a file", "Simpan sebagai berkas");
 pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusi saya");
 pub(super) const KEEP_LINK: Label = Label(
-    "Hand out only this link: it holds no solution. Keep it, since you need it for ",
-    "Bagikan hanya tautan ini, yang tidak memuat solusi. Simpanlah, karena diperlukan untuk ",
+    "Hand out only this link: it holds no solution. Keep it, since you need it for marking.",
+    "Bagikan hanya tautan ini, yang tidak memuat solusi. Simpanlah, karena diperlukan untuk \
+     penilaian.",
 );
-pub(super) const MARKING: Label = Label("marking", "penilaian");
+pub(super) const MARK: Label = Label("Mark a class", "Nilai satu kelas");
 pub(super) const HOMEWORK: Label = Label(
-    "Use it for homework, not for exams: whoever runs the simulator can search for an answer.",
+    "Use it for homework, not for exams: anyone who runs the simulator can search for an answer.",
     "Pakailah untuk PR, bukan untuk ujian: siapa pun yang menjalankan simulator bisa mencari \
      jawabannya.",
 );

@@ -20,8 +20,9 @@ use crate::run::{Replay, Selection};
 /// Opens the student's page if the scenario is an exercise, and closes it otherwise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
     let before = model.exercise.take();
-    // A lecturer's draft has opened in the editor.
-    if scenario.exercise.is_none() || model.exercise_editor.is_some() {
+    // A lecturer's draft has opened in the editor, and an embedded page shows only the run.
+    let is_elsewhere = model.exercise_editor.is_some() || model.run.window.embed.is_some();
+    if scenario.exercise.is_none() || is_elsewhere {
         return;
     }
     match Solving::open(scenario, before.as_ref().map_or("", |before| before.student())) {

@@ -15,6 +15,7 @@ use crate::app::update::page::page;
 use crate::author::update::look_ahead;
 use crate::exercise_editor::{Action, Draft, Editor, Request, update as editor};
 use crate::labs::first_run;
+use crate::marking;
 use crate::playback::update as playback;
 use crate::run::{Origin, Selection};
 use crate::worker::Errand;
@@ -102,6 +103,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     vec![match request {
         Request::Replay => return replay(model, model.run.session.moment()),
         Request::Open(link) => return decoded(model, &link, Origin::Link),
+        Request::Mark(link) => return super::marking::update(model, marking::Action::Open(link)),
         Request::Focus(id) => Effect::Focus(id),
         Request::Ask(job, link) => Effect::Ask(Errand::Exercise(job, link), language),
         Request::Copy(link) => Effect::Copy(format!("{}#{link}", model.saved.address)),

@@ -135,7 +135,9 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
         };
         let area = line.get_bounding_client_rect();
         let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
-        act.emit(run::Action::Play(Play::Seek(microseconds(share * real(end_us)))));
+        // Whole milliseconds: marking flags equal irregular times, which equal screens give.
+        let time_us = microseconds(share * real(end_us)) / 1_000 * 1_000;
+        act.emit(run::Action::Play(Play::Seek(time_us)));
     });
     let closed = percent(solving.assignment.exercise().allow.from_us);
     html! {

@@ -9,7 +9,6 @@ use super::goal::refusal;
 use super::{button, hint, missing, problem, worker_failed};
 use crate::exercise::words::{a_move, goal_line, setting};
 use crate::exercise_editor::{Action, Draft, Editor, Passed, Step, Work, words};
-use crate::find::Shown;
 use crate::saved::link::is_local;
 use crate::ui::Page;
 use crate::words::Language;
@@ -115,7 +114,7 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
 }
 
 fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
-    let (language, marking) = (page.language, format!("#{}", Shown::Marking.fragment()));
+    let language = page.language;
     html! {
         <div class="editor-handout">
             <div class="editor-row">
@@ -133,11 +132,11 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
                 { button(words::TRY, Action::TryAsStudent, page) }
                 { button(words::SAVE, Action::SaveHandout, page) }
                 { button(words::SAVE_DRAFT, Action::SaveDraft, page) }
+                { button(words::MARK, Action::Mark, page) }
             </div>
             <p>
                 { words::KEEP_LINK.of(language) }
-                <a href={marking}>{ words::MARKING.of(language) }</a>
-                { ". " }
+                { " " }
                 <b>{ words::HOMEWORK.of(language) }</b>
             </p>
             if is_local(address) {
