@@ -93,6 +93,21 @@ test("a part that does not come is said, and can be asked for again", () =>
     complaints.length = 0;
   }));
 
+test("exercises are fetched on first use, and asked for again if they do not come", () =>
+  withPage({ serviceWorkers: "block", fresh: true }, async (page, complaints) => {
+    await page.route(/_split_classroom/, (route) => route.abort());
+    await open(page, { told: true });
+    await page.locator(".door").first().waitFor();
+    assert.deepEqual(complaints, [], "the first page does not ask for them");
+    await page.evaluate(() => globalThis.lockstep.open("#exercise=two-leaders"));
+    const again = page.getByRole("button", { name: "Try again" });
+    await again.waitFor();
+    await page.unroute(/_split_classroom/);
+    await again.click();
+    await page.getByLabel("What is your student number?").waitFor();
+    complaints.length = 0;
+  }));
+
 test("where the host has a new version instead of the part, the page is loaded anew", async () => {
   const [one, two] = await Promise.all([build("one"), build("two")]);
   await withHost(one, (host) =>

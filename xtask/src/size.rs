@@ -28,6 +28,9 @@ const LAB_BUDGET_BYTES: usize = 150_000;
 /// The parts of the program that everybody is sent, if not at first.
 const FOR_ALL: [&str; 2] = ["lazy_ui", "judge"];
 
+/// The part for exercises, marking and practice. It loads on first use, with a lab's budget.
+const CLASSROOM: &str = "classroom";
+
 /// The lab that is made of others and loads them first: what it shares is counted with them.
 const COMPOSED: &str = "system";
 
@@ -118,7 +121,10 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
         compression: Compression::Gzip,
     }];
     loads.extend(labs(loader).into_iter().map(|(lab, files)| Load {
-        what: format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
+        what: match &*lab {
+            CLASSROOM => "exercises, marking and practice, on first use".to_string(),
+            _ => format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
+        },
         files,
         budget_bytes: LAB_BUDGET_BYTES,
         compression: Compression::Brotli,

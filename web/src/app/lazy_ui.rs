@@ -324,7 +324,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::practice::view(model, page).or_else(|| view::finder::finder(model, page))
+        view::finder::finder(model, page)
     }
 
     fn doors(&self, model: &Model, page: &Context) -> Html {

@@ -5,6 +5,7 @@
 //! [`effect`]s the browser owes the page; the [`view`] puts the features' cards together.
 
 pub mod action;
+pub mod classroom;
 pub mod effect;
 pub(crate) mod features;
 pub mod keys;

@@ -19,6 +19,7 @@ use lockstep_core::lab::parts::{
     Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
 };
 
+use crate::app::classroom::Classroom;
 use crate::app::lazy_ui::LazyUi;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
@@ -36,6 +37,8 @@ pub enum Part {
     LazyUi,
     /// What judges the histories of all labs: needed when a client has seen something.
     Judge,
+    /// The views and updates of exercises, marking and practice.
+    Classroom,
     /// A lab besides Raft's.
     Lab(Lab),
 }
@@ -69,6 +72,7 @@ pub struct LazyUiParts {
 pub type Judges = &'static [&'static dyn Histories];
 
 static JUDGES: OnceLock<()> = OnceLock::new();
+static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 
 /// Installs the lazy UI chunk once it has loaded.
@@ -87,6 +91,11 @@ pub fn install_lazy_ui(parts: &'static LazyUiParts) {
 pub fn install_judges(judges: &Judges) {
     judges.iter().copied().for_each(install_histories);
     let _ = JUDGES.set(());
+}
+
+/// Installs the classroom chunk once it has loaded.
+pub fn install_classroom(classroom: &'static dyn Classroom) {
+    let _ = CLASSROOM.set(classroom);
 }
 
 /// A lab has come.
@@ -109,11 +118,20 @@ pub fn lazy_ui() -> Option<&'static dyn LazyUi> {
     LAZY_UI.get().copied()
 }
 
+/// Returns the classroom chunk, if it has loaded.
+#[must_use]
+pub fn classroom() -> Option<&'static dyn Classroom> {
+    #[cfg(not(target_family = "wasm"))]
+    CLASSROOM.get_or_init(|| &crate::app::classroom::WholeClassroom);
+    CLASSROOM.get().copied()
+}
+
 /// Whether a part is there.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
         Part::LazyUi => lazy_ui().is_some(),
+        Part::Classroom => classroom().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab),

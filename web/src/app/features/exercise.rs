@@ -41,6 +41,11 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     requests.into_iter().filter_map(|request| carry_out(model, request)).collect()
 }
 
+/// Sends an action to [`update()`], which is in a chunk that may still be loading.
+pub(crate) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+    update::update(model, Any::Exercise(action))
+}
+
 fn carry_out(model: &mut Model, request: Request) -> Option<Effect> {
     match request {
         Request::Replay(cursor) => {
@@ -73,8 +78,8 @@ fn replay(model: &mut Model, cursor: Moment) {
 pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> {
     model.exercise.as_ref().filter(|_| model.find.shown.is_none())?;
     match action {
-        Any::Touch(node) => Some(update(model, Action::Pick(*node))),
-        Any::Copied { link, copied } => Some(update(model, Action::Copied(link.clone(), *copied))),
+        Any::Touch(node) => Some(send(model, Action::Pick(*node))),
+        Any::Copied { link, copied } => Some(send(model, Action::Copied(link.clone(), *copied))),
         Any::Interventions(interventions::Action::Menu(message)) => {
             model.run.player.playing = false;
             Some(update::select(model, Some(Selection::Message(*message))))

@@ -46,7 +46,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Write => features::author::update(model, author::Action::New),
         Request::FindBug(lab) => features::exercise::find_bug(model, lab),
         Request::MakeExercise => {
-            features::exercise_editor::update(model, exercise_editor::Action::MakeOwn)
+            let make = app::action::Action::ExerciseEditor(exercise_editor::Action::MakeOwn);
+            app::update::update(model, make)
         }
         Request::Forget => vec![Effect::RememberProgress(String::new())],
     }

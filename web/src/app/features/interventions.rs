@@ -64,7 +64,7 @@ pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
     if model.exercise.is_some() {
-        return features::exercise::update(model, exercise::Action::Make(choice));
+        return features::exercise::send(model, exercise::Action::Make(choice));
     }
     if model.author.writes() {
         return features::author::inject(model, choice);

@@ -1,6 +1,7 @@
 //! What needs a part of the program that is not there waits for it.
 
 use crate::app::action::{Action, Open};
+use crate::app::classroom;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui};
@@ -94,6 +95,9 @@ pub(crate) fn lacks(
     if !is_here(Part::LazyUi) {
         return Some(Part::LazyUi);
     }
+    if classroom::takes(action) && !is_here(Part::Classroom) {
+        return Some(Part::Classroom);
+    }
     // A goal can be about the clients' history.
     if matches!(action, Action::Exercise(exercise::Action::Check)) && !is_here(Part::Judge) {
         return Some(Part::Judge);
@@ -150,6 +154,13 @@ mod tests {
         let nothing = |_| false;
         assert_eq!(lacks(&model, &Action::Play(Play::Start), nothing), None);
         assert_eq!(lacks(&model, &Action::Share, nothing), Some(Part::LazyUi));
+    }
+
+    #[test]
+    fn checking_an_exercise_waits_for_the_classroom_and_the_history_checkers() {
+        let (model, check) = (page(), Action::Exercise(exercise::Action::Check));
+        assert_eq!(lacks(&model, &check, |part| part == Part::LazyUi), Some(Part::Classroom));
+        assert_eq!(lacks(&model, &check, |part| part != Part::Judge), Some(Part::Judge));
     }
 
     #[test]

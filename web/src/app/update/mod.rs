@@ -22,13 +22,15 @@ use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Page};
+use crate::app::classroom;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{is_here, lazy_ui};
+use crate::app::parts::{self, is_here, lazy_ui};
 use crate::app::speech::Pace;
 use crate::branches;
+use crate::exercise_editor;
 use crate::inspect::Tab;
 use crate::metrics;
 use crate::playback::update as playback;
@@ -114,12 +116,10 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     }
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
-    effects.extend(features::practice::keep_up(model));
+    effects.extend(classroom::settle(model));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
-    effects.extend(features::exercise_editor::keep_up(model));
-    effects.extend(features::marking::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
     effects.extend(features::find::keep_up(model));
@@ -228,7 +228,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Open(open) => open::open(model, open),
         // The link of a draft's run would hold the solution.
         Action::Share if features::exercise_editor::shown(model).is_some() => {
-            features::exercise_editor::update(model, crate::exercise_editor::Action::CopyLink)
+            update(model, Action::ExerciseEditor(exercise_editor::Action::CopyLink))
         }
         Action::Share => share(model),
         Action::Copied { link, copied } => page::copied(model, link, copied),
@@ -251,19 +251,21 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Search(action) => features::search::update(model, action),
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
-        Action::Marking(action) => features::marking::update(model, action),
         Action::Metrics(action) => features::metrics::update(model, action),
         Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
-        Action::Practice(action) => features::practice::update(model, action),
-        Action::Exercise(action) => features::exercise::update(model, action),
         Action::Find(action) => features::find::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::author::update(model, action),
-        Action::ExerciseEditor(action) => features::exercise_editor::update(model, action),
+        Action::Exercise(_)
+        | Action::ExerciseEditor(_)
+        | Action::Marking(_)
+        | Action::Practice(_) => {
+            parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
+        }
         Action::Film(action) => features::film::update(model, action),
     }
 }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::classroom;
 use crate::app::model::Model;
 use crate::app::view::{Context, notice, stage_card};
 use crate::find;
@@ -12,8 +13,8 @@ use crate::tour;
 /// All below the bar; `None` where nothing is looked for.
 pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
-    if *shown == find::Shown::Marking {
-        return Some(crate::app::features::marking::view(model, page));
+    if matches!(shown, find::Shown::Marking | find::Shown::Practice) {
+        return Some(classroom::view(model, page));
     }
     let play = own.dispatch.reform(find::Action::Play);
     let added = Additions {

@@ -27,6 +27,7 @@ use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::classroom;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::labs::{LabPage, page as page_of};
@@ -80,14 +81,11 @@ pub fn page(model: &Model, page: &Context) -> Html {
 
 /// The laboratory: stage, panel and timeline; within another page without the panel.
 pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
-    if let Some(solving) = &model.exercise {
-        return exercise::page(model, solving, page);
+    if model.exercise.is_some() || model.exercise_editor.is_some() {
+        return classroom::view(model, page);
     }
     if model.run.window.embed.is_some() {
         return embedded(model, page);
-    }
-    if let Some(editor) = &model.exercise_editor {
-        return exercise_editor::page(model, editor, page);
     }
     let has_tree = model.run.scene.branches.len() > 1 && model.branches.compared.is_none();
     html! {

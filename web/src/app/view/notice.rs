@@ -20,11 +20,7 @@ use crate::words::Word;
 pub(crate) fn shown(model: &Model, page: &Context) -> Html {
     let Some(part) = model.arrivals.missed else {
         if model.arrivals.is_awaited() {
-            return html! {
-                <div class="notices" role="status">
-                    <p class="notice awaited">{ page.word(Word::Loading) }</p>
-                </div>
-            };
+            return awaited(page);
         }
         let nothing = || html! { <div class="notices" role="status" /> };
         return lazy_ui().map_or_else(nothing, |lazy_ui| lazy_ui.notice(model, page));
@@ -37,6 +33,20 @@ pub(crate) fn shown(model: &Model, page: &Context) -> Html {
                     { page.word(Word::TryAgain) }
                 </button>
             </div>
+        </div>
+    }
+}
+
+/// Draws the place of a view whose chunk has not loaded.
+pub(crate) fn loading(model: &Model, page: &Context) -> Html {
+    let notice = if model.arrivals.missed.is_some() { shown(model, page) } else { awaited(page) };
+    html! { <main>{ notice }</main> }
+}
+
+fn awaited(page: &Context) -> Html {
+    html! {
+        <div class="notices" role="status">
+            <p class="notice awaited">{ page.word(Word::Loading) }</p>
         </div>
     }
 }
