@@ -52,6 +52,17 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     assert.equal(await page.locator(".made-moves li").count(), 1);
   }));
 
+test("on a phone turned sideways, the picture stands beside the moves", () =>
+  withPage({ width: 844, height: 390 }, async (page) => {
+    await open(page, { fragment: "#exercise=two-leaders", told: true });
+    await button(page, "Practise without a number").click();
+    await button(page, "+10 ms").click();
+    await button(page, "Time out").click();
+    await page.locator(".node-chip", { hasText: "n2" }).click();
+    await shoot(page, "exercise-sideways");
+    assert.match(await page.locator(".made-moves").innerText(), /^0\.310 s: n2/);
+  }));
+
 test("an exercise of another lab opens from its address, the search and the course", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page, { fragment: "#exercise=reach-a-state", told: true });
@@ -60,6 +71,7 @@ test("an exercise of another lab opens from its address, the search and the cour
     await button(page, "n1").last().click();
     await page.locator(".move-text input").fill("nowhere 7");
     assert.equal(await button(page, "Make the move").getAttribute("aria-disabled"), "true");
+    await page.getByText("This input is not valid. Example: x 1").waitFor();
     await page.locator(".move-text input").fill("x 7");
     await page.keyboard.press("Enter");
     await page.getByText("1 move left").waitFor();

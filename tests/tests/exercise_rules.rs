@@ -182,6 +182,19 @@ fn a_link_of_another_task_or_student_is_not_run() {
 }
 
 #[test]
+fn a_link_of_an_edition_with_other_seeds_does_not_blame_the_student() {
+    let text = file(r#""leader""#);
+    let editions = [text.replace("value: 7", "common_seed: true"), text]
+        .map(|text| Assignment::new(&Scenario::from_json(&text).unwrap()).unwrap());
+    for (marked, solved) in [(0, 1), (1, 0)] {
+        let own = HandIn { student: STUDENT.into(), ..HandIn::default() };
+        let link = editions[solved].for_student(STUDENT).hand_in(&[], own);
+        let objection = editions[marked].review(&link).objection;
+        assert_eq!(objection, Some(Objection::Differs(Difference::Variation)));
+    }
+}
+
+#[test]
 fn a_link_without_a_student_number_is_judged_with_its_own_seed() {
     let exercise = exercise(r#""value x is 77""#);
     let link = exercise.hand_in(&lose_answer(), HandIn::default());

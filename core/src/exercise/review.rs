@@ -6,6 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::variant::student_seed;
 use super::{Assignment, Attempt, Breach, Verdict, student_key};
 use crate::lab::session::Excess;
 use crate::lab::{LabConfig, Timed};
@@ -50,6 +51,8 @@ pub enum Difference {
     Engine,
     /// The configuration.
     Config,
+    /// Whether all students have the same seed.
+    Variation,
     /// The script: one of its choices is missing or changed.
     Script,
     /// The end of the run.
@@ -72,7 +75,14 @@ impl Assignment {
             assignment.start.seed = link.seed;
         }
         let mut attempt = Attempt::default();
-        let judged = assignment.compare(link).and_then(|moves| {
+        // Such a seed belongs to another edition of the exercise, not to another student.
+        let is_of_edition =
+            [self.start.seed, student_seed(&student_key(student))].contains(&link.seed);
+        let explain = |objection| match objection {
+            Objection::WrongVariant if is_of_edition => Objection::Differs(Difference::Variation),
+            other => other,
+        };
+        let judged = assignment.compare(link).map_err(explain).and_then(|moves| {
             attempt = Attempt { moves, ..Attempt::claimed(link) };
             assignment.compare_rules(link).map_err(Objection::Differs)?;
             assignment.check(&attempt).map_err(Objection::Breach)?;

@@ -34,6 +34,18 @@ pub fn student_key(student: &str) -> String {
     if key.is_empty() && had_zero { "0".to_owned() } else { key }
 }
 
+fn student_rng(key: &str) -> Luck {
+    let mut digest = Digest::new();
+    digest.text(key);
+    Luck::new(digest.value())
+}
+
+/// Returns the seed of the student with this key. It is the same in every exercise, so that marking
+/// can tell whose seed a link has.
+pub(super) fn student_seed(key: &str) -> u64 {
+    student_rng(key).draw(0, 0) >> 32
+}
+
 /// The differences between an exercise and one student's variant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variant {
@@ -154,14 +166,10 @@ impl Assignment {
         if key.is_empty() {
             return variant;
         }
-        let mut digest = Digest::new();
-        digest.text(&key);
-        let of_student = Luck::new(digest.value());
         if !vary.has_common_seed {
-            // The same in every exercise, so that marking can tell whose seed a link has.
-            variant.seed = of_student.draw(0, 0) >> 32;
+            variant.seed = student_seed(&key);
         }
-        let rng = of_student.stream(self.start.seed);
+        let rng = student_rng(&key).stream(self.start.seed);
         variant.delay_us =
             rng.between(0, 0, 0, vary.max_delay_us / MILLISECOND_US) * MILLISECOND_US;
         let drawn = u32::try_from(rng.between(0, 1, VALUES.0, VALUES.1)).ok();

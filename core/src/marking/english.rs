@@ -91,6 +91,7 @@ const fn part(difference: Difference) -> &'static str {
         Difference::Lab => "lab",
         Difference::Engine => "engine version",
         Difference::Config => "configuration",
+        Difference::Variation => "variation between students",
         Difference::Script => "script",
         Difference::End => "end time",
         Difference::Allowed => "allowed moves",

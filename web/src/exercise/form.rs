@@ -38,10 +38,7 @@ impl MoveForm {
             MoveKind::Clock => "1".to_owned(),
             MoveKind::Delay => "100".to_owned(),
             MoveKind::Set(setting) => config.setting(*setting).unwrap_or(0).to_string(),
-            MoveKind::Request(verb) => {
-                let form = config.request_forms().into_iter().find(|form| form.verb == verb);
-                form.map(|form| form.example).unwrap_or_default()
-            }
+            MoveKind::Request(verb) => example(verb, config),
             _ => String::new(),
         };
         let parted = parted(config.names()).filter(|node| permission.covers(*node));
@@ -122,6 +119,17 @@ impl MoveForm {
         valid(choice, config)
     }
 
+    /// Tells whether the text is what keeps the form from giving a move.
+    pub(super) fn is_refused(&self, config: &LabConfig) -> bool {
+        match self.permission.kind {
+            MoveKind::Delay => self.number(3).is_none(),
+            MoveKind::Clock | MoveKind::Request(_) | MoveKind::Set(_) => {
+                Self { picked: vec![NodeId(0)], ..self.clone() }.choice(config).is_none()
+            }
+            _ => false,
+        }
+    }
+
     /// Returns the move for a message in flight, if the form is about messages.
     pub(super) fn for_message(&self, message: MessageId, config: &LabConfig) -> Option<Choice> {
         let choice = match self.permission.kind {
@@ -147,6 +155,12 @@ impl MoveForm {
         let groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
         (groups.len() > 1).then_some(groups)
     }
+}
+
+/// Returns an example of a request's arguments.
+pub(super) fn example(verb: &str, config: &LabConfig) -> String {
+    let form = config.request_forms().into_iter().find(|form| form.verb == verb);
+    form.map(|form| form.example).unwrap_or_default()
 }
 
 /// Returns the choice if a run of this configuration can take it.

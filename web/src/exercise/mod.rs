@@ -45,6 +45,8 @@ pub struct Solving {
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
     checked: Option<Checked>,
+    /// Whether this is a finished hand-in that is still to be judged for its reader.
+    is_received: bool,
     /// The hand-in's whole link, and whether it is in the clipboard, until the hand-in changes.
     link: Option<(String, bool)>,
 }
@@ -143,6 +145,8 @@ impl Solving {
             form: None,
             checked: None,
             link: None,
+            // Work that the browser has kept has a cursor.
+            is_received: scenario.hand_in.is_some() && scenario.cursor.is_none(),
         })
     }
 
@@ -163,6 +167,21 @@ impl Solving {
     /// Closes the form of a move. Returns whether it was open.
     pub(crate) fn close_form(&mut self) -> bool {
         self.form.take().is_some()
+    }
+
+    /// Judges a finished hand-in once, without counting a try. The history checkers are loaded.
+    pub(crate) fn judge_received(&mut self) {
+        if std::mem::take(&mut self.is_received) {
+            self.judge();
+        }
+    }
+
+    fn judge(&mut self) {
+        let attempt = self.attempt();
+        self.checked = Some(match self.assignment.check(&attempt) {
+            Ok(()) => self.assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
+            Err(_) => Checked::NotAllowed,
+        });
     }
 
     fn attempt(&self) -> Attempt {

@@ -80,6 +80,16 @@ fn a_solution_is_checked_ticked_and_handed_in_as_a_link_that_passes_the_review()
 }
 
 #[test]
+fn a_received_hand_in_shows_its_result_but_earns_no_tick() {
+    let mut student = solved();
+    send(&mut student, Action::Reason("Because.".into()));
+    let mut reader = page();
+    act(&mut reader, [Any::Open(Open::Link(link(&mut student).unwrap()))]);
+    assert!(solving(&reader).is_reached() && !reader.find.progress.is_solved(NAME));
+    assert_eq!(solving(&reader).own.tries, 0);
+}
+
+#[test]
 fn half_a_solution_says_which_line_is_missing_and_is_not_ticked() {
     let mut model = started();
     isolate_leader(&mut model);

@@ -8,7 +8,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
 use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
-use crate::exercise::{Action, Checked, Request, Solving, Stage};
+use crate::exercise::{Action, Request, Solving, Stage};
 use crate::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
@@ -116,16 +116,12 @@ fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
 
 fn check(solving: &mut Solving) -> Vec<Request> {
     if solving.checked.is_none() {
-        let (assignment, attempt) = (&solving.assignment, solving.attempt());
         solving.own.tries = solving.own.tries.saturating_add(1);
-        solving.checked = Some(match assignment.check(&attempt) {
-            Ok(()) => assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
-            Err(_) => Checked::NotAllowed,
-        });
+        solving.judge();
     }
     solving.form = None;
     let solved = solving.built_in.filter(|_| solving.is_reached());
     let end = Moment::after(solving.assignment.start().until_us);
     let solved = solved.map(|exercise| Request::Solved(exercise.name));
-    solved.into_iter().chain([Request::Replay(end)]).collect()
+    solved.into_iter().chain([Request::Replay(end), Request::Focus(GOAL)]).collect()
 }

@@ -113,9 +113,18 @@ pub(super) const REACHES: Label = Label(
 );
 pub(super) const SAME_FOR_ALL: Label = Label(
     "All students get the same exercise, so a copied solution always passes. No variation was \
-     found in which your solution works for everyone.",
+     found in which your solution works for everyone. A goal that names a node, such as the \
+     winner of an election, often depends on the seed: try one without names.",
     "Semua mahasiswa mendapat latihan yang sama, jadi solusi salinan selalu lolos. Tidak ditemukan \
-     variasi yang membuat solusi Anda berhasil untuk semua.",
+     variasi yang membuat solusi Anda berhasil untuk semua. Tujuan yang menyebut node, misalnya \
+     pemenang pemilihan, sering bergantung pada seed: coba tujuan tanpa nama.",
+);
+pub(super) const NAMES_NODE: Label = Label(
+    "Your task names a node. With another seed, another node may lead or get the work. Check that \
+     the task is true for everyone, or fix that role in the set-up.",
+    "Tugas Anda menyebut sebuah node. Dengan seed lain, node lain bisa menjadi leader atau \
+     mendapat pekerjaan. Pastikan tugasnya benar untuk semua, atau tetapkan peran itu di \
+     persiapan.",
 );
 pub(super) const EASY_TO_COPY: Label = Label(
     "A goal about a particular node or value is harder to copy.",
@@ -136,9 +145,10 @@ pub(super) const TRY: Label = Label("Try it as a student", "Coba sebagai mahasis
 pub(super) const SAVE: Label = Label("Save as a file", "Simpan sebagai berkas");
 pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusi saya");
 pub(super) const KEEP_LINK: Label = Label(
-    "Hand out only this link: it holds no solution. Keep it, since you need it for marking.",
-    "Bagikan hanya tautan ini, yang tidak memuat solusi. Simpanlah, karena diperlukan untuk \
-     penilaian.",
+    "Hand out only this link or its file: they hold no solution. Keep one, since you need it for \
+     marking.",
+    "Bagikan hanya tautan ini atau berkasnya, yang tidak memuat solusi. Simpanlah, karena \
+     diperlukan untuk penilaian.",
 );
 pub(super) const MARK: Label = Label("Mark a class", "Nilai satu kelas");
 pub(super) const HOMEWORK: Label = Label(
@@ -175,7 +185,7 @@ pub(super) fn missing(language: Language, step: Step) -> String {
 
 pub(super) const fn number(number: Number) -> Label {
     match number {
-        Number::MaxMoves => Label("Most moves", "Langkah maksimal"),
+        Number::MaxMoves => Label("Move limit", "Langkah maksimal"),
         Number::From => Label("Earliest move (ms)", "Langkah paling awal (ms)"),
         Number::End => Label("The run ends at (ms)", "Simulasi berakhir pada (ms)"),
     }
@@ -203,7 +213,7 @@ pub(super) fn works_for(language: Language, students: u64, adapted: u64) -> Stri
         0 => format!("{all}."),
         _ => say!(
             language,
-            "{all}, in {adapted} with other nodes or timing.",
+            "{all}. In {adapted} of them, it takes other nodes or times.",
             "{all}, {adapted} di antaranya dengan node atau waktu lain."
         ),
     }
@@ -215,7 +225,7 @@ pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> S
         (node_list(names, &vary.roles.concat()), language.duration(vary.max_delay_us));
     let parts = [
         match vary.roles.is_empty() {
-            true => Err(choose!(language, "roles", "peran")),
+            true => Err(choose!(language, "the set-up's nodes", "node di persiapan")),
             false => Ok(say!(language, "the roles of {nodes}", "peran {nodes}")),
         },
         match vary.max_delay_us {
@@ -228,7 +238,11 @@ pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> S
         },
         match vary.has_common_seed {
             true => Err(choose!(language, "the seed", "seed")),
-            false => Ok(say!(language, "the seed", "seed")),
+            false => Ok(say!(
+                language,
+                "the seed, and so the timers and delays",
+                "seed, sehingga juga timer dan penundaan"
+            )),
         },
     ];
     let varied = parts.iter().flatten().cloned().collect::<Vec<_>>().join("; ");

@@ -166,6 +166,11 @@ impl Action {
 }
 
 impl Marking {
+    /// Tells whether the lecturer has left the table to watch a hand-in.
+    pub(crate) const fn has_watched(&self) -> bool {
+        self.watched.is_some()
+    }
+
     fn is_reading(&self) -> bool {
         self.inputs.iter().any(|input| input.status == Status::Reading)
     }

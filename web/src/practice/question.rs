@@ -3,7 +3,7 @@
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::{Answer, Caption, Words};
 
-use crate::words::Language;
+use crate::words::{Language, say};
 
 /// A step of a story that asks a question.
 #[derive(Debug)]
@@ -29,9 +29,11 @@ impl Question {
     pub(super) fn context(&self, language: Language) -> Vec<String> {
         let said = |step: usize| split(&self.steps[step], language).0;
         let earlier = |step| format!("{} {}", said(step), self.asked_at(step, language));
-        let mut context: Vec<String> = (0..self.link.step).map(earlier).collect();
-        context.push(said(self.link.step).to_owned());
-        context.retain(|text| !text.trim().is_empty());
+        let earlier = (0..self.link.step).map(earlier).filter(|text| !text.trim().is_empty());
+        // The picture shows only the last step.
+        let dated = |text| say!(language, "Earlier: {text}", "Sebelumnya: {text}");
+        let mut context: Vec<String> = earlier.map(dated).collect();
+        context.extend(Some(said(self.link.step).to_owned()).filter(|text| !text.is_empty()));
         context
     }
 

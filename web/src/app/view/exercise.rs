@@ -7,11 +7,17 @@ use crate::app::model::Model;
 use crate::app::view::{Context, dialogs, notice, spoken, stage_card, story};
 use crate::exercise::Solving;
 use crate::exercise::view::{self, Additions};
+use crate::find::{self, Shown};
+use crate::words::choose;
 
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let run = &model.run;
+    let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
+    let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
+    let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
     let added = Additions {
+        way_back: html! { if is_watching { <button class="button" {onclick}>{ label }</button> } },
         picture: stage_card::drawing(model, page),
         last_step: stage_card::last_step(page, &run.scene.events, run.session.names()),
         notice: notice::shown(model, page),

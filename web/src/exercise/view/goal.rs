@@ -131,7 +131,11 @@ fn result(solving: &Solving, language: Language) -> String {
     };
     let Some(fewest) = solving.assignment.exercise().fewest_moves else { return result };
     let fewest = words::moves(language, fewest.into());
-    say!(language, "{result} Fewest known: {fewest}.", "{result} Solusi terpendek: {fewest}.")
+    say!(
+        language,
+        "{result} Fewest known: {fewest}.",
+        "{result} Terpendek yang diketahui: {fewest}."
+    )
 }
 
 fn buttons(solving: &Solving, page: &Page<Action>) -> Html {

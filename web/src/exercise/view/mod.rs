@@ -21,6 +21,9 @@ use crate::ui::Page;
 use crate::words::number::{fraction, microseconds, real, tenths};
 use crate::words::{Language, Word, choose, say};
 
+/// A step in time that is finer than a finger, and coarser than one event.
+const NUDGE_MS: i64 = 10;
+
 /// The ids of the elements that take the focus.
 pub(super) const NUMBER: &str = "student-number";
 pub(super) const TASK: &str = "exercise-task";
@@ -33,6 +36,8 @@ pub(super) const REASON: &str = "student-reason";
 /// The parts that other features draw.
 #[derive(Debug)]
 pub(crate) struct Additions {
+    /// The button that leads a lecturer back to her table.
+    pub(crate) way_back: Html,
     /// The picture of the run.
     pub(crate) picture: Html,
     /// The sentence about the last step.
@@ -43,14 +48,14 @@ pub(crate) struct Additions {
 
 /// Draws everything below the bar.
 pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Additions) -> Html {
-    let Additions { picture, last_step, notice } = added;
+    let Additions { way_back, picture, last_step, notice } = added;
     if solving.stage == Stage::Number {
         let form = number::form(solving, page);
         return html! { <main class="exercise-start">{ form }{ notice }</main> };
     }
     html! {
         <main class="exercise">
-            { head(solving, page) }
+            { head(solving, page, way_back) }
             <div class="picture">{ picture }</div>
             { timeline(solving, run, page, last_step) }
             { moves::row(solving, run, page) }
@@ -71,7 +76,7 @@ fn kicker(solving: &Solving, language: Language) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }
 
-fn head(solving: &Solving, page: &Page<Action>) -> Html {
+fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
     let (language, exercise) = (page.language, solving.assignment.exercise());
     let student = match &*solving.own.student {
         "" => say!(language, "No student number", "Tanpa NIM"),
@@ -102,6 +107,7 @@ fn head(solving: &Solving, page: &Page<Action>) -> Html {
                 <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>
                 <span aria-hidden="true">{ for (0..exercise.allow.max_moves).map(dot) }</span>
             </div>
+            { way_back }
         </header>
     }
 }
@@ -139,12 +145,17 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
         let time_us = microseconds(share * real(end_us)) / 1_000 * 1_000;
         act.emit(run::Action::Play(Play::Seek(time_us)));
     });
+    let nudge = |by_ms: i64| {
+        let onclick = page.act::<MouseEvent>(run::Action::Play(Play::SeekBy(by_ms * 1_000)));
+        html! { <button class="button" {onclick}>{ format!("{by_ms:+} ms") }</button> }
+    };
     let closed = percent(solving.assignment.exercise().allow.from_us);
     html! {
         <section class="exercise-time" aria-label={page.word(Word::Timeline)}>
             <div class="exercise-playback">
                 { playback::row(run, page, Html::default(), Html::default()) }
                 { last_step }
+                <div class="nudges">{ nudge(-NUDGE_MS) }{ nudge(NUDGE_MS) }</div>
             </div>
             <div class="exercise-line">
                 { course::line(run, language, extent, &say, None) }

@@ -2,13 +2,14 @@
 
 use lockstep_core::analysis::goal::value_names;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Choice, Names};
+use lockstep_core::lab::{Choice, LabConfig, Names};
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{FORM, MOVES, button, submit};
+use crate::exercise::form::example;
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
 use crate::ui::Page;
@@ -52,14 +53,18 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
             </>
         },
     };
-    let [label, undo, again] =
-        choose!(language, ["Moves", "Undo", "Start again"], ["Langkah", "Urungkan", "Mulai lagi"],);
+    let [label, undo, again, check] = choose!(
+        language,
+        ["Moves", "Undo", "Start again", "Check"],
+        ["Langkah", "Urungkan", "Mulai lagi", "Periksa"],
+    );
     html! {
         <div id={MOVES} class="exercise-moves" role="group" aria-label={label} tabindex="-1">
             { content }
             if let Some(last) = solving.moves.len().checked_sub(1) {
                 { button(page, "button", undo, Action::Remove(last)) }
                 { button(page, "button", again, Action::StartAgain) }
+                { button(page, "primary near-check", check, Action::Check) }
             }
         </div>
     }
@@ -98,6 +103,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
                 </button>
             }
             { button(page, "button", cancel, Action::Form(None)) }
+            <small role="status">{ help(language, form, config) }</small>
         </form>
     }
 }
@@ -123,6 +129,33 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
             choose!(language, "no node can do this now.", "saat ini tidak ada node yang bisa.")
         }
         _ => choose!(language, "pick a node.", "pilih sebuah node."),
+    }
+}
+
+/// Says that a form's text does not fit, and how it is written.
+fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
+    let syntax = match &form.permission.kind {
+        MoveKind::Clock => {
+            say!(language, "A number above 0, up to 100.", "Bilangan di atas 0, hingga 100.")
+        }
+        MoveKind::Request(verb) if verb == "run" => say!(
+            language,
+            "Separate steps with “;”: lock NAME x (exclusive), lock NAME s (shared), read, write, \
+             work 100ms, release NAME.",
+            "Pisahkan langkah dengan “;”: lock NAMA x (eksklusif), lock NAMA s (bersama), read, \
+             write, work 100ms, release NAMA.",
+        ),
+        MoveKind::Request(verb) if form.is_refused(config) => {
+            let example = example(verb, config);
+            say!(language, "Example: {example}", "Contoh: {example}")
+        }
+        _ => String::new(),
+    };
+    match form.is_refused(config) {
+        true => {
+            say!(language, "This input is not valid. {syntax}", "Isian ini tidak valid. {syntax}")
+        }
+        false => syntax,
     }
 }
 

@@ -1,5 +1,6 @@
 //! The last step: the result of the trial, and the link to hand out.
 
+use lockstep_core::exercise::Assignment;
 use lockstep_core::exercise::trial::Flaw;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::exercise::Variation;
@@ -88,6 +89,10 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
             details.push(words::sample(language, language.text(&own.exercise().task)));
         }
         found.push((true, words::works_for(language, report.students, report.adapted), details));
+        found.extend(
+            names_unscripted_node(assignment)
+                .then(|| (false, label(words::NAMES_NODE), Vec::new())),
+        );
         let is_easy = report.copied.hits * 100 > report.copied.of * EASY_COPY_PERCENT;
         let advice = is_easy.then(|| label(words::EASY_TO_COPY));
         found.push((!is_easy, words::copied(language, report.copied), Vec::from_iter(advice)));
@@ -111,6 +116,17 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
         }
     };
     html! { <ul class="editor-findings">{ for found.into_iter().enumerate().map(item) }</ul> }
+}
+
+/// Tells whether the task names a node whose role the seed may give to another.
+fn names_unscripted_node(assignment: &Assignment) -> bool {
+    let (exercise, names) = (assignment.exercise(), assignment.config().names());
+    let scripted: Vec<_> = assignment.start().choices.iter().flat_map(|it| it.1.nodes()).collect();
+    let texts = [&exercise.task.english, &exercise.task.indonesian];
+    let words = texts.into_iter().flat_map(|text| text.split(|it: char| !it.is_alphanumeric()));
+    let numbered = words.filter(|word| word.ends_with(|it: char| it.is_ascii_digit()));
+    let mut named = numbered.filter_map(|word| names.id(word.parse().ok()?));
+    !exercise.vary.has_common_seed && named.any(|node| !scripted.contains(&node))
 }
 
 fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
@@ -143,5 +159,23 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
                 { hint(words::LOCAL.of(language)) }
             }
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::exercise::BuiltIn;
+    use lockstep_core::scenario::Wording;
+
+    use super::*;
+
+    #[test]
+    fn a_task_that_names_a_node_which_the_set_up_does_not_is_warned_of() {
+        let warns = |task: &str| {
+            let mut scenario = BuiltIn::named("two-leaders").unwrap().scenario();
+            scenario.exercise.as_mut().unwrap().task = Wording::one(task);
+            names_unscripted_node(&Assignment::new(&scenario).unwrap())
+        };
+        assert_eq!(["n1 leads.", "n2 leads.", "Crash 2 servers."].map(warns), [false, true, false]);
     }
 }

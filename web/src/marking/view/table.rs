@@ -25,7 +25,12 @@ pub(super) fn tiles(table: &Table, language: Language) -> Html {
                 { sign(group) }
                 <b>{ count }</b>
                 <span>
-                    { " " }{ words::group(language, group, count) }
+                    { " " }
+                    if group == Group::Reached && flagged_reached > 0 {
+                        { words::others_reached(language, count) }
+                    } else {
+                        { words::group(language, group, count) }
+                    }
                     if group == Group::Attention && flagged_reached > 0 {
                         <small>{ " " }{ words::flagged_reached(language, flagged_reached) }</small>
                     }

@@ -113,6 +113,12 @@ pub(super) fn flagged_reached(language: Language, count: usize) -> String {
     say!(language, "{count} of them reached the goal", "{count} di antaranya mencapai tujuan")
 }
 
+/// Names the rows that reached the goal without a flag, where some flagged rows did too.
+pub(super) fn others_reached(language: Language, count: usize) -> String {
+    let s = plural(count);
+    say!(language, "other{s} reached the goal", "lainnya mencapai tujuan")
+}
+
 /// Labels the button that unfolds a group.
 pub(super) fn more(language: Language, of: Group, count: usize) -> String {
     let (who, name) =

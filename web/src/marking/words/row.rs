@@ -92,6 +92,7 @@ const fn part(difference: Difference) -> &'static str {
         Difference::Lab => "lab",
         Difference::Engine => "versi mesin",
         Difference::Config => "konfigurasi",
+        Difference::Variation => "variasi antarmahasiswa",
         Difference::Script => "skrip",
         Difference::End => "waktu akhir",
         Difference::Allowed => "langkah yang diizinkan",
