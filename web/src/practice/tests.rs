@@ -153,7 +153,7 @@ fn a_question_is_shown_with_the_story_before_it_and_nothing_after_it() {
 fn an_earlier_question_in_a_line_of_its_own_precedes_its_answer() {
     let story = Story::Exam(ExamStory::PossibleLogs);
     let context = Question::new(ShortLink { story, step: 2 }).context(Language::English);
-    assert!(context[0].ends_with('?') && context[1].starts_with("No."), "{context:?}");
+    assert!(context[0].ends_with('?') && context[1].starts_with("Earlier: No."), "{context:?}");
 }
 
 #[test]
