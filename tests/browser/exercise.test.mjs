@@ -36,6 +36,7 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await button(page, "Check my moves").click();
     await page.getByText("Goal reached with 1 move.").waitFor();
     await button(page, "Hand in").click();
+    assert.ok((await button(page, "Copy my link").boundingBox()).y < 800, "the whole form is in view");
     await page.getByLabel("Explain your moves").fill("<i>The old leader</i> has not heard of the new term.");
     await button(page, "Copy my link").click();
     const link = await page.locator("#hand-in-link").inputValue();

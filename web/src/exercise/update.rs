@@ -7,7 +7,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
+use crate::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
 use crate::exercise::{Action, Request, Solving, Stage};
 use crate::run::Run;
 
@@ -49,7 +49,9 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         Action::Check => return check(solving),
         Action::HandingIn(is_open) => {
             solving.stage = if is_open { Stage::Reason } else { Stage::Moves };
-            return vec![Request::Focus(if is_open { REASON } else { GOAL })];
+            // The form's button gets the focus first, which scrolls the whole form into view.
+            let ids: &[_] = if is_open { &[COPY, REASON] } else { &[GOAL] };
+            return ids.iter().copied().map(Request::Focus).collect();
         }
         Action::Reason(text) => solving.own.reason = text.chars().take(MAX_REASON_CHARS).collect(),
         Action::CopyLink if solving.own.reason.trim().is_empty() => {

@@ -5,7 +5,7 @@ use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::{GOAL, LINK, REASON, button, submit};
+use super::{COPY, GOAL, LINK, REASON, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon_button, paths};
@@ -211,7 +211,7 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
                     {oninput}
                 />
                 <div class="exercise-buttons">
-                    <button class="primary" type="submit">{ copy }</button>
+                    <button id={COPY} class="primary" type="submit">{ copy }</button>
                     { back }
                 </div>
                 if let Some((link, is_copied)) = &solving.link {

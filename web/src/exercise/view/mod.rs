@@ -1,5 +1,5 @@
-//! The student's page: the task above, the moves and the picture, the goal beside them, and the
-//! timeline below.
+//! The student's page: the task above, then the moves, the picture and the timeline, with the
+//! goal beside them.
 //!
 //! - `goal`: the goal's lines, and handing in;
 //! - `moves`: the buttons of the allowed moves, and their forms;
@@ -30,6 +30,7 @@ pub(super) const TASK: &str = "exercise-task";
 pub(super) const MOVES: &str = "allowed-moves";
 pub(super) const FORM: &str = "move-form";
 pub(super) const GOAL: &str = "exercise-goal";
+pub(super) const COPY: &str = "copy-hand-in";
 pub(super) const LINK: &str = "hand-in-link";
 pub(super) const REASON: &str = "student-reason";
 

@@ -138,7 +138,7 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
         MoveKind::Clock => {
             say!(language, "A number above 0, up to 100.", "Bilangan di atas 0, hingga 100.")
         }
-        MoveKind::Request(verb) if verb == "run" => say!(
+        kind if is_script(kind) => say!(
             language,
             "Separate steps with “;”: lock NAME x (exclusive), lock NAME s (shared), read, write, \
              work 100ms, release NAME.",
@@ -157,6 +157,10 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
         }
         false => syntax,
     }
+}
+
+fn is_script(kind: &MoveKind) -> bool {
+    matches!(kind, MoveKind::Request(verb) if verb == "run")
 }
 
 fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {
@@ -221,7 +225,7 @@ fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
         (MoveKind::Request(verb), _) => verb.clone(),
         _ => return Html::default(),
     };
-    let (before, is_long) = (form.clone(), form.text.len() > 12);
+    let (before, is_long) = (form.clone(), is_script(&form.permission.kind));
     let oninput = page.dispatch.reform(move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
         Action::Form(Some(MoveForm { text, ..before.clone() }))
