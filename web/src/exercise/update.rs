@@ -7,8 +7,8 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
-use crate::exercise::{Action, Checked, Request, Solving, Stage};
+use crate::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
+use crate::exercise::{Action, Request, Solving, Stage};
 use crate::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
@@ -49,7 +49,9 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         Action::Check => return check(solving),
         Action::HandingIn(is_open) => {
             solving.stage = if is_open { Stage::Reason } else { Stage::Moves };
-            return vec![Request::Focus(if is_open { REASON } else { GOAL })];
+            // The form's button gets the focus first, which scrolls the whole form into view.
+            let ids: &[_] = if is_open { &[COPY, REASON] } else { &[GOAL] };
+            return ids.iter().copied().map(Request::Focus).collect();
         }
         Action::Reason(text) => solving.own.reason = text.chars().take(MAX_REASON_CHARS).collect(),
         Action::CopyLink if solving.own.reason.trim().is_empty() => {
@@ -116,16 +118,12 @@ fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
 
 fn check(solving: &mut Solving) -> Vec<Request> {
     if solving.checked.is_none() {
-        let (assignment, attempt) = (&solving.assignment, solving.attempt());
         solving.own.tries = solving.own.tries.saturating_add(1);
-        solving.checked = Some(match assignment.check(&attempt) {
-            Ok(()) => assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
-            Err(_) => Checked::NotAllowed,
-        });
+        solving.judge();
     }
     solving.form = None;
     let solved = solving.built_in.filter(|_| solving.is_reached());
     let end = Moment::after(solving.assignment.start().until_us);
     let solved = solved.map(|exercise| Request::Solved(exercise.name));
-    solved.into_iter().chain([Request::Replay(end)]).collect()
+    solved.into_iter().chain([Request::Replay(end), Request::Focus(GOAL)]).collect()
 }
