@@ -34,14 +34,15 @@ fn tree(options: &str) -> String {
 fn plain_cargo_test_covers_the_page_and_the_command_line() {
     let tested = tree("--depth=0");
     assert!(tested.contains("lockstep_web ["), "{tested}");
-    assert!(tested.contains("lockstep_core [cli,example-lab]"), "{tested}");
+    assert!(tested.contains("lockstep_core [cli,example-lab,marking]"), "{tested}");
 }
 
 #[test]
 fn the_page_and_the_library_are_built_without_the_command_line() {
-    for package in ["lockstep-core", "lockstep-web"] {
+    for (package, features) in [("lockstep-core", ""), ("lockstep-web", "marking")] {
         let built = tree(&format!("--edges=normal --package={package}"));
-        assert!(built.contains("lockstep_core []") && !built.contains("lexopt"), "{built}");
+        let core = format!("lockstep_core [{features}]");
+        assert!(built.contains(&core) && !built.contains("lexopt"), "{built}");
     }
 }
 
