@@ -1,6 +1,6 @@
 // Measures how long a class's archive takes to mark: in the page, from choosing the file to the headline, with no worker there
 // yet; and on the command line. A benchmark, not a test.
-// Make the archive with: cargo run -p lockstep-tests --example class -- EXERCISE class.zip
+// Make the archive with: cargo run -p lockstep-tests --example class -- EXERCISE 300 class.zip
 // usage: node marking-figures.mjs ADDRESS-OF-THE-PAGE PATH-OF-LOCKSTEP EXERCISE class.zip [PATH-OF-CHROMIUM]
 
 import { execFileSync } from "node:child_process";

@@ -1,5 +1,5 @@
-//! Writes a Moodle archive with 300 different hand-ins of a built-in exercise, for measuring how
-//! fast it is marked: `cargo run -p lockstep-tests --example class -- NAME OUT.zip`.
+//! Writes a Moodle archive with different hand-ins of a built-in exercise, for measuring how fast
+//! it is marked: `cargo run -p lockstep-tests --example class -- NAME STUDENTS OUT.zip`.
 //!
 //! Each student makes one simple move, if the exercise allows one, at a time of their own. Marking
 //! runs a link to its end whether or not it reaches the goal, so wrong answers cost as much as
@@ -16,18 +16,19 @@ use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-const STUDENTS: u64 = 300;
-
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [name, path] = arguments.as_slice() else { return Err("usage: class NAME OUT.zip".into()) };
+    let [name, students, path] = arguments.as_slice() else {
+        return Err("usage: class NAME STUDENTS OUT.zip".into());
+    };
+    let students: u64 = students.parse()?;
     let exercise = BuiltIn::named(name).ok_or("unknown exercise")?.assignment();
     let mut archive = ZipWriter::new(File::create(path)?);
-    for index in 0..STUDENTS {
+    for index in 0..students {
         let student = (2_301_140_000 + index).to_string();
         let own = exercise.for_student(&student);
         let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
-        let moves = Vec::from_iter(a_move(&own, index));
+        let moves = Vec::from_iter(a_move(&own, index, students));
         let link = own.hand_in(&moves, HandIn { student, reason, setting, tries: 1 }).encode();
         let folder = format!("Student {index}_{}_assignsubmission_onlinetext", 7_000 + index);
         archive.start_file(format!("{folder}/onlinetext.html"), SimpleFileOptions::default())?;
@@ -37,7 +38,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn a_move(own: &Assignment, index: u64) -> Option<Timed> {
+fn a_move(own: &Assignment, index: u64, students: u64) -> Option<Timed> {
     let allow = &own.exercise().allow;
     let choice = allow.moves.iter().find_map(|permission| {
         let nodes = own.nodes(permission);
@@ -51,5 +52,5 @@ fn a_move(own: &Assignment, index: u64) -> Option<Timed> {
         }
     })?;
     let span_ms = (own.start().until_us - allow.from_us) / MILLISECOND_US;
-    Some((Moment::before(allow.from_us + span_ms * index / STUDENTS * MILLISECOND_US), choice))
+    Some((Moment::before(allow.from_us + span_ms * index / students * MILLISECOND_US), choice))
 }

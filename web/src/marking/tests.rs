@@ -82,6 +82,14 @@ fn stopping_keeps_the_rows_so_far_and_marking_can_continue() {
 }
 
 #[test]
+fn a_larger_class_gets_larger_jobs() {
+    let mut model = page();
+    finish(&mut model, list(600));
+    let Some(Action::Done(job, _)) = step(&mut model, choose()) else { panic!("no job") };
+    assert!(matches!(*job, crate::worker::marking::Job::Judge(_, links) if links.len() == 20));
+}
+
+#[test]
 fn an_answer_about_the_exercise_before_is_not_used() {
     let mut model = page();
     finish(&mut model, list(1));

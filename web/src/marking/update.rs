@@ -11,8 +11,11 @@ use crate::worker::Answer;
 use crate::worker::futures::{pack, unpack};
 use crate::worker::marking::{Contents, Job};
 
-/// The number of links in one job.
-const BATCH: usize = 10;
+/// The fewest links in one job.
+const MIN_BATCH: usize = 10;
+/// The most jobs for one class. The table is built again after each, so a larger class gets larger
+/// jobs.
+const MAX_BATCHES: usize = 30;
 /// The number of links from which a built-in exercise is proposed.
 const SAMPLE: usize = 5;
 
@@ -194,7 +197,8 @@ fn advance(marking: &mut Marking) -> Option<Request> {
         Some(_) if marking.is_judging || marking.is_stopped => return None,
         Some(exercise) => {
             marking.is_judging = true;
-            Job::Judge(exercise.link.clone(), first(BATCH))
+            let count = MIN_BATCH.max(marking.table.rows.len().div_ceil(MAX_BATCHES));
+            Job::Judge(exercise.link.clone(), first(count))
         }
     };
     Some(Request::Work(job))
