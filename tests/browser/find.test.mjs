@@ -71,12 +71,14 @@ test("the course is copied with its links, and paper has every question", () =>
     await page.locator(".notice").waitFor();
     const lines = (await copied(page)).split("\n").filter((line) => line.includes(site.url));
     assert.ok(lines.some((line) => line.endsWith(`${site.url}#story=minority-leader`)));
+    assert.ok(lines.some((line) => line.endsWith(`${site.url}#exercise=two-leaders`)));
+    const stories = lines.filter((line) => !line.includes("#exercise="));
     await page.emulateMedia({ media: "print" });
     assert.equal(await page.locator(".finder a:visible").count(), lines.length);
     await page.evaluate(() => (location.hash = "find"));
     await page.locator(".printed h2").waitFor();
     const incidents = await page.locator(".incident").count();
-    assert.equal(await page.locator(".finder a:visible").count(), lines.length + incidents);
+    assert.equal(await page.locator(".finder a:visible").count(), stories.length + incidents);
   }));
 
 test("a short link opens its step, is shared as it is, and says what does not exist", () =>

@@ -46,6 +46,7 @@ async function choose(page, text) {
 test("a dropped file waits for its exercise, and the table outlasts a student's run", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#marking", told: true });
+    await page.getByLabel("A built-in exercise").waitFor();
     await drop(page, "form.csv", form);
     await heading(page, "Which exercise are these hand-ins for?");
     await choose(page, link("2300", "n1"));

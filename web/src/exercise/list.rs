@@ -50,9 +50,9 @@ impl Entry {
         Some(Self { built_in, title: scenario.title, task: exercise.task, max_moves })
     }
 
-    /// Returns the exercise's address, with its `#`.
-    pub(crate) fn address(&self) -> String {
-        format!("#{PREFIX}{}", self.built_in.name)
+    /// Returns the exercise's address, without `#`.
+    pub(crate) fn fragment(&self) -> String {
+        format!("{PREFIX}{}", self.built_in.name)
     }
 
     /// Draws the exercise's card as an item of a list.
@@ -60,7 +60,7 @@ impl Entry {
         let moves = words::moves(language, self.max_moves.into());
         html! {
             <li key={self.built_in.name}>
-                <a class="exercise-card" href={self.address()}>
+                <a class="exercise-card" href={format!("#{}", self.fragment())}>
                     <b>{ language.text(&self.title) }{ tick(is_solved, language) }</b>
                     <span>{ language.text(&self.task) }</span>
                     <small>{ say!(language, "Up to {moves}", "Maksimal {moves}") }</small>

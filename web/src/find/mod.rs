@@ -147,7 +147,7 @@ pub enum Action {
     CopyLink(Story),
     /// A story is to be told, and printed as a handout.
     PrintHandout(Story),
-    /// The course is to be copied as text, with a link for each story.
+    /// The course is to be copied as text, with a link for each story and exercise.
     CopyCourse,
     /// What is shown is to be printed.
     Print,
@@ -168,8 +168,8 @@ pub enum Request {
     Play(Story),
     /// Put the focus on the element of this id.
     Focus(&'static str),
-    /// Copy lines of text, some of them followed by the link to a story.
-    Copy(Vec<(String, Option<Story>)>),
+    /// Copy lines of text, some of them followed by a link with this fragment.
+    Copy(Vec<(String, Option<String>)>),
     /// Print the page.
     Print,
     /// Open the editor on an empty run.

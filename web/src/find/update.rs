@@ -1,5 +1,8 @@
 //! What an action does to the search for a story.
 
+use lockstep_core::scenario::gallery::{ShortLink, Story};
+
+use crate::exercise::list;
 use crate::find::hits::Hits;
 use crate::find::progress::Progress;
 use crate::find::register::WEEKS;
@@ -48,7 +51,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             None => update(find, language, Action::Show(Shown::Overview)),
         },
         Action::CopyLink(story) => {
-            vec![Request::Copy(vec![(language.in_list(story).to_owned(), Some(story))])]
+            vec![Request::Copy(vec![(language.in_list(story).to_owned(), fragment(story))])]
         }
         Action::PrintHandout(story) => {
             find.played = Some(story);
@@ -58,8 +61,12 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             let mut lines = Vec::new();
             for (number, week) in (1..).zip(&WEEKS) {
                 lines.push((format!("{number}. {}", language.both(week.name)), None));
-                let line = |story| (format!("   {}", language.in_list(story)), Some(story));
+                let line = |story| (format!("   {}", language.in_list(story)), fragment(story));
                 lines.extend(week.stories().map(line));
+                for entry in list::entries().iter().filter(|it| exercises::is_of(week, it)) {
+                    let (heading, title) = (list::heading(language), language.text(&entry.title));
+                    lines.push((format!("   {heading}: {title}"), Some(entry.fragment())));
+                }
             }
             vec![Request::Copy(lines)]
         }
@@ -72,6 +79,10 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             vec![Request::Forget, Request::Focus(BODY)]
         }
     }
+}
+
+fn fragment(story: Story) -> Option<String> {
+    Some(ShortLink::to(story).to_string())
 }
 
 fn show(find: &mut Find, shown: Shown) {

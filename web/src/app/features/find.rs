@@ -36,8 +36,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::Focus(id) => vec![Effect::Focus(id)],
         Request::Copy(lines) => {
-            let line = |(text, story): (String, Option<Story>)| match story {
-                Some(story) => format!("{text} {}#{}", model.saved.address, ShortLink::to(story)),
+            let line = |(text, fragment): (String, Option<String>)| match fragment {
+                Some(fragment) => format!("{text} {}#{fragment}", model.saved.address),
                 None => text,
             };
             vec![Effect::Copy(lines.into_iter().map(line).collect::<Vec<_>>().join("\n"))]

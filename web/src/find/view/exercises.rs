@@ -72,16 +72,18 @@ pub(super) fn hits(names: &[&str], progress: &Progress, language: Language) -> H
     }
 }
 
+/// Tells whether an exercise belongs to a week of the course.
+pub(in crate::find) fn is_of(week: &Week, entry: &Entry) -> bool {
+    let topic = topic_of_exercise(entry.built_in.name);
+    topic.is_some_and(|topic| week.topics.iter().any(|other| std::ptr::eq(*other, topic)))
+}
+
 /// Draws the links to the exercises of a week.
 pub(super) fn of_week(week: &Week, progress: &Progress, language: Language) -> Html {
-    let is_of_week = |entry: &&Entry| {
-        let topic = topic_of_exercise(entry.built_in.name);
-        topic.is_some_and(|topic| week.topics.iter().any(|other| std::ptr::eq(*other, topic)))
-    };
     let link = |entry: &Entry| {
         let (name, title) = (entry.built_in.name, language.text(&entry.title));
         let tick = list::tick(progress.is_solved(name), language);
-        item(name, html! { <a href={entry.address()}>{ title }{ tick }</a> })
+        item(name, html! { <a href={format!("#{}", entry.fragment())}>{ title }{ tick }</a> })
     };
-    html! { <ul>{ for list::entries().iter().filter(is_of_week).map(link) }</ul> }
+    html! { <ul>{ for list::entries().iter().filter(|it| is_of(week, it)).map(link) }</ul> }
 }
