@@ -575,9 +575,6 @@ impl LockMonitor {
             }
             let call = audit.call;
             let growth = audit.close();
-            let tables = others.iter().copied().chain(std::iter::once(&group.shadow));
-            let closed = growth.waits.iter().filter_map(|it| cycle_length(tables.clone(), *it));
-            self.longest_cycle = closed.fold(self.longest_cycle, usize::max);
             let now_us = look.now.moment.time_us;
             let peace = self
                 .circumstances
@@ -597,6 +594,12 @@ impl LockMonitor {
                     &growth,
                     (missing, victim),
                 );
+            }
+            // With a single table, the survey has already found whether there is a cycle.
+            if !group.deadlocks.is_empty() || !others.is_empty() {
+                let tables = others.iter().copied().chain(std::iter::once(&group.shadow));
+                let closed = growth.waits.iter().filter_map(|it| cycle_length(tables.clone(), *it));
+                self.longest_cycle = closed.fold(self.longest_cycle, usize::max);
             }
         }
         (group.applied, group.by) = (look.applied, look.server);
