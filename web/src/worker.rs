@@ -1,4 +1,5 @@
-//! The web worker: the part of the program that reads and writes files.
+//! The web worker: the part of the program that reads and writes files, and does long jobs such as
+//! futures, the trial of an exercise, and marking.
 //!
 //! Files of scenarios and exports are JSON and other texts for people and programs; reading and
 //! writing them takes a tenth of all code, and most visits never do it. So it is a second program,

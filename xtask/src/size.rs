@@ -5,11 +5,12 @@
 //! The first visit's budget is for gzip, and the labs' budgets are for Brotli. HTTP's own headers
 //! are not counted.
 //!
-//! Two loads have a budget. A first visit loads index.html and the files that it names, which is
+//! Three loads have a budget. A first visit loads index.html and the files that it names, which is
 //! enough to play the first run. Opening a lab loads its part of the program, and the code that it
-//! shares only with other labs. The rest loads in the background or on demand: the lazy UI chunk,
-//! one file with the program's small parts, the labs' styles, the history checkers, the web worker
-//! (which reads and writes files), and the sources that the page shows.
+//! shares only with other labs. Exercises, marking and practice load the classroom chunk. The rest
+//! loads in the background or on demand: the lazy UI chunk, one file with the program's small
+//! parts, the labs' styles, the history checkers, the web worker, and the sources that the page
+//! shows.
 
 use crate::tools::library;
 use anyhow::{Context, Result, bail};

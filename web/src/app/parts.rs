@@ -4,6 +4,7 @@
 //! chunk](crate::app::lazy_ui) loads as soon as the page is drawn, and each lab loads when one of
 //! its runs is opened. A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
+//! The classroom chunk, with exercises, marking and practice, is such a part too.
 //! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.

@@ -1,5 +1,5 @@
 //! What is drawn in place of a story while one is looked for: the search field, and below it the
-//! `overview`, the `hits` or the `course`.
+//! `overview`, the `hits` or the `course`. The list of `exercises` has the same frame.
 //!
 //! Whatever leads somewhere is a link with that place's address, so it can be opened in another
 //! tab, and works in a page that was saved as PDF.
