@@ -19,8 +19,10 @@ pub const ORDER: [&str; 13] = [
 const UPWARD: [&str; 2] = ["registry", "compat"];
 
 /// The protocols that a lab's protocol stands on, as paths from the crate's root.
-const STANDS_ON: [(&str, &[&str]); 2] = [
+const STANDS_ON: [(&str, &[&str]); 4] = [
     ("locks", &["raft"]),
+    ("paxos", &["raft"]),
+    ("commit", &["labs::paxos::protocol"]),
     (
         "system",
         &[

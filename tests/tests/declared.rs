@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::declared::{Manifest, Subject};
+use lockstep_core::lab::declared::{Manifest, Subject, Topic};
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::query::NOTHING;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Note, Session, What};
 use lockstep_core::scenario::gallery::Story;
@@ -76,14 +77,35 @@ fn a_node_reports_each_setting_as_it_was_set() {
     }
 }
 
+/// Lists the fields of the nodes, and the queries that have an answer at the session's cursor.
+fn answered_words(manifest: &Manifest, session: &Session) -> Vec<&'static str> {
+    let subjects = session.subjects();
+    let has_answer = |topic: &&Topic| {
+        let is_answered = |query: String| session.answer(&query) != NOTHING;
+        match topic.about {
+            [] => is_answered(topic.word.to_owned()),
+            [Subject::Request] => is_answered(format!("{} 1", topic.word)),
+            [Subject::Name] => is_answered(format!("{} x", topic.word)),
+            [subject] => {
+                subjects.of(*subject).iter().any(|it| is_answered(format!("{} {it}", topic.word)))
+            }
+            _ => panic!("`{}` has more than one subject", topic.word),
+        }
+    };
+    let view = session.view(0);
+    let fields = view.declared_nodes().iter().flat_map(|node| node.fields.iter().map(|it| it.0));
+    manifest.queries.iter().filter(has_answer).map(|topic| topic.word).chain(fields).collect()
+}
+
 #[test]
 fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files() {
     for manifest in Lab::manifests() {
         let lab = manifest.lab;
-        let mut seen = BTreeSet::new();
+        let (mut seen, mut answered) = (BTreeSet::new(), BTreeSet::new());
         for seed in 0..200 {
             let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
             let scenario = Scenario::of_trial(&trial);
+            answered.extend(answered_words(manifest, &played(&scenario)));
             assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");
             let mut run = trial.config.begin(seed, true);
             while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
@@ -108,13 +130,9 @@ fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files
         let names = names.chain(manifest.states.iter().map(|it| it.name));
         assert_eq!(names.filter(|name| !seen.contains(name)).collect::<Vec<_>>(), [""; 0]);
 
-        let view = Session::open(&LabConfig::usual(lab), 1, Vec::new()).view(0);
-        let has_field = |name| view.declared_nodes().iter().any(|it| it.fields.get(name).is_some());
-        for topic in manifest.queries {
-            assert!(matches!(topic.about, [Subject::Server | Subject::Client]), "{}", topic.word);
-            assert!(topic.word == "state" || has_field(topic.word), "no field `{}`", topic.word);
-        }
-        assert!(manifest.gauges.iter().all(|(_, field)| has_field(field)), "{lab:?}");
+        let words = manifest.queries.iter().map(|topic| topic.word);
+        let words = words.chain(manifest.gauges.iter().map(|(_, field)| *field));
+        assert_eq!(words.filter(|word| !answered.contains(word)).collect::<Vec<_>>(), [""; 0]);
     }
 }
 

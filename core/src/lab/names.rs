@@ -8,6 +8,7 @@
 //! - The homes of memory lines are `h1`, `h2`, …. Caches without homes share the `bus`.
 //! - A queue's producers are `p1`, `p2`, …. The `keeper` manages the ring of brokers, and the
 //!   `ledger` records the effects of work.
+//! - The `coordinator` decides transactions, and acceptors `a1`, `a2`, … replicate its decisions.
 
 use std::fmt;
 use std::str::FromStr;
@@ -44,6 +45,10 @@ pub enum NodeName {
     Store,
     /// The ledger in a lab with shops. Workers hand in their parcels here.
     Post,
+    /// The coordinator of transactions.
+    Coordinator,
+    /// An acceptor that replicates the coordinator's decisions, counted from 1: `a1`.
+    Acceptor(u8),
 }
 
 impl fmt::Display for NodeName {
@@ -61,6 +66,8 @@ impl fmt::Display for NodeName {
             Self::Worker(number) => write!(formatter, "w{number}"),
             Self::Store => formatter.write_str("store"),
             Self::Post => formatter.write_str("post"),
+            Self::Coordinator => formatter.write_str("coordinator"),
+            Self::Acceptor(number) => write!(formatter, "a{number}"),
         }
     }
 }
@@ -92,6 +99,8 @@ impl FromStr for NodeName {
             _ if text == "ledger" => Ok(Self::Ledger),
             _ if text == "store" => Ok(Self::Store),
             _ if text == "post" => Ok(Self::Post),
+            _ if text == "coordinator" => Ok(Self::Coordinator),
+            Some(("a", digits)) => number(digits).map(Self::Acceptor),
             Some(("w", digits)) => number(digits).map(Self::Worker),
             Some(("p", digits)) => number(digits).map(Self::Producer),
             Some(("h", digits)) => number(digits).map(Self::Home),
@@ -168,6 +177,10 @@ pub struct Names {
     pub keeper: bool,
     /// Whether there is a ledger.
     pub ledger: bool,
+    /// Whether there is a coordinator.
+    pub coordinator: bool,
+    /// The number of acceptors. They follow the coordinator, and exist only if it does.
+    pub acceptors: u8,
 }
 
 impl Names {
@@ -223,6 +236,10 @@ impl Names {
             NodeName::Vault
         } else if node.0 == others + self.vault as u8 && self.collector {
             NodeName::Collector
+        } else if node.0 == others && self.coordinator {
+            NodeName::Coordinator
+        } else if node.0 > others && self.coordinator {
+            NodeName::Acceptor(node.0 - others)
         } else if node.0 >= others && self.bus {
             NodeName::Bus
         } else if node.0 >= others && self.homes > 0 {
@@ -240,7 +257,7 @@ impl Names {
         }
         let others = self.vault as u8 + self.collector as u8 + self.homes + self.bus as u8;
         let of_queue = self.producers + self.keeper as u8 + self.ledger as u8;
-        self.servers + self.clients + others + of_queue
+        self.servers + self.clients + others + of_queue + self.coordinator as u8 + self.acceptors
     }
 
     /// Returns the node with this name, if it exists.
@@ -268,6 +285,10 @@ impl Names {
                 self.keeper.then(|| NodeId(self.servers + self.clients + self.producers))
             }
             NodeName::Ledger => self.ledger.then(|| NodeId(self.count() - 1)),
+            NodeName::Coordinator => self.coordinator.then(|| NodeId(self.servers + self.clients)),
+            NodeName::Acceptor(number) => (1..=self.acceptors)
+                .contains(&number)
+                .then(|| NodeId(self.servers + self.clients + number)),
         }
     }
 
@@ -298,6 +319,8 @@ mod tests {
         producers: 0,
         keeper: false,
         ledger: false,
+        coordinator: false,
+        acceptors: 0,
     };
 
     #[test]
@@ -325,6 +348,17 @@ mod tests {
         let all: Vec<String> = names.nodes().map(|(_, name)| name.to_string()).collect();
         assert_eq!(all, ["n1", "n2", "c1", "p1", "p2", "keeper", "ledger"]);
         assert!(names.nodes().all(|(node, name)| names.id(name) == Some(node)));
+    }
+
+    #[test]
+    fn the_coordinator_and_its_acceptors_follow_the_clients() {
+        let names = Names { servers: 2, clients: 1, ..Names::default() };
+        let names = Names { coordinator: true, acceptors: 2, ..names };
+        let all: Vec<String> = names.nodes().map(|(_, name)| name.to_string()).collect();
+        assert_eq!(all, ["n1", "n2", "c1", "coordinator", "a1", "a2"]);
+        for (node, text) in (0..).map(NodeId).zip(all) {
+            assert_eq!(text.parse().ok().and_then(|name| names.id(name)), Some(node));
+        }
     }
 
     #[test]

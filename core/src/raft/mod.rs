@@ -30,6 +30,7 @@ pub mod bug;
 pub mod client;
 pub mod configuration;
 mod election;
+pub mod exchange;
 mod follower;
 pub mod host;
 mod install;

@@ -76,6 +76,11 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Plants or removes a bug. Bugs are numbered like settings.
     fn plant(&mut self, _bug: u16, _planted: bool) {}
 
+    /// Returns the initial content of its disk, if that differs from an empty disk.
+    fn initial_disk(&self) -> Option<Self::Durable> {
+        None
+    }
+
     /// The party as it comes back after a crash, with nothing on its disk.
     #[must_use]
     fn recovered(&self) -> Self;

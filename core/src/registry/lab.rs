@@ -49,7 +49,7 @@ impl Lab {
         matches!(self, Self::Raft | Self::Locks | Self::System)
     }
 
-    /// Tells whether the lab's servers replicate a key-value store, which has its own clients.
+    /// Tells whether the lab's Raft servers replicate a key-value store.
     #[must_use]
     pub const fn has_store(self) -> bool {
         matches!(self, Self::Raft)

@@ -30,7 +30,7 @@ impl LabConfig {
             example: example.to_owned(),
         };
         let typed: &[_] = match self.lab() {
-            Lab::Raft => {
+            _ if self.asks_store() => {
                 &[("put", "x 1"), ("get", "x"), ("append", "x 1"), ("cas", "x 1 2"), ("add", "x 1")]
             }
             Lab::Cache => &[
@@ -46,9 +46,10 @@ impl LabConfig {
             Lab::Brokers => &[("put", "job"), ("leave", ""), ("join", "")],
             _ => &[],
         };
-        let rows = self.lab().manifest().map_or(&[][..], |manifest| manifest.requests);
+        let manifest = self.lab().manifest().filter(|_| !self.asks_store());
+        let rows = manifest.map_or(&[][..], |manifest| manifest.requests);
         let declared = rows.iter().map(|row| {
-            let defaults: Vec<_> = row.arguments.iter().map(|it| it.default.to_string()).collect();
+            let defaults: Vec<_> = row.arguments.iter().map(|it| it.text(it.default)).collect();
             RequestForm { verb: row.name, example: defaults.join(" ") }
         });
         typed.iter().map(form).chain(declared).collect()
@@ -73,7 +74,11 @@ impl Ask {
     pub fn parse(lab: Lab, verb: &str, arguments: &str) -> Option<Self> {
         let words: Vec<&str> = arguments.split_whitespace().collect();
         Some(match (lab, verb, &words[..]) {
-            (Lab::Raft, ..) => operation(verb, &words)?.into(),
+            _ if let Some(operation) =
+                operation(verb, &words).filter(|_| lab.has_store_clients()) =>
+            {
+                operation.into()
+            }
             (Lab::Cache, ..) => access(verb, &words)?.into(),
             (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
             (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
@@ -83,9 +88,11 @@ impl Ask {
             (Lab::Brokers, "leave", []) => QueueOrder::Leave.into(),
             (Lab::Brokers, "join", []) => QueueOrder::Join.into(),
             _ => {
-                let kind = lab.manifest()?.requests.iter().position(|row| row.name == verb)?;
-                let arguments =
-                    words.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
+                let mut requests = lab.manifest()?.requests.iter().enumerate();
+                let (kind, row) = requests.find(|(_, row)| row.name == verb)?;
+                let rows = Some(row.arguments).filter(|rows| rows.len() == words.len())?;
+                let arguments = rows.iter().zip(words).map(|(row, word)| row.parse(word));
+                let arguments = arguments.collect::<Option<_>>()?;
                 Self::Declared(Request { lab: lab as u8, kind: kind.try_into().ok()?, arguments })
             }
         })

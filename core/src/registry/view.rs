@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use crate::lab::NodeName;
-use crate::lab::declared::NodeView;
+use crate::lab::declared;
 use crate::labs::brokers::QueueView;
 use crate::labs::cache::CacheView;
 use crate::labs::detectors::DetectorsView;
@@ -31,8 +31,9 @@ pub enum OwnView {
     Detectors(DetectorsView),
     /// All layers of the whole system, and the shop.
     System(Box<SystemView>),
-    /// The nodes of a declared lab.
-    Nodes(Vec<NodeView>),
+    /// A declared lab. Its fields stand in results without a key of their own.
+    #[serde(untagged)]
+    Declared(declared::View),
 }
 
 impl OwnView {
@@ -57,7 +58,9 @@ impl OwnView {
             Self::Detectors(detectors) => detectors.nodes().collect(),
             // Every node takes part in the queue.
             Self::System(system) => system.queue.nodes().collect(),
-            Self::Nodes(nodes) => nodes.iter().map(|it| (it.node, it.up, it.paused)).collect(),
+            Self::Declared(view) => {
+                view.nodes.iter().map(|it| (it.node, it.up, it.paused)).collect()
+            }
         }
     }
 }

@@ -414,6 +414,26 @@ impl Language {
                 "A connection broke, and the messages on it were lost.",
                 "Sebuah koneksi putus, dan pesan di dalamnya hilang.",
             ),
+            Assumption::QuorumsDisjoint => choose!(
+                self,
+                "The quorums of the two phases are so small that they need not overlap.",
+                "Kuorum kedua fase begitu kecil sehingga tidak harus beririsan.",
+            ),
+            Assumption::BackoffOff => choose!(
+                self,
+                "Backoff was off, so proposers can overtake each other forever.",
+                "Backoff mati, jadi proposer bisa saling menyalip selamanya.",
+            ),
+            Assumption::WrongSuspicion => choose!(
+                self,
+                "A node that was still running was taken for crashed.",
+                "Node yang masih berjalan dikira sudah crash.",
+            ),
+            Assumption::CoordinatorDown => choose!(
+                self,
+                "The coordinator is down, and no other node knows its decision.",
+                "Koordinator mati, dan tidak ada node lain yang tahu keputusannya.",
+            ),
             Assumption::OffRing => choose!(
                 self,
                 "Only brokers that were off the ring knew about the message.",

@@ -4,15 +4,19 @@ use std::marker::PhantomData;
 
 use super::config::own;
 use super::monitor::Monitor;
-use super::{Answers, Checker, ObservedNode, Packet, Protocol, TraceEvent, Value};
+use super::{Checker, Packet, Protocol, TraceEvent, Value, Values, store};
+use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
-use crate::lab::machine::{Ask, Own, Party, Payload, ProtocolAdapter};
+use crate::lab::cluster;
+use crate::lab::machine::{Ask, Kept, Machine, Own, Party, Payload, ProtocolAdapter};
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::parts::Part;
-use crate::lab::query::NOBODY;
-use crate::lab::{Lab, LabConfig, LabView, Names};
+use crate::lab::query::{NOBODY, Witness};
+use crate::lab::{Lab, LabConfig, LabView, Names, NodeName};
+use crate::raft::client::Client;
+use crate::raft::message::Message;
 use crate::raft::participant::Timer;
 use crate::registry::messages::OwnMessageView;
 use crate::sim::process::{NodeId, TimerKind};
@@ -51,6 +55,24 @@ impl<P: Protocol> ProtocolAdapter for P {
         if let Payload::Declared(packet) = payload { packet.take::<P>() } else { None }
     }
 
+    fn wrap(message: P::Message) -> Message<Machine> {
+        match P::as_exchange(&message) {
+            Some(exchange) => store::message(exchange),
+            None => Message::Parcel(Self::parcel(message)),
+        }
+    }
+
+    fn unwrap(message: Message<Machine>) -> Option<P::Message> {
+        match message {
+            Message::Parcel(payload) => Self::message(payload),
+            other => P::from_exchange(store::exchange(&other)?),
+        }
+    }
+
+    fn initial_disk(&self) -> Option<Kept> {
+        P::MANIFEST.has_disks.then(|| Kept::new(self.durable()))
+    }
+
     fn own_note(note: P::Note) -> Own {
         let (name, fields) = P::trace_event(note);
         Own::Declared(Box::new(TraceEvent { lab: P::MANIFEST.lab, name, fields }))
@@ -81,7 +103,10 @@ impl<P: Protocol> Part for Adapter<P> {
 
     fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let (names, own) = (config.names(), own(config));
-        let party = |(id, _)| {
+        let party = |(id, name)| {
+            if P::MANIFEST.has_store && matches!(name, NodeName::Client(_)) {
+                return Party::Client(Client::new(config.client()));
+            }
             let mut node = P::new(id, names, own);
             for (setting, value) in P::MANIFEST.all_settings().zip(&own.settings) {
                 node.set(setting.number() - P::FIRST, *value);
@@ -104,16 +129,22 @@ impl<P: Protocol> Part for Adapter<P> {
         P::MANIFEST.all_checks().collect()
     }
 
+    fn history_check(&self) -> Option<Check> {
+        P::MANIFEST.has_store.then(|| RaftCheck::LinearizableHistory.into())
+    }
+
+    /// Evaluates a query about the store's clients. The monitor answers all others.
     fn answer(&self, view: &LabView, word: &str, about: &[&str]) -> Option<String> {
-        let topic = P::MANIFEST.queries.iter().find(|topic| topic.word == word)?;
-        let name = about.first()?.parse().ok()?;
-        let node = view.declared_nodes().iter().find(|node| node.name == name)?;
-        if word == "state" {
-            return node.up.then(|| node.state.name.to_owned());
-        }
-        // The view has names in place of node numbers.
-        let text = node.fields.get(word)?.text(Names::default());
-        let names_node = matches!(topic.answers, Answers::Server | Answers::Client);
+        P::MANIFEST.has_store.then(|| cluster::answers::answer(view, word, about))?
+    }
+
+    fn answer_in_run(&self, run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+        let Some(topic) = P::MANIFEST.queries.iter().find(|topic| topic.word == word) else {
+            return self.answer(run.view(), word, about);
+        };
+        let (monitor, names) = (run.monitor().own_as::<Monitor<P>>()?, run.names());
+        let text = monitor.answer((run.world(), names), word, about)?.text(names);
+        let names_node = matches!(topic.values, Values::Server | Values::Servers | Values::Client);
         text.or_else(|| names_node.then(|| NOBODY.to_owned()))
     }
 
@@ -133,7 +164,7 @@ impl<P: Protocol> Meter for Adapter<P> {
 
     fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
         for (id, node) in (0..).map(NodeId).zip(run.world.nodes()) {
-            let fields = ObservedNode::<P>::new(id, node).process().fields();
+            let Some(fields) = node.process.own::<P>().map(P::fields) else { continue };
             for (metric, field) in P::MANIFEST.gauges {
                 match fields.get(field) {
                     Some(Value::Number(number)) => record.set(metric, id.index(), *number),

@@ -7,6 +7,9 @@ use super::{Manifest, Protocol};
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Check, Now};
 use crate::lab::Node;
+use crate::lab::machine::{Machine, Payload};
+use crate::raft::client::Client;
+use crate::raft::message::Message;
 use crate::sim::process::NodeId;
 use crate::sim::world::{self, World};
 
@@ -15,6 +18,8 @@ use crate::sim::world::{self, World};
 pub struct Observed<'a, P> {
     pub(super) world: &'a World<Node>,
     pub(super) timing: Timing,
+    /// The only node that the step can have changed, if there is one.
+    pub(super) stepped: Option<NodeId>,
     pub(super) protocol: PhantomData<P>,
 }
 
@@ -25,13 +30,15 @@ pub struct ObservedNode<'a, P> {
     pub id: NodeId,
     /// Whether the node is up. A paused node is up.
     pub up: bool,
+    /// Whether the node is paused.
+    pub paused: bool,
     node: &'a world::Node<Node>,
     protocol: PhantomData<P>,
 }
 
 impl<'a, P: Protocol> ObservedNode<'a, P> {
     pub(super) const fn new(id: NodeId, node: &'a world::Node<Node>) -> Self {
-        Self { id, up: node.up, node, protocol: PhantomData }
+        Self { id, up: node.up, paused: node.paused, node, protocol: PhantomData }
     }
 
     /// Returns the process. For a node that is down, this is the process that it would recover.
@@ -45,18 +52,54 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
     pub fn disk(&self) -> Option<&'a P::Durable> {
         self.node.disk.synced().party()?.get()
     }
+
+    /// Counts how often the node's disk has been destroyed.
+    #[must_use]
+    pub fn disks_destroyed(&self) -> u64 {
+        self.node.disk.destroyed().into()
+    }
 }
 
 impl<'a, P: Protocol> Observed<'a, P> {
-    /// Returns one node.
+    /// Returns one node, which must run the protocol.
     #[must_use]
     pub fn node(&self, id: NodeId) -> ObservedNode<'a, P> {
         ObservedNode::new(id, self.world.node(id))
     }
 
-    /// Lists all nodes: the servers, then the clients.
+    /// Lists the nodes that run the protocol, in order. The store's clients are not among them.
     pub fn nodes(&self) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
-        self.world.nodes().iter().zip(0..).map(|(node, id)| ObservedNode::new(NodeId(id), node))
+        let nodes = self.world.nodes().iter().zip(0..);
+        let own = nodes.filter(|(node, _)| node.process.client().is_none());
+        own.map(|(node, id)| ObservedNode::new(NodeId(id), node))
+    }
+
+    /// Lists the nodes whose process or disk the last step can have changed: usually one.
+    pub fn changed(&self) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
+        let stepped = self.stepped;
+        self.nodes().filter(move |node| stepped.is_none_or(|id| id == node.id))
+    }
+
+    /// Lists the store's clients that are up.
+    pub fn store_clients(
+        &self,
+    ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
+        let nodes = self.world.nodes().iter().zip(0..).filter(|(node, _)| node.up);
+        nodes.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
+    }
+
+    /// Lists the protocol's messages in flight, each with its sender and receiver.
+    pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, NodeId, &'a P::Message)> + use<'a, P> {
+        self.world.flights().filter_map(|flight| {
+            let Message::Parcel(Payload::Declared(packet)) = &flight.message else { return None };
+            Some((flight.id.from, flight.id.to, packet.get::<P>()?))
+        })
+    }
+
+    /// Returns the start of the current fault-free period: see [`Report::is_due`].
+    #[must_use]
+    pub const fn fault_free_since_us(&self) -> Option<u64> {
+        self.timing.fault_free_since_us
     }
 
     /// Returns the true time, in microseconds.

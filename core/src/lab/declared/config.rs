@@ -2,6 +2,7 @@
 
 use super::{Manifest, Number};
 use crate::format::{ConfigProblem, Must};
+use crate::lab::cluster::answers::OF_STORE;
 use crate::lab::machine::Ask;
 use crate::lab::parts::Setup;
 use crate::lab::query::Topic;
@@ -59,6 +60,12 @@ impl LabConfig {
         if let OwnConfig::Declared(config) = &self.own { Some(config) } else { None }
     }
 
+    /// Tells whether the user's requests go to clients of the key-value store.
+    #[must_use]
+    pub fn asks_store(&self) -> bool {
+        self.lab().has_store() || self.lab().has_store_clients() && self.clients > 0
+    }
+
     /// Returns the declared lab's part for editing, if the lab is a declared one.
     pub const fn declared_mut(&mut self) -> Option<&mut Config> {
         if let OwnConfig::Declared(config) = &mut self.own { Some(config) } else { None }
@@ -67,6 +74,10 @@ impl LabConfig {
 
 pub(super) fn own(config: &LabConfig) -> &Config {
     config.declared().expect("the lab is a declared one")
+}
+
+fn counts(config: &LabConfig) -> Names {
+    Names { servers: config.servers, clients: config.clients, ..Names::default() }
 }
 
 fn within(field: &'static str, value: u64, bounds: Bounds) -> Result<(), ConfigProblem> {
@@ -86,6 +97,29 @@ impl Number {
 }
 
 impl Manifest {
+    /// Returns the bounds of a count or parameter in this configuration, if the lab narrows them.
+    #[must_use]
+    pub fn narrowed(&self, name: &str, config: &LabConfig) -> Option<Bounds> {
+        (self.narrow)(name, counts(config), own(config))
+    }
+
+    /// Moves each count and parameter into its narrowed bounds.
+    pub fn clamp(&self, config: &mut LabConfig) {
+        let clamped = |name, value, config: &LabConfig| {
+            self.narrowed(name, config).map_or(value, |bounds| bounds.clamp(value))
+        };
+        let count = |name, value: u8, config: &LabConfig| {
+            clamped(name, value.into(), config).try_into().unwrap_or(value)
+        };
+        config.servers = count("servers", config.servers, config);
+        config.clients = count("clients", config.clients, config);
+        let pairs = self.parameters.iter().zip(&own(config).parameters);
+        let values = pairs.map(|(row, value)| clamped(row.name, *value, config)).collect();
+        if let Some(own) = config.declared_mut() {
+            own.parameters = values;
+        }
+    }
+
     fn index_of(&self, setting: AnySetting) -> Option<usize> {
         self.all_settings().position(|own| own == setting)
     }
@@ -112,11 +146,12 @@ impl Setup for Manifest {
     }
 
     fn names(&self, config: &LabConfig) -> Names {
-        Names { servers: config.servers, clients: config.clients, ..Names::default() }
+        (self.names)(counts(config), own(config))
     }
 
     fn topics(&self) -> Vec<&'static Topic> {
-        self.queries.iter().collect()
+        let of_clients = OF_STORE.iter().filter(|it| matches!(it.word, "told" | "answered"));
+        self.queries.iter().chain(of_clients.filter(|_| self.has_store)).collect()
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
@@ -126,6 +161,10 @@ impl Setup for Manifest {
             (plain.servers, plain.clients) = (config.servers, config.clients);
             if self.has_disks {
                 (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
+            }
+            if self.has_store {
+                plain.request_timeout_us = config.request_timeout_us;
+                (plain.retry_us, plain.load_us) = (config.retry_us, config.load_us);
             }
         })?;
         let own = own(config);
@@ -138,6 +177,11 @@ impl Setup for Manifest {
         for (row, value) in self.parameters.iter().zip(&own.parameters) {
             row.check(*value)?;
         }
+        let counts = [("servers", config.servers.into()), ("clients", config.clients.into())];
+        let names = self.parameters.iter().map(|row| row.name);
+        for (name, value) in counts.into_iter().chain(names.zip(own.parameters.iter().copied())) {
+            self.narrowed(name, config).map_or(Ok(()), |bounds| within(name, value, bounds))?;
+        }
         for (row, value) in self.settings.iter().zip(&own.settings) {
             within("features", *value, row.bounds)?;
         }
@@ -147,7 +191,10 @@ impl Setup for Manifest {
         Ok(())
     }
 
-    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        if config.asks_store() {
+            return matches!(ask, Ask::Store(_));
+        }
         let Ask::Declared(request) = ask else { return false };
         let Some(row) = request.row().filter(|_| request.lab() == self.lab) else { return false };
         let mut pairs = row.arguments.iter().zip(&request.arguments);

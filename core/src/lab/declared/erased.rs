@@ -1,4 +1,4 @@
-//! The messages, trace events, requests and views of declared labs, without the labs' own types.
+//! The messages, trace events and requests of declared labs, without the labs' own types.
 //!
 //! Each is one variant of an enum in the [registry](crate::registry), for all declared labs
 //! together. Only a [`Packet`] holds a lab's type, behind a trait object. So the registry reaches
@@ -9,14 +9,12 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
-use super::{Fields, Label, Protocol, RequestKind, Shape, Tone};
+use super::{Fields, Label, Protocol, RequestKind, Shape};
+use crate::lab::Lab;
 use crate::lab::machine::own::Value;
-use crate::lab::{Lab, LabView, NodeName};
-use crate::registry::OwnView;
 use crate::sim::digest::{Digest, Encode};
-use crate::sim::process::NodeId;
 
 /// A message of a declared lab.
 #[derive(Clone)]
@@ -140,7 +138,8 @@ impl Request {
 impl fmt::Display for Request {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.row().map_or("?", |row| row.name))?;
-        self.arguments.iter().try_for_each(|argument| write!(formatter, " {argument}"))
+        let mut pairs = self.row().into_iter().flat_map(|row| row.arguments).zip(&self.arguments);
+        pairs.try_for_each(|(row, value)| write!(formatter, " {}", row.text(*value)))
     }
 }
 
@@ -148,36 +147,5 @@ impl Encode for Request {
     fn encode(&self, digest: &mut Digest) {
         digest.word(self.kind.into());
         self.arguments.iter().for_each(|argument| digest.word(*argument));
-    }
-}
-
-/// The visible state of a declared lab's node.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct NodeView {
-    /// The node's number in the kernel.
-    #[serde(skip)]
-    pub node: NodeId,
-    /// The node's name.
-    pub name: NodeName,
-    /// Whether the node is up.
-    pub up: bool,
-    /// Whether the node is paused.
-    pub paused: bool,
-    /// The protocol's state. For a node that is down, the state that it would recover in.
-    #[serde(serialize_with = "state_name")]
-    pub state: &'static Label<Tone>,
-    /// The protocol's variables.
-    pub fields: Fields,
-}
-
-fn state_name<S: Serializer>(state: &Label<Tone>, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(state.name)
-}
-
-impl LabView {
-    /// Returns the nodes of a declared lab; none in other labs.
-    #[must_use]
-    pub fn declared_nodes(&self) -> &[NodeView] {
-        if let Some(OwnView::Nodes(nodes)) = &self.own { nodes } else { &[] }
     }
 }

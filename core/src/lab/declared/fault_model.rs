@@ -6,21 +6,23 @@
 
 use super::config::own;
 use super::{Config, Manifest, Number, Request};
-use crate::lab::Choice;
 use crate::lab::faults::{
     Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
     network_of,
 };
 use crate::lab::machine::Ask;
 use crate::lab::parts::Setup;
+use crate::lab::{Choice, LabConfig};
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
 
 /// A change of a setting.
 const SET: Fault = Fault::Own(0);
-/// A crash of a client. [`Fault::Crash`] is aimed at servers.
-const CRASH_CLIENT: Fault = Fault::Own(1);
+/// A crash of a node other than a server. [`Fault::Crash`] is aimed at servers.
+const CRASH_OTHER: Fault = Fault::Own(1);
+/// The loss of the disk of a node that is neither a server nor a client.
+const DESTROY_OTHER: Fault = Fault::Own(2);
 
 /// The faults that break bounds on delays and clocks, or lose or duplicate messages.
 const ASYNCHRONY: [Fault; 12] = [
@@ -66,24 +68,31 @@ impl FaultModel for Manifest {
         }
         config.servers = rng.small(self.servers.min, self.servers.max);
         config.clients = rng.small(self.clients.min, self.clients.max);
-        let has_clients = config.clients > 0;
         let own = config.declared_mut()?;
         own.parameters = draw_values(self.parameters, rng);
         own.settings = draw_values(self.settings, rng);
         let longest_us = self.longest_fault_us(own);
+        self.clamp(&mut config);
+        if config.asks_store() {
+            config.request_timeout_us = rng.scale(longest_us / 8, longest_us).max(MILLISECOND_US);
+            config.load_us = rng.once_in(2).then(|| rng.scale(MILLISECOND_US, longest_us / 4));
+        }
+        let names = config.names();
+        let destroys = self.has_disks && demand.wild;
         let faults = [
             (Fault::Crash, true),
             (Fault::PowerFailure, true),
-            (CRASH_CLIENT, has_clients),
+            (CRASH_OTHER, names.count() > names.servers),
             (Fault::CrashUnsynced, self.has_disks),
-            (Fault::DestroyDisk, self.has_disks && demand.wild),
+            (Fault::DestroyDisk, destroys),
+            (DESTROY_OTHER, destroys && names.count() > names.servers + names.clients),
             (SET, !self.settings.is_empty()),
         ];
         let mut weights = [0; Fault::MAX];
         for (fault, applies) in faults.into_iter().chain(ASYNCHRONY.map(|it| (it, !only_crashes))) {
             weights[fault.place()] = if applies && rng.once_in(2) { rng.scale(1, 64) } else { 0 };
         }
-        if !self.requests.is_empty() {
+        if !self.requests.is_empty() || self.has_store {
             weights[Fault::Operate.place()] = rng.scale(8, 64);
         }
         let settable = self.all_settings().zip(self.settings);
@@ -116,23 +125,34 @@ impl FaultModel for Manifest {
         if Fault::Own(fault) == SET {
             return nemesis.set_own(run);
         }
-        let (first, last) = (nemesis.profile.config.servers, nemesis.nodes() - 1);
-        if first <= last {
-            let client = NodeId(nemesis.rng.small(first, last));
-            nemesis.crash_for_a_while(run, client);
+        let (names, destroys) =
+            (nemesis.profile.config.names(), Fault::Own(fault) == DESTROY_OTHER);
+        let first = names.servers + if destroys { names.clients } else { 0 };
+        if first >= names.count() {
+            return;
+        }
+        let node = NodeId(nemesis.rng.small(first, names.count() - 1));
+        if destroys {
+            nemesis.act(run, Choice::DestroyDisk(node));
+            nemesis.passes(run, Choice::Restart(node));
+        } else {
+            nemesis.crash_for_a_while(run, node);
         }
     }
 
     fn family(&self, fault: u8) -> Option<Family> {
-        (Fault::Own(fault) == CRASH_CLIENT).then_some(Family::Crashes)
+        (Fault::Own(fault) != SET).then_some(Family::Crashes)
     }
 
     /// Makes a random request of a client, or of a server if there are no clients.
     fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {
+        if nemesis.profile.config.asks_store() {
+            return false;
+        }
         let Some(last) = self.requests.len().checked_sub(1) else { return true };
         let (names, rng) = (nemesis.profile.config.names(), &mut nemesis.rng);
         let first = if names.clients == 0 { 0 } else { names.servers };
-        let node = NodeId(rng.small(first, names.count() - 1));
+        let node = NodeId(rng.small(first, names.servers + names.clients - 1));
         let kind = rng.small(0, u8::try_from(last).unwrap_or(u8::MAX));
         let arguments = draw_values(self.requests[usize::from(kind)].arguments, rng);
         let operation = Ask::Declared(Request { lab: self.lab as u8, kind, arguments });
@@ -140,11 +160,16 @@ impl FaultModel for Manifest {
         true
     }
 
+    fn fit(&self, config: &mut LabConfig) {
+        self.clamp(config);
+    }
+
     /// Tries fewer nodes, and the default of each parameter and setting.
     fn shrink(&self, shrinker: &mut Shrinker) {
         while shrinker.try_with(|config| config.clients = config.clients.saturating_sub(1)) {}
         while shrinker.try_with(|config| config.servers -= 1) {}
         let default = self.usual();
+        shrinker.try_with(|config| config.load_us = None);
         let mut try_own = |change: &dyn Fn(&mut Config)| {
             shrinker.try_with(|config| config.declared_mut().into_iter().for_each(change))
         };

@@ -7,7 +7,7 @@ use crate::lab::{Names, NodeName};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
-/// The value of a field. `bool`, integers, `String`, `NodeId`, `NodeSet` and an `Option` of any of
+/// The value of a field. `bool`, integers, texts, `NodeId`, `NodeSet` and an `Option` of any of
 /// them convert to it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
@@ -54,6 +54,12 @@ values_from! {
     bool => Flag, u8 => Number, u32 => Number, u64 => Number, String => Text, NodeSet => Nodes,
 }
 
+impl From<&str> for Value {
+    fn from(text: &str) -> Self {
+        Self::Text(text.to_owned())
+    }
+}
+
 impl From<NodeId> for Value {
     fn from(node: NodeId) -> Self {
         Self::Nodes(NodeSet::of(node))
@@ -82,6 +88,12 @@ impl Fields {
     pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Self {
         self.0.push((name, value.into()));
         self
+    }
+
+    /// Tells whether there are no fields.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
 
     /// Returns the value of a field.

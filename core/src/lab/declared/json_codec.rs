@@ -9,6 +9,7 @@ use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::json_codec::{Field, JsonCodec, read_disk};
 use crate::lab::machine::{Ask, Own};
+use crate::lab::store_codec::{operation, read_clients, write_operation};
 use crate::lab::{LabConfig, Names};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
@@ -47,9 +48,17 @@ impl JsonCodec for Manifest {
         if self.has_disks {
             read_disk(fields, config)?;
         }
+        if self.has_store {
+            read_clients(fields, config)?;
+        }
         let values = config.declared_mut().into_iter().flat_map(|own| &mut own.parameters);
         let mut pairs = self.parameters.iter().zip(values);
-        pairs.try_for_each(|(row, value)| fields.read(row.name, value, |field| row.read(field)))
+        pairs.try_for_each(|(row, value)| fields.read(row.name, value, |field| row.read(field)))?;
+        // A file that leaves the clients out gets as many as its other numbers need.
+        if let Some(bounds) = self.narrowed("clients", config).filter(|_| !fields.has("clients")) {
+            config.clients = bounds.clamp(config.clients.into()).try_into().unwrap_or(u8::MAX);
+        }
+        Ok(())
     }
 
     fn write(&self, config: &LabConfig, _: &LabConfig, object: &mut Map<String, Value>) {
@@ -61,7 +70,10 @@ impl JsonCodec for Manifest {
     }
 
     /// Reads `"write": { "value": 7 }`. An argument that is left out has its default.
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        if config.asks_store() {
+            return operation(fields).map(Ask::Store);
+        }
         if self.requests.is_empty() {
             return Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)));
         }
@@ -78,7 +90,11 @@ impl JsonCodec for Manifest {
     }
 
     fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
-        let Ask::Declared(request) = ask else { return Map::new() };
+        let request = match ask {
+            Ask::Declared(request) => request,
+            Ask::Store(operation) => return write_operation(operation),
+            _ => return Map::new(),
+        };
         let Some(row) = request.row() else { return Map::new() };
         let pairs = row.arguments.iter().zip(&request.arguments);
         let arguments = pairs.map(|(row, value)| (row.name.to_owned(), row.write(*value)));

@@ -1,7 +1,6 @@
 //! The shapes and colours that a declared lab gives its messages and states.
 //!
-//! Each maps to a look of the shared palette that no shared code treats specially: none is folded
-//! away as a heartbeat, or linked to a rule of Raft.
+//! Each maps to a look of the shared palette. Shared code treats only [`Shape::Dot`] specially.
 
 use crate::check::LaneState;
 use crate::lab::view::MessageKind;
@@ -47,6 +46,28 @@ pub enum Shape {
     Boxes,
     /// A plus sign.
     Plus,
+    /// A small dot: suits a heartbeat. The page treats such messages as routine.
+    Dot,
+    /// A diamond with a tick: suits the answer to a diamond.
+    TickedDiamond,
+    /// A hexagon with a bar: suits a refusal.
+    BarredHexagon,
+    /// A small rectangle.
+    Slab,
+    /// A trapezoid.
+    Funnel,
+    /// A trapezoid with a tick.
+    TickedFunnel,
+    /// A bowl: suits a question.
+    Bowl,
+    /// A slip of paper with a tick: suits a receipt.
+    Slip,
+    /// Two boxes with a tick.
+    TickedBoxes,
+    /// Two darts.
+    Darts,
+    /// A list.
+    List,
 }
 
 impl Shape {
@@ -65,6 +86,17 @@ impl Shape {
             Self::Envelope => MessageKind::Delivery,
             Self::Boxes => MessageKind::Copy,
             Self::Plus => MessageKind::Recovery,
+            Self::Dot => MessageKind::Heartbeat,
+            Self::TickedDiamond => MessageKind::Snooped,
+            Self::BarredHexagon => MessageKind::Barred,
+            Self::Slab => MessageKind::Issued,
+            Self::Funnel => MessageKind::LinePut,
+            Self::TickedFunnel => MessageKind::PutAck,
+            Self::Bowl => MessageKind::Want,
+            Self::Slip => MessageKind::Receipt,
+            Self::TickedBoxes => MessageKind::Copied,
+            Self::Darts => MessageKind::PingRequest,
+            Self::List => MessageKind::FullSync,
         }
     }
 }

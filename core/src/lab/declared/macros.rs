@@ -1,7 +1,5 @@
 //! The macros with which a lab writes its table.
 
-#![cfg_attr(not(feature = "example-lab"), allow(unused, reason = "there may be no lab"))]
-
 /// Turns each list `Name: RowType { Variant = row, … }` into an enum for the protocol, and into
 /// `Name::ROWS` for the manifest. The list `Timer` also becomes a
 /// [`TimerKind`](crate::sim::process::TimerKind), and `Bug` becomes

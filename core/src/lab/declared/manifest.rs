@@ -3,11 +3,13 @@
 //! Links identify parameters, settings, bugs, checks and requests by their index, and omit default
 //! values. So once a lab is released, **rows are only appended and defaults never change.**
 //!
-//! A manifest holds no function pointer: the page would load the protocol together with it.
+//! The page loads a manifest before its lab, so its functions must not call the protocol.
 
+use super::Config;
 use super::looks::{Label, Shape, Tone};
 use crate::check::{Check, Kind};
 use crate::lab::Lab;
+use crate::lab::Names;
 use crate::lab::metrics::Metric;
 use crate::lab::query::Topic;
 use crate::raft::participant::Timer;
@@ -25,6 +27,14 @@ pub struct Manifest {
     pub servers: Count,
     /// The number of clients, 0 to 4. They are named `c1`, `c2`, … and numbered after the servers.
     pub clients: Count,
+    /// Adds the lab's other nodes, such as a coordinator, to its servers and clients.
+    pub names: fn(Names, &Config) -> Names,
+    /// Narrows the bounds of `servers`, `clients` or a parameter, by name, where they depend on
+    /// other numbers. A number that others depend on must itself have fixed bounds.
+    pub narrow: fn(&str, Names, &Config) -> Option<Bounds>,
+    /// Whether the servers replicate the key-value store. The clients are then those of the Raft
+    /// lab, and their history is checked for linearizability. `requests` apply only without them.
+    pub has_store: bool,
     /// Whether nodes write to disk.
     pub has_disks: bool,
     /// The default range of message delays, in microseconds.
@@ -45,7 +55,8 @@ pub struct Manifest {
     pub messages: &'static [Label<Shape>],
     /// The states of nodes. No two have the same tone.
     pub states: &'static [Label<Tone>],
-    /// The queries about a node. The field of the same name answers each; `state` is the state.
+    /// The queries. The node's field or the run's fact of the same name answers each, unless
+    /// [`Protocol::answer`](super::Protocol::answer) does; `state` is the node's state.
     pub queries: &'static [Topic],
     /// The metrics of each node, each with the name of the field that it samples.
     pub gauges: &'static [(Metric, &'static str)],
@@ -63,6 +74,9 @@ impl Manifest {
             lab,
             servers: Count::exactly(3),
             clients: Count::exactly(0),
+            names: |names, _| names,
+            narrow: |_, _, _| None,
+            has_store: false,
             has_disks: false,
             delay_us: Bounds::new(5 * MILLISECOND_US, 15 * MILLISECOND_US),
             parameters: &[],
@@ -212,6 +226,22 @@ impl Number {
     #[must_use]
     pub const fn one_of(name: &'static str, options: &'static [&'static str]) -> Self {
         Self { options, ..Self::new(name, 0, 0, options.len() as u64 - 1) }
+    }
+
+    /// Formats a value: the name of its option, or its digits.
+    #[must_use]
+    pub fn text(&self, value: u64) -> String {
+        let option = usize::try_from(value).ok().and_then(|index| self.options.get(index));
+        option.map_or_else(|| value.to_string(), |name| (*name).to_owned())
+    }
+
+    /// Parses the result of [`Self::text`].
+    #[must_use]
+    pub fn parse(&self, text: &str) -> Option<u64> {
+        match self.options {
+            [] => text.parse().ok(),
+            options => (0..).zip(options).find(|(_, name)| **name == text).map(|(value, _)| value),
+        }
     }
 
     /// Narrows the range that random runs draw from.

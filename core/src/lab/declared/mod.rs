@@ -19,26 +19,26 @@ mod looks;
 mod macros;
 mod manifest;
 mod monitor;
+mod store;
 mod timing;
+mod view;
 
 pub use adapter::Adapter;
 pub use checking::{Observed, ObservedNode, Report};
 pub use config::Config;
-pub use erased::{NodeView, Packet, Request, TraceEvent};
+pub use erased::{Packet, Request, TraceEvent};
 pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
-#[cfg_attr(
-    not(feature = "example-lab"),
-    allow(unused_imports, reason = "there may be no lab")
-)]
 pub(crate) use macros::{declare, stories};
 pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+pub use view::{NodeView, Picture, View};
 
 pub use super::metrics::Metric;
-pub use super::query::{Answers, Subject, Topic};
+pub use super::query::{Answers, Subject, Topic, Values};
 pub use super::{Lab, Names};
 pub use crate::check::Assumption;
 
+use crate::raft::exchange::Exchange;
 use crate::sim::process::{NodeId, Process};
 
 /// The node of a declared lab: how it is created, and how it and its messages are shown.
@@ -80,6 +80,39 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
     fn operation(_kind: usize, _arguments: &[u64]) -> Option<Self::Operation> {
         None
     }
+
+    /// Wraps a client's request, or its answer, in a lab that [has a store](Manifest::has_store).
+    fn from_exchange(_exchange: Exchange) -> Option<Self::Message> {
+        None
+    }
+
+    /// Unwraps the result of [`Self::from_exchange`]. Such a message travels and is drawn as in the
+    /// Raft lab, and is never passed to [`Self::message_kind`].
+    fn as_exchange(_message: &Self::Message) -> Option<&Exchange> {
+        None
+    }
+
+    /// Returns facts about the whole run that perhaps no node knows, such as the chosen value.
+    /// Results show them, and each answers the query of its name.
+    fn facts(_checker: &Self::Checker, _world: &Observed<'_, Self>) -> Fields {
+        Fields::new()
+    }
+
+    /// Evaluates a query that no field or fact answers, such as `slot 3`.
+    fn answer(
+        _checker: &Self::Checker,
+        _world: &Observed<'_, Self>,
+        _word: &str,
+        _about: &[&str],
+    ) -> Option<Value> {
+        None
+    }
+
+    /// Builds the data for the lab's own picture. It is built for every frame, so its cost must not
+    /// grow with the length of the run.
+    fn picture(_checker: &Self::Checker, _world: &Observed<'_, Self>) -> Option<Picture> {
+        None
+    }
 }
 
 /// The checks of a declared lab. A checker observes the nodes from outside and keeps its own
@@ -90,6 +123,9 @@ pub trait Checker<P: Protocol>: Clone + 'static {
 
     /// Called just before node `to` handles a message.
     fn before_delivery(&mut self, _from: NodeId, _to: NodeId, _message: &P::Message) {}
+
+    /// Called just before a node gets a user's request. A node that is down or paused gets none.
+    fn before_request(&mut self, _node: NodeId, _operation: &P::Operation) {}
 
     /// Called at the start of the run and after every step.
     fn observe(&mut self, world: &Observed<'_, P>, report: &mut Report<'_>);

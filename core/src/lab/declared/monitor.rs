@@ -4,12 +4,12 @@ use std::marker::PhantomData;
 
 use super::checking::Progress;
 use super::timing::Timing;
-use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report};
+use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report, Value, View, store};
 use crate::check::findings::Findings;
 use crate::check::{Check, Failure, Kind, Verdict};
-use crate::lab::machine::Payload;
+use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::{LabView, Names, Node};
+use crate::lab::{Choice, LabView, Names, Node};
 use crate::raft::message::Message;
 use crate::registry::OwnView;
 use crate::sim::monitor::Coming;
@@ -29,6 +29,32 @@ impl<P: Protocol> Monitor<P> {
         let (timing, findings, progress) = Default::default();
         Self { checker, timing, findings, progress }
     }
+
+    const fn observed<'a>(&self, world: &'a World<Node>) -> Observed<'a, P> {
+        Observed { world, timing: self.timing, stepped: None, protocol: PhantomData }
+    }
+
+    /// Evaluates a query of the lab's table. Returns `None` if the run has no answer.
+    pub(super) fn answer(
+        &self,
+        (world, names): (&World<Node>, Names),
+        word: &str,
+        about: &[&str],
+    ) -> Option<Value> {
+        let world = self.observed(world);
+        if let Some(value) = P::answer(&self.checker, &world, word, about) {
+            return Some(value);
+        }
+        let Some(name) = about.first() else {
+            return P::facts(&self.checker, &world).get(word).cloned();
+        };
+        let id = names.id(name.parse().ok()?)?;
+        let node = world.nodes().find(|node| node.id == id)?;
+        if word == "state" {
+            return node.up.then(|| node.process().state().name.into());
+        }
+        node.process().fields().get(word).cloned()
+    }
 }
 
 impl<P: Protocol> OwnMonitor for Monitor<P> {
@@ -36,26 +62,41 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         Box::new(self.clone())
     }
 
-    fn foresee(&mut self, coming: &Coming<'_, Node>, _: &World<Node>) {
+    fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
-            Coming::Choice(choice) => self.timing.foresee(choice),
+            Coming::Choice(choice) => {
+                self.timing.foresee(choice);
+                if let Choice::Operate { node, operation } = choice
+                    && world.node(*node).up
+                    && !world.node(*node).paused
+                    && let Some(operation) = <P as ProtocolAdapter>::operation(operation.clone())
+                {
+                    self.checker.before_request(*node, &operation);
+                }
+            }
             Coming::Message(flight) => {
+                let (from, to) = (flight.id.from, flight.id.to);
                 if let Message::Parcel(Payload::Declared(packet)) = &flight.message
                     && let Some(message) = packet.get::<P>()
                 {
-                    self.checker.before_delivery(flight.id.from, flight.id.to, message);
+                    self.checker.before_delivery(from, to, message);
+                } else if let Some(message) =
+                    store::exchange(&flight.message).and_then(P::from_exchange)
+                {
+                    self.checker.before_delivery(from, to, &message);
                 }
             }
         }
     }
 
-    fn observe(&mut self, _: Stepped, world: &World<Node>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
         let Self { checker, timing, findings, progress } = self;
         timing.observe(world);
         progress.is_settling = false;
         let (manifest, fault_free_since_us) = (P::MANIFEST, timing.fault_free_since_us);
         let mut report = Report { manifest, world, fault_free_since_us, findings, progress };
-        checker.observe(&Observed { world, timing: *timing, protocol: PhantomData }, &mut report);
+        let (timing, stepped) = (*timing, stepped.node);
+        checker.observe(&Observed { world, timing, stepped, protocol: PhantomData }, &mut report);
     }
 
     fn verdict(&self, check: Check) -> Verdict {
@@ -75,12 +116,16 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
     }
 
     fn view(&self, world: &World<Node>, names: Names, _: &LabView) -> Option<OwnView> {
-        let view = |(node, name)| {
-            let there = world.node(node);
-            let process = ObservedNode::<P>::new(node, there).process();
+        let world = self.observed(world);
+        let view = |node: ObservedNode<'_, P>| {
+            let (ObservedNode { id, up, paused, .. }, process) = (&node, node.process());
             let (state, fields) = (process.state(), process.fields().named(names));
-            NodeView { node, name, up: there.up, paused: there.paused, state, fields }
+            NodeView { node: *id, name: names.name(*id), up: *up, paused: *paused, state, fields }
         };
-        Some(OwnView::Nodes(names.nodes().map(view).collect()))
+        Some(OwnView::Declared(View {
+            nodes: world.nodes().map(view).collect(),
+            facts: P::facts(&self.checker, &world).named(names),
+            picture: P::picture(&self.checker, &world),
+        }))
     }
 }

@@ -26,6 +26,23 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     /// Unwraps a payload, if it belongs to this protocol.
     fn message(payload: Payload) -> Option<Self::Message>;
 
+    /// Converts a message to the shared type. By default it travels as a payload.
+    #[inline]
+    fn wrap(message: Self::Message) -> Message<Machine> {
+        Message::Parcel(Self::parcel(message))
+    }
+
+    /// Converts a shared message, if it belongs to this protocol.
+    #[inline]
+    fn unwrap(message: Message<Machine>) -> Option<Self::Message> {
+        if let Message::Parcel(payload) = message { Self::message(payload) } else { None }
+    }
+
+    /// Returns the initial content of the node's disk. By default the disk is empty.
+    fn initial_disk(&self) -> Option<Kept> {
+        None
+    }
+
     /// Wraps a trace event in the shared type.
     fn own_note(note: Self::Note) -> Own;
 
@@ -67,7 +84,7 @@ fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<Machi
     let shared = |timer: G::Timer| G::TIMERS[usize::from(timer.number())];
     match output {
         Output::Send { to, message, waits } => {
-            Output::Send { to, message: Message::Parcel(G::parcel(message)), waits }
+            Output::Send { to, message: G::wrap(message), waits }
         }
         Output::SetTimer { timer, delay_us, steady } => {
             Output::SetTimer { timer: shared(timer), delay_us, steady }
@@ -89,6 +106,10 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         Box::new(self.recover(&G::Durable::default()))
     }
 
+    fn initial_disk(&self) -> Option<Kept> {
+        ProtocolAdapter::initial_disk(self)
+    }
+
     fn recovered_from(&self, kept: &Kept) -> Box<dyn OwnParty> {
         kept.get().map_or_else(|| self.recovered(), |durable| Box::new(self.recover(durable)))
     }
@@ -98,9 +119,7 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
     }
 
     fn receive(&mut self, from: NodeId, message: Message<Machine>, context: &mut Context<'_>) {
-        if let Message::Parcel(payload) = message
-            && let Some(message) = G::message(payload)
-        {
+        if let Some(message) = G::unwrap(message) {
             context.nested(output::<G>, |context| Process::receive(self, from, message, context));
         }
     }

@@ -126,6 +126,8 @@ impl CacheConfig {
             producers: 0,
             keeper: false,
             ledger: false,
+            coordinator: false,
+            acceptors: 0,
         }
     }
 

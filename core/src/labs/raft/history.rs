@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::check::Assumption;
 use crate::check::linearizability::{Judge, Kv, Operation, Verdict, Violation};
 use crate::check::raft::RaftCheck;
+use crate::check::{Assumption, Check, Kind};
 use crate::lab::Lab;
 use crate::lab::LabConfig;
 use crate::lab::cluster::clients::{merged_records, operations};
+use crate::lab::declared::Manifest;
 use crate::lab::linearizability::{Charge, Histories, HistoryJudge, Judging, Seen};
 use crate::lab::view::{OperationView, OutcomeView};
 use crate::raft::store;
@@ -116,11 +117,14 @@ impl Histories for StoreHistories {
         Box::new(StoreJudge::new(seen.config, operations.map(|view| observed(&view)), budget))
     }
 
-    /// A command was carried out twice because there was no session, or a read was stale because a
-    /// lease could not be trusted: the checks on these know.
+    /// Returns the assumption of a voided check that explains a violation: a command was applied
+    /// twice without sessions, a read relied on a lease, or a declared lab's protocol was unsafe.
     fn excuse(&self, seen: Seen<'_>) -> Option<Assumption> {
         let explains = [RaftCheck::SessionExactness, RaftCheck::ReadFreshness];
-        let verdicts = explains.into_iter().map(|check| seen.monitor.verdict(check.into()));
+        let declared = seen.config.lab().manifest().into_iter().flat_map(Manifest::all_checks);
+        let declared = declared.filter(|check| check.kind() == Kind::Always);
+        let checks = explains.into_iter().map(Check::from).chain(declared);
+        let verdicts = checks.map(|check| seen.monitor.verdict(check));
         verdicts.filter(|verdict| verdict.failure().is_some()).find_map(|it| it.assumption())
     }
 

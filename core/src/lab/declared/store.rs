@@ -1,0 +1,41 @@
+//! Joins the key-value store's clients to the servers of a declared lab.
+
+use std::rc::Rc;
+
+use crate::lab::machine::{Answer, Command, Machine};
+use crate::raft::exchange::Exchange;
+use crate::raft::message::{Message, Reply};
+
+/// Converts a client's request, or the answer to it. Returns `None` for other messages.
+pub(super) fn exchange(message: &Message<Machine>) -> Option<Exchange> {
+    match *message {
+        Message::Request { request, attempt, ref command } => {
+            Some(Exchange::Request { request, attempt, operation: command.operation().clone() })
+        }
+        Message::Answer { request, attempt, ref reply } => {
+            let reply = match reply {
+                Reply::Applied(answer) => Reply::Applied(answer.of_store().clone()),
+                Reply::NotLeader(leader) => Reply::NotLeader(*leader),
+            };
+            Some(Exchange::Answer { request, attempt, reply })
+        }
+        _ => None,
+    }
+}
+
+/// Converts a request or an answer to the message that the store's clients use.
+pub(super) fn message(exchange: &Exchange) -> Message<Machine> {
+    match *exchange {
+        Exchange::Request { request, attempt, ref operation } => {
+            let command = Rc::new(Command::Store(operation.clone()));
+            Message::Request { request, attempt, command }
+        }
+        Exchange::Answer { request, attempt, ref reply } => {
+            let reply = match reply {
+                Reply::Applied(answer) => Reply::Applied(Answer::Store(answer.clone())),
+                Reply::NotLeader(leader) => Reply::NotLeader(*leader),
+            };
+            Message::Answer { request, attempt, reply }
+        }
+    }
+}
