@@ -1,0 +1,3 @@
+//! The Paxos lab.
+
+pub mod protocol;
