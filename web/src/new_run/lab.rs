@@ -39,6 +39,11 @@ pub trait LabForm: Sync {
         false
     }
 
+    /// Tells whether the run will have clients of the key-value store, although it has no Raft.
+    fn has_store_clients(&self, _: &NewRun) -> bool {
+        false
+    }
+
     /// Whether a number means something here.
     fn has(&self, _: Field) -> bool {
         true

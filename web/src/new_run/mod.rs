@@ -120,13 +120,16 @@ impl NewRun {
         if shown.lab() == lab { Self::of(shown) } else { Self::of(&form(lab).usual()) }
     }
 
-    /// Whether a number means something in this lab: where there are neither servers nor clients,
-    /// only those of the network and the disks do.
+    /// Tells whether a number applies to this lab. Without Raft, only those of the network, the
+    /// disks and the store's clients do.
     #[must_use]
     pub fn has(&self, field: Field) -> bool {
         let form = form(self.lab);
         let is_of_disk = matches!(field, Field::SyncMin | Field::SyncMax) && form.has_disks();
-        (self.lab.has_raft() || is_of_network(field) || is_of_disk) && form.has(field)
+        let is_of_clients = matches!(field, Field::RequestTimeout | Field::Retry | Field::Load)
+            && form.has_store_clients(self);
+        (self.lab.has_raft() || is_of_network(field) || is_of_disk || is_of_clients)
+            && form.has(field)
     }
 
     /// What is typed for this lab alone, as the lab itself knows it.

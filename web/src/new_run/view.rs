@@ -356,22 +356,7 @@ impl Parts<'_> {
         let fault = self.new_run.setting(setting).err();
         let set = self.set(move |new_run, text| new_run.type_setting(setting, text));
         let control = match setting.bounds() {
-            Bounds::SWITCH if !words(setting.lab()).is_choice(setting) => {
-                let oninput = Callback::from(move |event: InputEvent| {
-                    if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-                        set.emit(u8::from(input.checked()).to_string());
-                    }
-                });
-                html! {
-                    <input
-                        type="checkbox"
-                        {name}
-                        aria-describedby={about.clone()}
-                        checked={text == "1"}
-                        {oninput}
-                    />
-                }
-            }
+            Bounds::SWITCH if !words(setting.lab()).is_choice(setting) => switch(name, text, set),
             Bounds { low: 0, high: high @ 1..=4 } => {
                 let onchange = Callback::from(move |event: Event| {
                     if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
@@ -507,6 +492,18 @@ impl Parts<'_> {
             dispatch.emit(Action::Change(Box::new(new_run)));
         })
     }
+}
+
+/// Draws a checkbox whose text is `0` or `1`.
+pub(crate) fn switch(name: &'static str, text: &str, set: Callback<String>) -> Html {
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            set.emit(u8::from(input.checked()).to_string());
+        }
+    });
+    let about = format!("about-{name}");
+    let checked = text == "1";
+    html! { <input type="checkbox" {name} aria-describedby={about} {checked} {oninput} /> }
 }
 
 /// One of a few, by its place; each with whether it is the one.

@@ -104,7 +104,7 @@ fn alarms(model: &Model) -> Vec<Tab> {
     let checks = model.run.scene.checks.iter().any(fails).then_some(Tab::Checks);
     let judged = model.run.watch.last_judged(&model.run.session);
     // Only the store's clients have their history drawn.
-    let has_store = model.run.session.config().lab().has_store();
+    let has_store = model.run.session.config().lab().has_store_clients();
     let shown = if has_store { Tab::Clients } else { Tab::Checks };
     let clients = judged.and_then(Judged::violation).map(|_| shown);
     checks.into_iter().chain(clients).collect()

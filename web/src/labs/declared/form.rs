@@ -3,7 +3,7 @@
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::declared::{Count, Number};
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::{LabConfig, Session};
+use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::interventions::numbers;
 use crate::labs::declared::{DeclaredUi, manifest};
 use crate::new_run::NewRun;
 use crate::new_run::lab::{LabForm, Parts};
-use crate::new_run::view::choice;
+use crate::new_run::view::{choice, switch};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
@@ -20,6 +20,9 @@ use crate::words::{LabWords, Language, choose};
 /// The text typed for the servers, for the clients, and then for each parameter.
 type Typed = Vec<String>;
 
+/// The index of the clients in [`Typed`].
+const CLIENTS: usize = 1;
+
 /// Returns the input field for a number.
 pub(super) fn blank(row: &Number) -> Blank {
     let measure = if row.is_time { Measure::Milliseconds } else { Measure::Count };
@@ -27,16 +30,58 @@ pub(super) fn blank(row: &Number) -> Blank {
     Blank::Own(Measured { measure, low: low.cast_signed(), high: high.cast_signed() })
 }
 
-impl DeclaredUi {
-    /// Lists the numbers of the form, in the order of [`Typed`].
-    fn numbers(&self) -> impl Iterator<Item = Number> {
-        let manifest = manifest(self.lab);
-        let count =
-            |name, it: Count| Number::new(name, it.default.into(), it.min.into(), it.max.into());
-        let counts = [count("servers", manifest.servers), count("clients", manifest.clients)];
-        counts.into_iter().chain(manifest.parameters.iter().copied())
-    }
+/// Parses the text typed for a number. Returns `None` if it is no number within the bounds.
+pub(super) fn parse(row: &Number, text: &str) -> Option<u64> {
+    blank(row).read(text).ok().map(i64::unsigned_abs)
+}
 
+/// Lists the numbers of the form, in the order of [`Typed`].
+fn numbers(lab: Lab) -> impl Iterator<Item = Number> {
+    let manifest = manifest(lab);
+    let count =
+        |name, it: Count| Number::new(name, it.default.into(), it.min.into(), it.max.into());
+    let counts = [count("servers", manifest.servers), count("clients", manifest.clients)];
+    counts.into_iter().chain(manifest.parameters.iter().copied())
+}
+
+/// Puts values, in the order of [`Typed`], into a configuration.
+fn fill(config: &mut LabConfig, values: &[u64]) -> Option<()> {
+    let ([servers, clients], parameters) = values.split_first_chunk()?;
+    (config.servers, config.clients) = ((*servers).try_into().ok()?, (*clients).try_into().ok()?);
+    config.declared_mut()?.parameters = parameters.to_vec();
+    Some(())
+}
+
+/// Lists the numbers with the bounds that the other numbers leave them. An invalid number counts
+/// as its default.
+fn narrowed(lab: Lab, typed: &[String]) -> Vec<Number> {
+    let value = |(row, text): (Number, &String)| parse(&row, text).unwrap_or(row.default);
+    let mut config = LabConfig::usual(lab);
+    fill(&mut config, &numbers(lab).zip(typed).map(value).collect::<Vec<_>>());
+    let narrow = |row: Number| Number {
+        bounds: manifest(lab).narrowed(row.name, &config).unwrap_or(row.bounds),
+        ..row
+    };
+    numbers(lab).map(narrow).collect()
+}
+
+/// Sets the text of one number. If it is valid, moves the numbers that depend on it into their new
+/// bounds.
+pub(super) fn retype(lab: Lab, typed: &mut [String], index: usize, text: String) {
+    let before = narrowed(lab, typed);
+    let is_valid = parse(&before[index], &text).is_some();
+    typed[index] = text;
+    if !is_valid {
+        return;
+    }
+    for ((old, new), text) in before.iter().zip(narrowed(lab, typed)).zip(typed) {
+        if old.bounds != new.bounds && parse(&new, text).is_none() {
+            *text = new.bounds.clamp(text.trim().parse().unwrap_or(new.default)).to_string();
+        }
+    }
+}
+
+impl DeclaredUi {
     fn row(&self, parts: &Parts<'_>, index: usize, number: &Number, text: &str) -> Html {
         let language = parts.page.language;
         let [name, effect] = match [Field::Servers, Field::Clients].get(index) {
@@ -44,8 +89,15 @@ impl DeclaredUi {
             None => self.explained(language, number.name),
         };
         let about = format!("about-{}", number.name);
-        let set =
-            parts.set(move |new_run, text| new_run.change_own(|all: &mut Typed| all[index] = text));
+        let set = parts.set(move |new_run, text| {
+            let lab = new_run.lab;
+            new_run.change_own(|typed: &mut Typed| retype(lab, typed, index, text));
+        });
+        let is_switch = |row: Number| row.bounds == Bounds::SWITCH && row.options.is_empty();
+        if index > CLIENTS && numbers(self.lab).nth(index).is_some_and(is_switch) {
+            let control = switch(number.name, text, set);
+            return parts.described(about, name, control, (None, None), effect.to_owned());
+        }
         if !number.options.is_empty() {
             let option = |(value, name): (u64, &&'static str)| {
                 (self.term(language, name), value.to_string() == text)
@@ -71,6 +123,11 @@ impl LabForm for DeclaredUi {
         manifest(self.lab).has_disks
     }
 
+    fn has_store_clients(&self, new_run: &NewRun) -> bool {
+        let has_clients = |typed: &Typed| typed[CLIENTS].trim() != "0";
+        manifest(self.lab).has_store && new_run.own().is_some_and(has_clients)
+    }
+
     fn written(&self, config: &LabConfig) -> Option<Own> {
         let counts = [config.servers, config.clients].map(u64::from);
         let values = counts.iter().chain(&config.declared()?.parameters);
@@ -78,15 +135,9 @@ impl LabForm for DeclaredUi {
     }
 
     fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
-        let pairs = self.numbers().zip(new_run.own::<Typed>()?);
-        let values =
-            pairs.map(|(number, text)| blank(&number).read(text).ok().map(i64::unsigned_abs));
-        let values: Vec<u64> = values.collect::<Option<_>>()?;
-        let ([servers, clients], parameters) = values.split_first_chunk()?;
-        (config.servers, config.clients) =
-            ((*servers).try_into().ok()?, (*clients).try_into().ok()?);
-        config.declared_mut()?.parameters = parameters.to_vec();
-        Some(())
+        let pairs = numbers(self.lab).zip(new_run.own::<Typed>()?);
+        let values = pairs.map(|(number, text)| parse(&number, text));
+        fill(config, &values.collect::<Option<Vec<_>>>()?)
     }
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
@@ -107,7 +158,7 @@ impl LabForm for DeclaredUi {
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {
         let Some(typed) = parts.new_run.own::<Typed>() else { return Html::default() };
-        let numbers = self.numbers().zip(typed).enumerate();
+        let numbers = narrowed(self.lab, typed).into_iter().zip(typed).enumerate();
         let chosen = numbers.filter(|(_, (number, _))| number.bounds.low < number.bounds.high);
         let rows = chosen.map(|(index, (number, text))| self.row(parts, index, &number, text));
         let settings =

@@ -27,6 +27,8 @@ pub(super) fn layout(lab: Lab, names: Names, fields: usize, room: Room) -> Layou
     Layout {
         width: size.0,
         height: size.1,
+        // The store's clients draw their own cards, in this width.
+        card_width: cards[0].width,
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.count().into()),
         lab,

@@ -12,7 +12,7 @@ mod request;
 mod tests;
 mod words;
 
-use lockstep_core::lab::declared::Manifest;
+use lockstep_core::lab::declared::{Manifest, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::sim::process::NodeId;
@@ -30,7 +30,7 @@ use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::run::{Reason, Run};
 use crate::table::Own;
 use crate::ui::Page;
-use crate::ui::kinds::Group;
+use crate::ui::kinds::{Group, is_routine};
 use crate::words::{Language, words};
 
 /// The most messages in flight that all carry a label. Above it, one of each kind does.
@@ -83,17 +83,24 @@ impl LabPage for DeclaredPage {
     ) -> Option<AttrValue> {
         let all = &shown.run.scene.view.messages;
         let is_first = all.iter().find(|other| other.kind == message.kind)?.id == message.id;
-        let label = words(self.0).term(shown.language, message.kind_name);
-        (all.len() <= MAX_LABELLED || is_first).then(|| label.into())
+        let label = shown.language.message_kind_in(self.0, message.kind);
+        let is_labelled = !is_routine(message.kind) && (all.len() <= MAX_LABELLED || is_first);
+        is_labelled.then(|| label.into())
     }
 
     fn groups(&self) -> &'static [Group] {
-        &[]
+        let has_heartbeats = manifest(self.0).messages.iter().any(|it| it.look == Shape::Dot);
+        if has_heartbeats { &[Group::Beats] } else { &[] }
     }
 
     /// Leaves out the tabs that are about Raft.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
-        (!matches!(tab, Tab::Logs | Tab::Clients | Tab::Rules)).then(|| language.tab(tab))
+        let is_shown = match tab {
+            Tab::Logs | Tab::Rules => false,
+            Tab::Clients => manifest(self.0).has_store,
+            _ => true,
+        };
+        is_shown.then(|| language.tab(tab))
     }
 
     fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
@@ -107,7 +114,9 @@ impl LabPage for DeclaredPage {
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
         match command {
             Command::TimeOut => Some(fire_next_timer(run)),
-            Command::Operate => Some(request::begin(run, manifest(self.0))),
+            Command::Operate if !run.session.config().asks_store() => {
+                Some(request::begin(run, manifest(self.0)))
+            }
             _ => None,
         }
     }

@@ -7,7 +7,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::interventions::{Deed, Tool, asking, numbers, selected_node};
-use crate::labs::declared::form::blank;
+use crate::labs::declared::form::{blank, parse};
 use crate::labs::declared::manifest;
 use crate::labs::{Action, Shown};
 use crate::run::{Reason, Run};
@@ -42,7 +42,7 @@ impl RequestForm {
     /// Returns the intervention, or `None` while an argument is invalid.
     pub(super) fn choice(&self) -> Option<Choice> {
         let pairs = self.row().arguments.iter().zip(&self.arguments);
-        let values = pairs.map(|(row, text)| blank(row).read(text).ok().map(i64::unsigned_abs));
+        let values = pairs.map(|(row, text)| parse(row, text));
         let arguments = values.collect::<Option<_>>()?;
         let request = Request { lab: self.lab as u8, kind: self.kind, arguments };
         Some(Choice::Operate { node: self.node, operation: Ask::Declared(request) })
@@ -78,11 +78,18 @@ pub(super) fn bar(shown: &Shown<'_>, page: &Page<Action>, form: &RequestForm) ->
     let pairs = || form.row().arguments.iter().zip(&form.arguments);
     let argument = |(index, (row, text)): (usize, (&Number, &String))| {
         let set = changed(page, form, move |form, text| form.arguments[index] = text);
+        let term = |name| words(lab).term(language, name);
+        if !row.options.is_empty() {
+            let options = (0..).zip(row.options.iter().map(|name| term(name).to_owned()));
+            let set = set.reform(|option: u8| option.to_string());
+            let choice = asking::choice(term(row.name), text.parse().unwrap_or(0), options, set);
+            return html! { <span key={row.name}>{ choice }</span> };
+        }
         let (blank, (low, high)) = (blank(row), blank(row).bounds());
         let bounds = language.bounds(blank.measure(), low, high);
         html! {
             <label key={row.name} class="labelled">
-                <span>{ format!("{} ({bounds})", words(lab).term(language, row.name)) }</span>
+                <span>{ format!("{} ({bounds})", term(row.name)) }</span>
                 { numbers::number(language, blank, text, blank.read(text).err(), None, set) }
             </label>
         }

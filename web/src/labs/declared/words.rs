@@ -85,6 +85,9 @@ impl LabWords for DeclaredUi {
 
     fn query(&self, asked: &Asked<'_>) -> [String; 2] {
         let Asked { language, word, about: [node, ..], answer } = *asked;
+        if manifest(self.lab).has_store && matches!(word, "told" | "answered") {
+            return asked.of_servers();
+        }
         let answer = self.translated(language, plain_value(language, answer));
         if word == "state" {
             return [
@@ -145,7 +148,7 @@ impl LabWords for DeclaredUi {
     }
 
     fn lists_history(&self) -> bool {
-        false
+        manifest(self.lab).has_store
     }
 
     fn quiz(&self, language: Language) -> &'static str {
