@@ -1,6 +1,6 @@
 //! The words of the example lab of `docs/adding-a-lab.md`.
 
-use crate::labs::declared::dictionary::{Dictionary, entry};
+use crate::labs::declared::dictionary::{Dictionary, entry, event, question, statement};
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
@@ -17,7 +17,10 @@ pub const WORDS: Dictionary = Dictionary {
         entry("version", "version", "versi"),
         entry("acks", "acks", "konfirmasi"),
         entry("write", "write", "tulis"),
-        entry("write_done", "write finished", "penulisan selesai"),
+        event("write_done", "{node} has written {value}.", "{node} selesai menulis {value}."),
+        question("stores", "Which value does {1} store?", "Nilai apa yang disimpan {1}?"),
+        statement("stores", "{1} stores {answer}", "{1} menyimpan {answer}"),
+        statement("stores nothing", "{1} stores no value", "{1} tidak menyimpan nilai"),
         entry("majority", "a majority", "mayoritas"),
         entry("all", "all servers", "semua server"),
         entry("retry", "Retry interval", "Interval kirim ulang").about(

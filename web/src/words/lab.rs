@@ -19,6 +19,11 @@ pub trait LabWords: Sync {
         name
     }
 
+    /// Translates the value of a declared lab's field, or the answer to one of its queries.
+    fn translated<'a>(&self, _: Language, value: &'a str) -> &'a str {
+        value
+    }
+
     /// Returns the lab's own name for a kind of message, if it has one.
     fn message_kind(&self, _: Language, _: MessageKind) -> Option<&'static str> {
         None

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::inspect::view as inspect;
 use crate::labs::declared::geometry::{LINE, MAX_FIELDS, TITLE};
-use crate::labs::declared::words::plain_value;
 use crate::labs::{Action, Shown, timers};
 use crate::run::{self, Selection};
 use crate::ui::Page;
@@ -23,7 +22,7 @@ const INSET: f64 = 10.0;
 const MAX_NAMED: usize = 3;
 
 /// Returns the look and the label of a node's state.
-fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static str) {
+pub(crate) fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static str) {
     match (node.up, node.paused) {
         (false, _) => (LaneState::Down, language.lane_state(LaneState::Down)),
         (_, true) => (LaneState::Paused, language.lane_state(LaneState::Paused)),
@@ -35,7 +34,7 @@ fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static 
 pub(super) fn fields(shown: &Shown<'_>, node: &NodeView) -> Vec<(&'static str, String)> {
     let (language, words) = (shown.language, words(shown.run.scene.lab));
     let field = |(name, value): (_, String)| {
-        (words.term(language, name), plain_value(language, &value).to_owned())
+        (words.term(language, name), words.translated(language, &value).to_owned())
     };
     node.fields.texts(shown.run.session.names()).into_iter().map(field).collect()
 }
@@ -66,20 +65,19 @@ fn fitted(text: &str, card_width: f64) -> String {
     text.chars().take(room - 1).chain("… ".chars()).collect()
 }
 
-/// Draws a node on the stage: its name, its state and its first fields.
-pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Html {
+/// Makes `content` a node that can be selected, by pointer and by keyboard. Its origin is the upper
+/// left corner of the node's card in the layout. A shape of class `body` in it shows the selection.
+pub(crate) fn selectable(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    node: &NodeView,
+    content: Html,
+) -> Html {
     let area = shown.run.scene.layout.card(node.node.index());
-    let (look, label) = state(page.language, shown.run.scene.lab, node);
     let selected = shown.run.selection == Some(Selection::Node(node.node));
     let armed = shown.interventions.concerns(shown.run, node.node);
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
     let touch = run::Action::Touch(node.node);
-    let (width, height, x) = (tenths(area.width), tenths(area.height), tenths(INSET));
-    let line = |(index, (name, value)): (u8, (&'static str, String))| {
-        let y = tenths(TITLE + LINE * (f64::from(index) + 0.7));
-        let text = fitted(&format!("{name}: {value}"), area.width);
-        html! { <text key={index} class="status" x={x.clone()} {y}>{ text }</text> }
-    };
     html! {
         <g
             key={node.name.to_string()}
@@ -92,6 +90,23 @@ pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> H
             onclick={page.act::<MouseEvent>(touch)}
             onkeydown={page.act_on_key(touch)}
         >
+            { content }
+        </g>
+    }
+}
+
+/// Draws a node on the stage: its name, its state and its first fields.
+pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Html {
+    let area = shown.run.scene.layout.card(node.node.index());
+    let (look, label) = state(page.language, shown.run.scene.lab, node);
+    let (width, height, x) = (tenths(area.width), tenths(area.height), tenths(INSET));
+    let line = |(index, (name, value)): (u8, (&'static str, String))| {
+        let y = tenths(TITLE + LINE * (f64::from(index) + 0.7));
+        let text = fitted(&format!("{name}: {value}"), area.width);
+        html! { <text key={index} class="status" x={x.clone()} {y}>{ text }</text> }
+    };
+    let content = html! {
+        <>
             <g class={classes!("toned", state_class(look))}>
                 <rect class="body" {width} {height} rx="9" />
                 <text class="name" x={x.clone()} y="19">
@@ -99,12 +114,18 @@ pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> H
                 </text>
             </g>
             <g>{ for (0..MAX_FIELDS).zip(fields(shown, node)).map(line) }</g>
-        </g>
-    }
+        </>
+    };
+    selectable(shown, page, node, content)
 }
 
-/// Draws a node in the inspector: all its fields and timers.
-pub(super) fn inspector(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Html {
+/// Draws a node in the inspector: all its fields, the lab's `details`, and its timers.
+pub(super) fn inspector(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    node: &NodeView,
+    details: Html,
+) -> Html {
     let (look, label) = state(page.language, shown.run.scene.lab, node);
     let fact = |(name, value): (&'static str, String)| {
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
@@ -113,13 +134,18 @@ pub(super) fn inspector(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView)
         <div class="inspect">
             { inspect::title(page, state_icon(look), node.name.to_string(), label) }
             <dl class="facts words">{ for fields(shown, node).into_iter().map(fact) }</dl>
+            { details }
             { timers(shown.run, page, node.node) }
         </div>
     }
 }
 
-/// Draws the legend: every state and every kind of message.
-pub(super) fn legend(page: &Page<Action>, manifest: &Manifest) -> Html {
+/// Draws the legend: every state, every kind of message, and the lab's `own` items.
+pub(super) fn legend(
+    page: &Page<Action>,
+    manifest: &Manifest,
+    own: Vec<(Html, &'static str)>,
+) -> Html {
     let term = |name| words(manifest.lab).term(page.language, name);
     let states = manifest.states.iter().map(|it| (state_icon(it.look.lane_state()), term(it.name)));
     let kinds = manifest.messages.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
@@ -128,7 +154,7 @@ pub(super) fn legend(page: &Page<Action>, manifest: &Manifest) -> Html {
     };
     html! {
         <ul class="legend" aria-label={page.word(Word::Legend)}>
-            { for states.chain(kinds).enumerate().map(item) }
+            { for states.chain(kinds).chain(own).enumerate().map(item) }
         </ul>
     }
 }

@@ -12,7 +12,7 @@ pub struct Dictionary {
     pub name: Text,
     /// The lab's subject, in a few words.
     pub subject: Text,
-    /// The entries for the names in the lab's table, its fields and its trace events.
+    /// The entries for the names in the lab's table, its fields, queries and trace events.
     pub entries: &'static [Entry],
 }
 
@@ -20,13 +20,54 @@ pub struct Dictionary {
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
     pub(super) name: &'static str,
+    pub(super) kind: Kind,
     pub(super) texts: [Text; 3],
+}
+
+/// The use of an entry. One name can have an entry of each kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// A label.
+    Term,
+    /// The question of a query.
+    Question,
+    /// The statement of a query's answer.
+    Statement,
+    /// The sentence of a trace event.
+    Event,
 }
 
 /// Creates the entry for `name`, with its label. A story's label is its title.
 #[must_use]
 pub const fn entry(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { name, texts: [[english, indonesian], [""; 2], [""; 2]] }
+    Entry { name, kind: Kind::Term, texts: [[english, indonesian], [""; 2], [""; 2]] }
+}
+
+/// Creates the question for the query `word`. `{1}` and `{2}` stand for the query's arguments.
+#[must_use]
+pub const fn question(
+    word: &'static str,
+    english: &'static str,
+    indonesian: &'static str,
+) -> Entry {
+    Entry { kind: Kind::Question, ..entry(word, english, indonesian) }
+}
+
+/// Creates the statement of a query's answer, without a full stop. It can also use `{answer}`.
+/// `name` is the query's word, or the word and one particular answer: `"chosen nothing"`.
+#[must_use]
+pub const fn statement(
+    name: &'static str,
+    english: &'static str,
+    indonesian: &'static str,
+) -> Entry {
+    Entry { kind: Kind::Statement, ..entry(name, english, indonesian) }
+}
+
+/// Creates the sentence for a trace event. It can use `{node}`, and each field's name in braces.
+#[must_use]
+pub const fn event(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
+    Entry { kind: Kind::Event, ..entry(name, english, indonesian) }
 }
 
 impl Entry {
@@ -46,9 +87,28 @@ impl Entry {
 }
 
 impl Dictionary {
+    /// Finds the entry of one kind for `name`.
+    pub(super) fn entry(&self, kind: Kind, name: &str) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.kind == kind && entry.name == name)
+    }
+
+    /// Returns the text of an entry, with each placeholder replaced by the value of its name.
+    pub(super) fn filled(
+        &self,
+        language: Language,
+        (kind, name): (Kind, &str),
+        values: &[(&str, &str)],
+    ) -> Option<String> {
+        let [english, indonesian] = self.entry(kind, name)?.texts[0];
+        let fill = |text: String, (name, value): &(&str, &str)| {
+            text.replace(&format!("{{{name}}}"), value)
+        };
+        Some(values.iter().fold(language.pick(english, indonesian).to_owned(), fill))
+    }
+
     /// Returns the label, the explanation and the guide for `name`, if it has an entry.
     pub(super) fn find(&self, language: Language, name: &str) -> Option<[&'static str; 3]> {
-        let entry = self.entries.iter().find(|entry| entry.name == name)?;
+        let entry = self.entry(Kind::Term, name)?;
         Some(entry.texts.map(|[english, indonesian]| language.pick(english, indonesian)))
     }
 

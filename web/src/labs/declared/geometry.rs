@@ -1,6 +1,6 @@
-//! The layout of a declared lab: servers on a ring, and clients beside or below it.
+//! The layout of a declared lab: servers on a ring, and the other nodes beside or below it.
 
-use lockstep_core::lab::{Lab, Names};
+use lockstep_core::lab::Names;
 
 use crate::geometry::rows::{in_a_row, rows};
 use crate::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
@@ -15,9 +15,11 @@ pub(super) const MAX_FIELDS: u8 = 3;
 const MARGIN: f64 = 4.0;
 /// The least space between the upper and the lower row of a wide ring.
 const ROW_GAP: f64 = 36.0;
+/// The most cards in a column beside the ring.
+const MAX_IN_COLUMN: u8 = 4;
 
 /// Lays out a lab whose nodes have at most `fields` fields.
-pub(super) fn layout(lab: Lab, names: Names, fields: usize, room: Room) -> Layout {
+pub(super) fn layout(names: Names, fields: usize, room: Room) -> Layout {
     let lines = u8::try_from(fields).map_or(MAX_FIELDS, |fields| fields.min(MAX_FIELDS));
     let card_height = TITLE + LINE * f64::from(lines) + 5.0;
     let (size, cards) = match room.form {
@@ -29,39 +31,41 @@ pub(super) fn layout(lab: Lab, names: Names, fields: usize, room: Room) -> Layou
         height: size.1,
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.count().into()),
-        lab,
         ..Layout::frame(names.servers, room.form)
     }
 }
 
 fn side_by_side(names: Names, card_height: f64, room: Room) -> ((f64, f64), Vec<Area>) {
-    let (columns, clients) = (f64::from(in_a_row(names.servers)), f64::from(names.clients));
+    let (columns, others) = (f64::from(in_a_row(names.servers)), names.count() - names.servers);
+    let in_column = others.min(MAX_IN_COLUMN);
     let (card_width, gap) = if names.servers > 6 { (132.0, 10.0) } else { (150.0, 40.0) };
-    let beside = if names.clients > 0 { card_width + gap } else { 0.0 };
+    let beside = f64::from(others.div_ceil(MAX_IN_COLUMN)) * (card_width + gap);
     let least_width = (columns * (card_width + gap) - gap + beside + 2.0 * MARGIN).max(480.0);
-    let least_height = LOWEST.max(clients * (card_height + MARGIN) + MARGIN);
+    let least_height = LOWEST.max(f64::from(in_column) * (card_height + MARGIN) + MARGIN);
     let (width, height) = room.filled(least_width, least_height);
-    // Part of any spare width keeps the clients apart from the ring.
-    let beside = if names.clients > 0 { beside + (width - least_width) / 3.0 } else { 0.0 };
+    // Part of any spare width keeps the other nodes apart from the ring.
+    let beside = if others > 0 { beside + (width - least_width) / 3.0 } else { 0.0 };
     let ring_width = (width - beside - 2.0 * MARGIN).min(columns * 300.0);
     let left = (width - beside - ring_width) / 2.0;
     // Each card is placed with space above and below it, so that the two rows never touch.
     let ring = Area::new(left, MARGIN - ROW_GAP / 2.0, ring_width, height - 2.0 * MARGIN + ROW_GAP);
     let servers = rows(names.servers, ring, (card_width, card_height + ROW_GAP));
     let card = (card_width, card_height);
-    let client = |index: u8| {
-        let y = height * (f64::from(index) + 0.5) / clients;
-        Point::new(width - left - card_width / 2.0, y)
+    let other = |index: u8| {
+        let y = height * (f64::from(index % in_column) + 0.5) / f64::from(in_column);
+        let inset = f64::from(index / in_column) * (card_width + gap) + card_width / 2.0;
+        Point::new(width - left - inset, y)
     };
-    let middles = servers.into_iter().chain((0..names.clients).map(client));
+    let middles = servers.into_iter().chain((0..others).map(other));
     ((width, height), middles.map(|middle| Area::around(middle, card)).collect())
 }
 
-/// Places the servers clockwise in two columns, with an odd one on top, and the clients below.
+/// Places the servers clockwise in two columns, with an odd one on top, and the other nodes below.
 fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
     let (width, card) = (Layout::frame(names.servers, Form::Narrow).width, (134.0, card_height));
     let (on_top, in_column) = (names.servers % 2, names.servers / 2);
-    let lines = f64::from(on_top + in_column + names.clients.div_ceil(2));
+    let others = names.count() - names.servers;
+    let lines = f64::from(on_top + in_column + others.div_ceil(2));
     let gap = if lines > 4.0 { 22.0 } else { 44.0 };
     let height = (lines * (card_height + gap) - gap + 2.0 * MARGIN).max(LOWEST_NARROW);
     let pitch = (height - 2.0 * MARGIN - card_height) / (lines - 1.0).max(1.0);
@@ -73,12 +77,12 @@ fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
     };
     // Without a server on top, n1 takes the upper left place, where reading starts.
     let server = |index: u8| server((index + names.servers - 1 + on_top) % names.servers);
-    let client = |index: u8| {
-        let is_alone = index + 1 == names.clients && names.clients % 2 == 1;
+    let other = |index: u8| {
+        let is_alone = index + 1 == others && others % 2 == 1;
         let x = if is_alone { width / 2.0 } else { [left, right][usize::from(index % 2)] };
         (x, on_top + in_column + index / 2)
     };
-    let places = (0..names.servers).map(server).chain((0..names.clients).map(client));
+    let places = (0..names.servers).map(server).chain((0..others).map(other));
     let middle = |(x, line)| Point::new(x, MARGIN + card_height / 2.0 + pitch * f64::from(line));
     ((width, height), places.map(|place| Area::around(middle(place), card)).collect())
 }
@@ -99,12 +103,14 @@ mod tests {
 
     #[test]
     fn no_two_cards_overlap_and_none_leaves_the_stage() {
-        for (servers, clients) in (1..=9).flat_map(|one| (0..=4).map(move |other| (one, other))) {
+        for (servers, others) in (1..=9).flat_map(|one| (0..=8_u8).map(move |other| (one, other))) {
             for (room, fields) in Room::samples().flat_map(|room| [(room, 0), (room, 9)]) {
-                let names = Names { servers, clients, ..Names::default() };
-                let layout = layout(Lab::Example, names, fields, room);
-                let what = format!("{servers} {clients} {fields} {room:?}");
-                assert_eq!(layout.drawn().len(), usize::from(servers + clients), "{what}");
+                let (clients, coordinator) = (others.min(4), others > 4);
+                let acceptors = others - clients - u8::from(coordinator);
+                let names = Names { servers, clients, coordinator, acceptors, ..Names::default() };
+                let layout = layout(names, fields, room);
+                let what = format!("{servers} {others} {fields} {room:?}");
+                assert_eq!(layout.drawn().len(), usize::from(servers + others), "{what}");
                 assert_apart(&layout.drawn(), (layout.width, layout.height), &what);
             }
         }

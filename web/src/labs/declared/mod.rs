@@ -1,10 +1,11 @@
-//! The default page of a [declared lab](lockstep_core::lab::declared).
+//! The page of a [declared lab](lockstep_core::lab::declared).
 //!
-//! It draws each node as a card, and builds the form, the inspector and the legend from the lab's
-//! manifest. A lab adds only its [`Dictionary`].
+//! It builds the form, the inspector and the legend from the lab's manifest. A lab adds its
+//! [`Dictionary`], and a [`Drawing`] if a card for each node is not enough.
 
 mod cards;
 pub mod dictionary;
+mod drawing;
 mod form;
 mod geometry;
 mod request;
@@ -19,11 +20,14 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+pub(crate) use crate::labs::declared::cards::{selectable, state};
 pub use crate::labs::declared::dictionary::Dictionary;
+pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::DeclaredUi;
 
-use crate::geometry::{LabStage, Layout, Room};
+use crate::branches::figures::Figure;
+use crate::geometry::{LabStage, Lane, Layout, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, Tool, fire, selected_node};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
@@ -31,48 +35,53 @@ use crate::run::{Reason, Run};
 use crate::table::Own;
 use crate::ui::Page;
 use crate::ui::kinds::Group;
-use crate::words::{Language, words};
-
-/// The most messages in flight that all carry a label. Above it, one of each kind does.
-const MAX_LABELLED: usize = 4;
+use crate::words::Language;
 
 /// The stage and the inspector of a declared lab.
 #[derive(Debug)]
-pub struct DeclaredPage(pub Lab);
+pub struct DeclaredPage<D>(pub Lab, pub D);
 
 fn manifest(lab: Lab) -> &'static Manifest {
     lab.manifest().expect("a declared lab's manifest is loaded before it is shown")
 }
 
-impl LabStage for DeclaredPage {
+impl<D: Drawing> LabStage for DeclaredPage<D> {
     fn lab(&self) -> Lab {
         self.0
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        let view = session.view(0);
-        let fields = view.declared_nodes().iter().map(|node| node.fields.iter().count());
-        geometry::layout(self.0, session.names(), fields.max().unwrap_or(0), room)
+        Layout { lab: self.0, ..self.1.layout(session, room, false) }
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        Layout { told: true, ..self.layout(session, room) }
+        Layout { lab: self.0, told: true, ..self.1.layout(session, room, true) }
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        self.1.lane(layout, from, to, beside)
     }
 }
 
-impl LabPage for DeclaredPage {
+impl<D: Drawing> LabPage for DeclaredPage<D> {
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
-        let states = cards::states_in_words(language, self.0, view.declared_nodes());
-        (language.lab_subject(self.0).to_owned(), states)
+        self.1.head(language, self.0, view)
     }
 
     fn legend(&self, page: &Page<Action>) -> Html {
-        cards::legend(page, manifest(self.0))
+        cards::legend(page, manifest(self.0), self.1.legend(page.language))
+    }
+
+    fn signs(&self, language: Language) -> &'static str {
+        self.1.signs(language)
+    }
+
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        self.1.backdrop(shown, page)
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let nodes = shown.run.scene.view.declared_nodes().iter();
-        html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
+        self.1.nodes(shown, page)
     }
 
     fn says(
@@ -81,10 +90,11 @@ impl LabPage for DeclaredPage {
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
-        let all = &shown.run.scene.view.messages;
-        let is_first = all.iter().find(|other| other.kind == message.kind)?.id == message.id;
-        let label = words(self.0).term(shown.language, message.kind_name);
-        (all.len() <= MAX_LABELLED || is_first).then(|| label.into())
+        self.1.label(shown, message)
+    }
+
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
+        self.1.figures(language, view)
     }
 
     fn groups(&self) -> &'static [Group] {
@@ -97,11 +107,8 @@ impl LabPage for DeclaredPage {
     }
 
     fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
-        Some(cards::inspector(
-            shown,
-            page,
-            shown.run.scene.view.declared_nodes().get(node.index())?,
-        ))
+        let view = shown.run.scene.view.declared_nodes().iter().find(|view| view.node == node)?;
+        Some(cards::inspector(shown, page, view, self.1.details(shown, page, node)))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

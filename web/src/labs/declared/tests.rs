@@ -14,6 +14,7 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::interventions::{Command, Deed, Tool};
+use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{RequestForm, cards, manifest};
 use crate::labs::register::dictionary;
 use crate::labs::{self, Request, first_story};
@@ -55,9 +56,20 @@ fn messages_and_events_have_the_labs_own_words() {
     while run.step(&choices, Goal::Steps(100)).is_some() {}
     let events = run.world.take_events();
     let said: Vec<_> = events.iter().filter_map(|it| Language::English.event(names, it)).collect();
-    for sentence in ["n1 receives from c1: store.", "c1: write finished (value 7)."] {
+    for sentence in ["n1 receives from c1: store.", "c1 has written 7."] {
         assert!(said.iter().any(|one| one == sentence), "{sentence} in {said:?}");
     }
+}
+
+#[test]
+fn a_query_has_its_own_words_or_the_default_ones() {
+    let (english, lab) = (Language::English, Lab::Example);
+    assert_eq!(english.question(lab, "stores n2"), "Which value does n2 store?");
+    assert_eq!(english.statement(lab, "stores n2", "7"), "n2 stores 7");
+    assert_eq!(english.statement(lab, "stores n2", "nothing"), "n2 stores no value");
+    assert_eq!(Language::Indonesian.statement(lab, "state c1", "writing"), "status c1: menulis");
+    assert_eq!(english.question(lab, "version"), "What is “version”?");
+    assert_eq!(english.statement(lab, "version 3", "yes"), "“version 3”: yes");
 }
 
 #[test]
@@ -99,7 +111,8 @@ fn a_configuration_comes_back_from_its_form_and_a_wrong_number_starts_nothing() 
     }
 }
 
-/// Collects the names of the fields and trace events that some random runs show.
+/// Collects the names of the fields and trace events that some random runs show. An event with a
+/// sentence needs no labels, but must fill all its placeholders.
 fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
     let mut names = BTreeSet::new();
     let of = |fields: &Fields| fields.iter().map(|(name, _)| name).collect::<Vec<_>>();
@@ -108,8 +121,13 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
         let mut run = trial.config.begin(seed, true);
         while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
         for event in run.world.take_events() {
-            if let What::Noted(Note::Own(LabNote::Declared(event))) = event.what {
-                names.extend(of(&event.fields).into_iter().chain([event.name]));
+            let What::Noted(Note::Own(LabNote::Declared(own))) = &event.what else { continue };
+            if dictionary(lab).entry(Kind::Event, own.name).is_none() {
+                names.extend(of(&own.fields).into_iter().chain([own.name]));
+            }
+            for language in [Language::English, Language::Indonesian] {
+                let sentence = language.event(trial.config.names(), &event).unwrap_or_default();
+                assert!(!sentence.contains('{'), "{sentence}");
             }
         }
         let view = lockstep_core::lab::Session::open(&trial.config, seed, Vec::new()).view(0);
@@ -136,7 +154,7 @@ fn every_name_of_a_declared_lab_has_words_in_both_languages() {
         let needs = labelled.into_iter().map(|name| (name, 1)).chain(explained.map(|it| (it, 2)));
         let needs = needs.chain(table.stories.questions.iter().map(|name| (*name, 3)));
         let is_missing = |(name, texts): &(&str, usize)| {
-            let entry = dictionary.entries.iter().find(|entry| entry.name == *name);
+            let entry = dictionary.entry(Kind::Term, name);
             entry.is_none_or(|entry| entry.texts[..*texts].as_flattened().contains(&""))
         };
         let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();

@@ -11,6 +11,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::time::MILLISECOND_US;
 
+use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{Dictionary, manifest};
 use crate::words::queries::Asked;
 use crate::words::{LabWords, Language, choose, say};
@@ -31,9 +32,29 @@ impl DeclaredUi {
         [label, about]
     }
 
-    /// Translates a name that may come from a user's query.
-    fn translated<'a>(&self, language: Language, name: &'a str) -> &'a str {
-        self.dictionary.find(language, name).map_or(name, |[label, ..]| label)
+    /// Builds the question and the statement for a query that has none in the dictionary.
+    fn default_query(&self, asked: &Asked<'_>, answer: &str) -> [String; 2] {
+        let Asked { language, word, about: [subject, ..], .. } = *asked;
+        let field = self.translated(language, word);
+        if word == "state" {
+            [
+                say!(language, "What state is {subject} in?", "Apa status {subject}?"),
+                say!(language, "{subject}'s state: {answer}", "status {subject}: {answer}"),
+            ]
+        } else if subject.parse::<NodeName>().is_ok() {
+            [
+                say!(language, "What is {subject}'s “{field}”?", "Apa “{field}” pada {subject}?"),
+                say!(
+                    language,
+                    "{subject}'s “{field}”: {answer}",
+                    "“{field}” pada {subject}: {answer}",
+                ),
+            ]
+        } else {
+            let name = format!("{field} {subject}");
+            let name = name.trim_end();
+            [say!(language, "What is “{name}”?", "Apa “{name}”?"), format!("“{name}”: {answer}")]
+        }
     }
 
     /// Formats the value of a parameter or setting.
@@ -48,19 +69,18 @@ impl DeclaredUi {
     }
 }
 
-/// Translates the values that every lab's fields can have.
-pub(super) fn plain_value(language: Language, value: &str) -> &str {
-    match value {
-        "yes" => choose!(language, "yes", "ya"),
-        "no" => choose!(language, "no", "tidak"),
-        NOTHING | NOBODY => choose!(language, "none", "tidak ada"),
-        _ => value,
-    }
-}
-
 impl LabWords for DeclaredUi {
     fn term(&self, language: Language, name: &'static str) -> &'static str {
         self.dictionary.texts(language, name)[0]
+    }
+
+    fn translated<'a>(&self, language: Language, value: &'a str) -> &'a str {
+        match value {
+            "yes" => choose!(language, "yes", "ya"),
+            "no" => choose!(language, "no", "tidak"),
+            NOTHING | NOBODY => choose!(language, "none", "tidak ada"),
+            _ => self.dictionary.find(language, value).map_or(value, |[label, ..]| label),
+        }
     }
 
     fn message_kind(&self, language: Language, kind: MessageKind) -> Option<&'static str> {
@@ -84,18 +104,15 @@ impl LabWords for DeclaredUi {
     }
 
     fn query(&self, asked: &Asked<'_>) -> [String; 2] {
-        let Asked { language, word, about: [node, ..], answer } = *asked;
-        let answer = self.translated(language, plain_value(language, answer));
-        if word == "state" {
-            return [
-                say!(language, "What state is {node} in?", "Apa status {node}?"),
-                say!(language, "{node}'s state: {answer}", "status {node}: {answer}"),
-            ];
-        }
-        let field = self.translated(language, word);
+        let Asked { language, word, about: [first, second, _], answer } = *asked;
+        let shown = self.translated(language, answer);
+        let values = [("1", first), ("2", second), ("answer", shown)];
+        let own = |kind, name: &str| self.dictionary.filled(language, (kind, name), &values);
+        let particular = own(Kind::Statement, &format!("{word} {answer}"));
+        let [question, statement] = self.default_query(asked, shown);
         [
-            say!(language, "What is {node}'s “{field}”?", "Apa “{field}” pada {node}?"),
-            say!(language, "{node}'s “{field}”: {answer}", "“{field}” pada {node}: {answer}"),
+            own(Kind::Question, word).unwrap_or(question),
+            particular.or_else(|| own(Kind::Statement, word)).unwrap_or(statement),
         ]
     }
 
@@ -124,10 +141,14 @@ impl LabWords for DeclaredUi {
 
     fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {
         let Own::Declared(event) = note else { return String::new() };
-        let field = |(name, value): (_, String)| {
-            format!("{} {}", self.term(language, name), plain_value(language, &value))
-        };
-        let fields: Vec<String> = event.fields.texts(names).into_iter().map(field).collect();
+        let (node, texts) = (node.to_string(), event.fields.texts(names));
+        let fields = texts.iter().map(|(name, value)| (*name, self.translated(language, value)));
+        let values: Vec<_> = fields.clone().chain([("node", node.as_str())]).collect();
+        if let Some(own) = self.dictionary.filled(language, (Kind::Event, event.name), &values) {
+            return own;
+        }
+        let field = |(name, value)| format!("{} {value}", self.term(language, name));
+        let fields: Vec<String> = fields.map(field).collect();
         let label = self.term(language, event.name);
         if fields.is_empty() {
             format!("{node}: {label}.")

@@ -33,7 +33,7 @@ use crate::search;
 use crate::words as catalogue;
 use crate::words::{LabWords, Language, choose};
 
-/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab has the default page,
+/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab has the default picture,
 /// unless it has a line here.
 #[macro_export]
 macro_rules! page_of {
@@ -59,7 +59,10 @@ macro_rules! page_of {
         $crate::labs::SYSTEM
     };
     ($lab:ident) => {
-        $crate::labs::declared::DeclaredPage(::lockstep_core::lab::Lab::$lab)
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::$lab,
+            $crate::labs::declared::Cards,
+        )
     };
 }
 

@@ -1,0 +1,85 @@
+//! The parts of a declared lab's page that the lab can replace with its own.
+
+use std::fmt::Debug;
+
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::branches::figures::Figure;
+use crate::geometry::{Lane, Layout, Room};
+use crate::labs::declared::{cards, geometry};
+use crate::labs::{Action, Shown};
+use crate::ui::Page;
+use crate::words::{Language, words};
+
+/// The most messages in flight that all carry a label. Above it, one of each kind does.
+const MAX_LABELLED: usize = 4;
+
+/// The picture of a declared lab. By default, each node is a card.
+pub trait Drawing: Debug + Sync {
+    /// Places the nodes, for a story if `is_told`. The caller sets the layout's `lab` and `told`.
+    fn layout(&self, session: &Session, room: Room, _is_told: bool) -> Layout {
+        let view = session.view(0);
+        let fields = view.declared_nodes().iter().map(|node| node.fields.iter().count());
+        geometry::layout(session.names(), fields.max().unwrap_or(0), room)
+    }
+
+    /// Returns the line between two nodes if it is not the straight one, as
+    /// [`LabStage::lane`](crate::geometry::LabStage::lane) does.
+    fn lane(&self, _: &Layout, _from: usize, _to: usize, _beside: f64) -> Option<Lane> {
+        None
+    }
+
+    /// Returns a sentence that says what is going on, and a remark.
+    fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
+        let states = cards::states_in_words(language, lab, view.declared_nodes());
+        (language.lab_subject(lab).to_owned(), states)
+    }
+
+    /// Draws the parts that lie below links, nodes and messages.
+    fn backdrop(&self, _: &Shown<'_>, _: &Page<Action>) -> Html {
+        Html::default()
+    }
+
+    /// Draws the nodes, each inside a [`selectable`](super::selectable).
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        let nodes = shown.run.scene.view.declared_nodes().iter();
+        html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
+    }
+
+    /// Returns the label of a message in flight, if it has one.
+    fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        let all = &shown.run.scene.view.messages;
+        let is_first = all.iter().find(|other| other.kind == message.kind)?.id == message.id;
+        let label = words(shown.run.scene.lab).term(shown.language, message.kind_name);
+        (all.len() <= MAX_LABELLED || is_first).then(|| label.into())
+    }
+
+    /// Lists the icons and labels that the legend shows after the states and messages.
+    fn legend(&self, _: Language) -> Vec<(Html, &'static str)> {
+        Vec::new()
+    }
+
+    /// Explains the letters and numbers in the picture of a story.
+    fn signs(&self, _: Language) -> &'static str {
+        ""
+    }
+
+    /// Draws the part of the inspector that follows a node's fields.
+    fn details(&self, _: &Shown<'_>, _: &Page<Action>, _: NodeId) -> Html {
+        Html::default()
+    }
+
+    /// Lists the figures by which two branches are compared.
+    fn figures(&self, _: Language, _: &LabView) -> Vec<Figure> {
+        Vec::new()
+    }
+}
+
+/// The default picture.
+#[derive(Debug)]
+pub struct Cards;
+
+impl Drawing for Cards {}
