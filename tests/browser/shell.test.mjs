@@ -139,8 +139,9 @@ for (const lab of ["Raft", "Locks", "Cache"]) {
       await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
       await seek(page, 0.9);
       const { checks } = await state(page);
-      await page.emulateMedia({ media: "print" });
+      // In a browser's order: the event comes first, so the stage keeps the layout that it has on the screen.
       await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+      await page.emulateMedia({ media: "print" });
       await waitFor(page, (count) => document.querySelectorAll(".reports > li").length >= count, checks.length);
       // A4 upright and lying, less 10 mm on each side.
       for (const width of [718, 1046]) {
@@ -161,8 +162,8 @@ for (const lab of ["Raft", "Locks", "Cache"]) {
         const colours = ["rgb(0, 0, 0)", "rgb(255, 255, 255)"];
         assert.deepEqual(paper, { order: true, wide: true, cut: 0, scrolls: 0, colours });
       }
-      await page.evaluate(() => dispatchEvent(new Event("afterprint")));
       await page.emulateMedia({ media: "screen" });
+      await page.evaluate(() => dispatchEvent(new Event("afterprint")));
       await page.locator(".reports").waitFor({ state: "detached" });
       assert.equal(await page.getAttribute("html", "data-theme"), "dark");
     }));
