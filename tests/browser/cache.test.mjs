@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { eachStep, openStory } from "./legibility.mjs";
+import { eachStep, openStory, settled } from "./legibility.mjs";
 
 // Two caches that share x; then one of them writes it. Every message takes 10 ms.
 const upgrade = {
@@ -279,6 +279,7 @@ test("between a phone and a laptop nothing sticks out", () =>
     await load(page);
     for (const width of [1440, 1280, 1024, 800]) {
       await page.setViewportSize({ width, height: 720 });
+      await settled(page);
       const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(over <= 0, `${width} px: ${over}`);
     }

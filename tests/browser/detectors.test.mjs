@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const crash = {
   lockstep: 1,
@@ -57,6 +58,7 @@ test("no message label hides the text of a card", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=detector-sick-accuser&step=3" });
     await node(page, "n3").getByText("n2 suspect").waitFor();
+    await settled(page);
     const boxes = (selector) =>
       page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     const [labels, texts] = [await boxes(".message .pill-body"), await boxes(".detector-card text")];

@@ -16,6 +16,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import axe from "axe-core";
 import { chromium } from "playwright-core";
+import { settled } from "./legibility.mjs";
 
 function fromEnvironment(name) {
   const value = process.env[name];
@@ -194,7 +195,7 @@ export async function waitFor(page, what, argument) {
   await page.waitForFunction(what, argument, { timeout: 20_000 });
 }
 
-// Goes to a time of the run, and waits until the page is there.
+// Goes to a time of the run, and waits until the page is there and has drawn it.
 export async function seek(page, seconds) {
   await page.evaluate((time) => globalThis.lockstep.seek(time), seconds);
   await waitFor(
@@ -205,6 +206,7 @@ export async function seek(page, seconds) {
     },
     seconds,
   );
+  await settled(page);
 }
 
 // Opens the laboratory's menu or list of this name, unless it is open.
@@ -225,6 +227,7 @@ export async function inEachLab(page, use) {
   for (const lab of await page.locator(".lab-choice b").allInnerTexts()) {
     await chooseLab(page, lab);
     await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
+    await settled(page);
     await use(lab);
   }
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, inEachLab, open, seek, shoot, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, reducedMotion: "reduce" };
 const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
@@ -17,10 +18,14 @@ const box = (page, part) => page.locator(part).first().boundingBox();
 async function openFile(page, path) {
   const text = await readFile(new URL(`../../core/src/${path}.json`, import.meta.url), "utf8");
   await page.evaluate((text) => globalThis.lockstep.open(text), text);
-  await waitFor(page, () => globalThis.lockstep.state().origin === "file" && !globalThis.lockstep.state().travelling);
+  await waitFor(page, () => globalThis.lockstep.state().origin === "file");
+  await settled(page);
 }
 
-const toLaboratory = (page) => page.locator(".told .bar .lab").last().click();
+async function toLaboratory(page) {
+  await page.locator(".told .bar .lab").last().click();
+  await settled(page);
+}
 
 // What the browser's settings call the font size.
 async function setTextSize(page, percent) {
@@ -168,6 +173,7 @@ test("on an upright phone all of a lock story's picture is in sight", () =>
   withPage({ ...phone, language: "id", fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=lock-busy-shop" });
     await page.locator('[data-node="vault"]').waitFor();
+    await settled(page);
     const [stage, foot] = [await box(page, ".stage"), await box(page, ".foot")];
     assert.ok(stage.y + stage.height <= foot.y && (await smallestText(page, ".stage")) >= 11);
     assert.ok(await areInSight(page, ".printer button"));
@@ -284,6 +290,7 @@ test("on a laptop the picture of a story keeps its room above a curve of futures
     await page.locator(".dot").nth(3).click();
     await page.getByRole("slider").click();
     await page.locator("path.other-end[d]").waitFor({ state: "attached" });
+    await settled(page);
     assert.ok((await box(page, ".stage")).height > 0.85 * usual);
     assert.deepEqual(await misplaced(page), []);
   }));

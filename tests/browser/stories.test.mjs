@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -107,6 +108,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
             await next(page).click();
             await waitFor(page, (nth) => document.querySelectorAll(".dot.past").length === nth, step);
           }
+          await settled(page);
           // Many answers take a second row, so the foot may grow upwards.
           const boxes = await page.evaluate(() =>
             [".strip", ".picture", ".course", ".next"].map((part) => document.querySelector(part).getBoundingClientRect().top),
