@@ -30,6 +30,28 @@ export const site = {
   cli: fromEnvironment("LOCKSTEP_CLI"),
 };
 
+// Chromium reads only the last `--disable-features`, so this list repeats Playwright's (`disabledFeatures` in
+// playwright-core) before it adds to it.
+const disabledFeatures = [
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "TcpPortRandomizationWin",
+  "ThirdPartyStoragePartitioning",
+  // The address bar's popups are web pages that each new window loads: 0.7 s of CPU time for every test.
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxPopup",
+];
+
 // Chromium's own services would look for hosts that a closed network does not have; the sandbox
 // needs rights that a container rarely gives.
 const flags = [
@@ -40,6 +62,7 @@ const flags = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  `--disable-features=${disabledFeatures.join(",")}`,
 ];
 
 let launched;
