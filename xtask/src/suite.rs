@@ -6,6 +6,9 @@
 //!
 //! The steps share what they compile: clippy and rustdoc the same metadata, unit and doc tests one
 //! development build, the browser tests the released page and the released command line.
+//!
+//! They run one after the other. Only the command line is compiled ahead, in the background: that
+//! keeps one core busy for minutes, and the steps before it often leave one idle.
 
 use crate::address::Address;
 use crate::estimate::{self, Records};
@@ -14,7 +17,7 @@ use crate::shell::{cargo, command, find, seconds, target_folder, timed};
 use crate::{address, page, serve, shell, size, speed, tools};
 use anyhow::{Context, Result, bail};
 use std::hash::{BuildHasher, RandomState};
-use std::process::Command;
+use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 /// How much is tried of what could be tried for hours.
@@ -69,7 +72,7 @@ const STEPS: &[Step] = &[
            does: "checks all Rust code as it is compiled for this machine" },
     Step { name: "clippy-wasm", needs: &[], work: |_| clippy_wasm(), minutes: 2,
            does: "checks it as it is compiled for the page" },
-    Step { name: "test", needs: &[], work: test, minutes: 10,
+    Step { name: "test", needs: &[], work: test, minutes: 9,
            does: "compiles the core and its test programs, then runs them" },
     Step { name: "doc", needs: &[], work: |_| doc(), minutes: 2,
            does: "makes the documentation, in which every link must lead somewhere" },
@@ -83,12 +86,15 @@ const STEPS: &[Step] = &[
            does: "counts the instructions that a step of each lab takes" },
     Step { name: "random", needs: &["cli"], work: random_runs, minutes: 2,
            does: "runs all labs with random faults, and looks for every planted bug" },
-    Step { name: "browser", needs: &["page", "cli"], work: |_| browser(), minutes: 6,
+    Step { name: "browser", needs: &["page", "cli"], work: |_| browser(), minutes: 11,
            does: "uses the page in a real browser" },
 ];
 
 /// The folder of the web page in the browser tests' second server: no root, and not a flat one.
 const SUB_PATH: &str = "/teaching/sync/lockstep/";
+
+/// The arguments with which cargo builds the command line as it is released.
+const BUILD_COMMAND_LINE: &str = "build --release -p lockstep-core --features cli --bin lockstep";
 
 enum Outcome {
     Passed,
@@ -117,6 +123,7 @@ pub(crate) fn run(only: &[String], extent: Extent) -> Result<()> {
     timed("tools", || install_for(&chosen))?;
     let start = Instant::now();
     let mut outcomes: Vec<(&'static str, Outcome)> = Vec::new();
+    let mut early_build = builds_early(&chosen).then(start_early_build).and_then(Result::ok);
     for step in chosen {
         let lacking = step
             .needs
@@ -131,10 +138,30 @@ pub(crate) fn run(only: &[String], extent: Extent) -> Result<()> {
             },
         };
         outcomes.push((step.name, outcome));
+        if let Some(mut build) = early_build.take_if(|_| step.name == "cli") {
+            build.wait().context("cannot wait for the background build")?;
+        }
     }
     println!("\n── all of it took {}", seconds(start.elapsed()));
     tell_seed(extent);
     summarise(&outcomes)
+}
+
+/// Tells whether the step `cli` is among these and other steps run before it.
+fn builds_early(steps: &[&Step]) -> bool {
+    steps.iter().skip(1).any(|step| step.name == "cli")
+}
+
+/// Starts to compile the command line, silently and at a low priority.
+///
+/// Its result does not matter. The step `cli` runs the same command, which waits for cargo's lock
+/// on the build directory, compiles whatever is missing, and prints all warnings and errors.
+fn start_early_build() -> Result<Child> {
+    let mut build = command("nice")?;
+    build.args(["-n", "10"]).arg(cargo(&[])?.get_program()).args(BUILD_COMMAND_LINE.split(' '));
+    let child = build.stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
+    println!("\nMeanwhile, idle cores compile the command line for the step `cli`.");
+    Ok(child)
 }
 
 /// Prints how to repeat a run that does not use the fixed seeds.
@@ -277,7 +304,7 @@ fn weigh() -> Result<()> {
 
 /// The program whose digests the browser's are compared with, as it would be released.
 pub(crate) fn command_line() -> Result<()> {
-    cargo_runs("build --release -p lockstep-core --features cli --bin lockstep")
+    cargo_runs(BUILD_COMMAND_LINE)
 }
 
 /// Tries random runs of all labs in turn. Without a planted bug no check may fail, with or without
@@ -393,6 +420,13 @@ mod tests {
         assert!(is_finding(r#"{"bug":"vote_twice","check":null,"seeds":null,"type":"bug"}"#));
         assert!(!is_finding(r#"{"bug":"vote_twice","check":"election_safety","type":"bug"}"#));
         assert!(!is_finding(r#"{"seeds":7,"type":"progress"}"#));
+    }
+
+    #[test]
+    fn the_command_line_is_built_early_only_beside_an_earlier_step() {
+        let early = |only: &str| builds_early(&choose(&[only.to_owned()]).unwrap());
+        assert!(builds_early(&choose(&[]).unwrap()) && early("browser"));
+        assert!(!early("cli") && !early("speed") && !early("size"));
     }
 
     #[test]
