@@ -96,7 +96,7 @@ impl FaultModel for Manifest {
             weights[Fault::Operate.place()] = rng.scale(8, 64);
         }
         let settable = self.all_settings().zip(self.settings);
-        Some(FaultProfile {
+        let mut profile = FaultProfile {
             config,
             weights,
             gap: rng.scale(1, self.fault_steps.high / 4 + 1),
@@ -112,7 +112,9 @@ impl FaultModel for Manifest {
             leaves_dead: false,
             only_reads: false,
             aim: Aim::default(),
-        })
+        };
+        (self.bias)(&mut profile, rng);
+        Some(profile)
     }
 
     /// Picks any server, to stay down through the fault-free period.

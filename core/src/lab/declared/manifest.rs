@@ -10,6 +10,7 @@ use super::looks::{Label, Shape, Tone};
 use crate::check::{Check, Kind};
 use crate::lab::Lab;
 use crate::lab::Names;
+use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
 use crate::lab::query::Topic;
 use crate::raft::participant::Timer;
@@ -64,6 +65,8 @@ pub struct Manifest {
     pub stories: Stories,
     /// The number of steps during which a random run injects faults.
     pub fault_steps: Bounds,
+    /// Adjusts the fault profile of a random run, where uniform draws would waste most runs.
+    pub(crate) bias: fn(&mut FaultProfile, &mut Rng),
 }
 
 impl Manifest {
@@ -91,6 +94,7 @@ impl Manifest {
             gauges: &[],
             stories: Stories { questions: &[], bugs: &[] },
             fault_steps: Bounds::new(50, 500),
+            bias: |_, _| {},
         }
     }
 
