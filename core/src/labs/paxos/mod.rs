@@ -1,3 +1,217 @@
-//! The Paxos lab.
+//! The Paxos lab: single decree and Multi-Paxos, with flexible quorums.
 
+pub mod checks;
+mod faults;
+pub mod picture;
 pub mod protocol;
+mod view;
+
+use crate::lab::declared::{
+    Adapter, Answers, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Property,
+    RequestKind, Shape, Subject, TimerRole, Tone, Topic, Values, declare, stories,
+};
+use crate::sim::bounds::Bounds;
+use crate::sim::node_set::NodeSet;
+use protocol::{Cluster, Letter, Quorums, Server};
+
+declare! {
+    /// A number that is fixed for a run.
+    Parameter: Number {
+        /// Whether the servers choose a log of commands (Multi-Paxos) or a single value.
+        Log = Number::switch("log", false),
+        /// The number of promises that phase 1 needs. 0 means a majority.
+        Phase1Quorum = Number::new("phase1_quorum", 0, 0, 9).random(0, 0),
+        /// The number of votes that choose a value. 0 means a majority.
+        Phase2Quorum = Number::new("phase2_quorum", 0, 0, 9).random(0, 0),
+        /// The wait before a server begins a ballot by itself. Backoff adds up to as much again.
+        Timeout = Number::time_ms("ballot_timeout", 150, 10, 60_000).random(60, 300),
+        /// The interval between a leader's heartbeats.
+        Heartbeat = Number::time_ms("heartbeat", 50, 5, 10_000).random(20, 50),
+    }
+    /// A number that can change during a run.
+    Setting: Number {
+        /// Whether a server waits for a random time before its next ballot.
+        Backoff = Number::switch("backoff", true),
+        /// The number of slots that a leader may run ahead of its log: the paper's α.
+        Window = Number::new("slot_window", 8, 1, 64).random(1, 8),
+    }
+    /// A bug that can be planted. `docs/labs/paxos.md` has the source of each.
+    Bug: Named {
+        /// A vote does not raise the acceptor's promise.
+        VoteKeepsPromise = Named::new("vote_keeps_promise"),
+        /// A promise for an earlier ballot counts for the current one.
+        OldPromiseCounts = Named::new("old_promise_counts"),
+        /// A server that has lost its disk promises and votes again.
+        EmptyDiskVotes = Named::new("empty_disk_votes"),
+        /// A new leader does not fill gaps with no-ops.
+        GapsLeft = Named::new("gaps_left"),
+        /// A command is applied and answered when it is chosen, before its predecessors.
+        AnsweredBeyondGap = Named::new("answered_beyond_gap"),
+        /// After a restart, a server takes its own vote for the value that it had learned.
+        StaleVoteLearned = Named::new("stale_vote_learned"),
+        /// After a restart, a server counts its rounds from 1 again.
+        BallotReused = Named::new("ballot_reused"),
+        /// A leader's chosen prefix is applied to votes of any ballot.
+        PrefixIgnoresBallot = Named::new("prefix_ignores_ballot"),
+        /// A promise does not survive a restart.
+        PromiseForgotten = Named::new("promise_forgotten"),
+        /// A proposer adopts the first reported value, not that of the highest ballot.
+        FirstVoteAdopted = Named::new("first_vote_adopted"),
+        /// Votes for the same value are added up across ballots.
+        VotesCountedByValue = Named::new("votes_counted_by_value"),
+    }
+    /// A check.
+    Check: Property {
+        /// Each slot has at most one chosen value, and somebody has asked for it.
+        OneValueChosen = Property::always("one_value_chosen"),
+        /// Promises and votes are on disk before they are sent, and are never broken or forgotten.
+        PromiseKept = Property::always("promise_kept"),
+        /// No server begins a ballot that is not above all that it has used.
+        BallotFresh = Property::always("ballot_fresh"),
+        /// Each proposal follows from a quorum of promises for its ballot.
+        ProposalSafe = Property::always("proposal_safe"),
+        /// A value that a server takes for chosen is chosen.
+        LearnedWasChosen = Property::always("learned_was_chosen"),
+        /// Each answer results from applying the chosen commands in order, without a gap.
+        AppliedInOrder = Property::always("applied_in_order"),
+        /// Once faults stop, proposers finish, and one leader serves the clients.
+        Progress = Property::within("progress"),
+    }
+    /// A timer.
+    Timer: TimerRole {
+        /// Begins a ballot.
+        Election = TimerRole::Election,
+        /// Makes the leader send heartbeats.
+        Heartbeat = TimerRole::Heartbeat,
+    }
+    /// A kind of message between servers.
+    MessageKind: Label<Shape> {
+        /// Phase 1a.
+        Prepare = Label::new("prepare", Shape::Diamond),
+        /// Phase 1b.
+        Promise = Label::new("promise", Shape::TickedDiamond),
+        /// Phase 2a.
+        Accept = Label::new("accept", Shape::Arrow),
+        /// Phase 2b.
+        Accepted = Label::new("accepted", Shape::Tick),
+        /// The refusal of a ballot.
+        Nack = Label::new("nack", Shape::Cross),
+        /// Chosen values.
+        Chosen = Label::new("chosen", Shape::Page),
+        /// A leader's heartbeat.
+        Heartbeat = Label::new("heartbeat", Shape::Dot),
+        /// A request for chosen values.
+        Fetch = Label::new("fetch", Shape::Bowl),
+    }
+    /// The state of a server.
+    State: Label<Tone> {
+        /// The server is only an acceptor and a learner at present.
+        Idle = Label::new("idle", Tone::Blue),
+        /// The server is in phase 1.
+        Preparing = Label::new("preparing", Tone::Amber),
+        /// The server is in phase 2.
+        Leading = Label::new("leading", Tone::Green),
+        /// The server was preempted, and waits before it proposes again.
+        Waiting = Label::new("waiting", Tone::AmberHollow),
+        /// The server has lost its disk, and never votes again.
+        LearningOnly = Label::new("learning_only", Tone::Grey),
+    }
+}
+
+stories! {
+    questions: ["paxos-chosen"],
+    bugs: [],
+}
+
+/// The answer that there is no such value.
+pub const NONE: &str = "none";
+/// The answer that more than one value is chosen.
+pub const SEVERAL: &str = "several";
+
+const SERVER: &[Subject] = &[Subject::Server];
+const LETTER: Answers = Answers::OneOf(&["X", "Y", "Z", NONE]);
+const TEXT: Values = Values::Text(&[]);
+
+const QUERIES: &[Topic] = &[
+    Topic::new("chosen", &[], Answers::OneOf(&["X", "Y", "Z", NONE, SEVERAL])).optional(),
+    Topic::new("chosen_values", &[], Answers::OneOf(&["0", "1", "2"])).giving(Values::Count),
+    Topic::new("learned", SERVER, LETTER).optional(),
+    Topic::new("voted", SERVER, LETTER).optional(),
+    Topic::new("proposed", SERVER, LETTER).optional(),
+    Topic::new("informed", &[], Answers::Open).optional(),
+    Topic::open("promised", SERVER, TEXT).optional(),
+    Topic::open("voted_in", SERVER, TEXT).optional(),
+    Topic::new("state", SERVER, Answers::OneOf(State::NAMES)).optional(),
+    Topic::new("leader", &[], Answers::Server),
+    Topic::new("ballots", &[], Answers::Open),
+    Topic::open("slot", &[Subject::Request], Values::Text(&[NONE, SEVERAL])),
+    Topic::new("slot_kind", &[Subject::Request], Answers::OneOf(&["command", "no-op", NONE])),
+    Topic::new("log_length", &[], Answers::Open).optional(),
+    Topic::new("entries", SERVER, Answers::Open).optional(),
+    Topic::new("applied", SERVER, Answers::Open).optional(),
+    Topic::open("value", &[Subject::Name], TEXT).optional(),
+];
+
+const GAUGES: &[(Metric, &str)] = &[
+    (Metric::level("paxos_round", "The round of a server's promise.").by_node(), "round"),
+    (Metric::level("paxos_entries", "The last slot that a server holds.").by_node(), "entries"),
+    (Metric::level("paxos_applied", "The slots that a server has applied.").by_node(), "applied"),
+];
+
+/// The lab's table.
+pub static MANIFEST: Manifest = Manifest {
+    servers: Count::new(3, 1, 9),
+    clients: Count::new(0, 0, 4),
+    narrow,
+    has_store: true,
+    has_disks: true,
+    parameters: Parameter::ROWS,
+    settings: Setting::ROWS,
+    bugs: Bug::ROWS,
+    checks: Check::ROWS,
+    requests: &[RequestKind {
+        name: "propose",
+        arguments: &[Number::one_of("value", &Letter::NAMES)],
+    }],
+    timers: Timer::ROWS,
+    messages: MessageKind::ROWS,
+    states: State::ROWS,
+    queries: QUERIES,
+    gauges: GAUGES,
+    stories: STORIES,
+    fault_steps: Bounds::new(50, 800),
+    bias: faults::bias,
+    ..Manifest::of(Lab::Paxos)
+};
+
+/// The lab's runtime part.
+pub static PART: Adapter<Server> = Adapter::NEW;
+
+/// Narrows the bounds: only a log has clients, and no quorum is larger than the cluster.
+fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {
+    match name {
+        "clients" if config.parameter(Parameter::Log) == 1 => Some(Bounds::new(1, 4)),
+        "clients" => Some(Bounds::new(0, 0)),
+        "phase1_quorum" | "phase2_quorum" => Some(Bounds::new(0, names.servers.into())),
+        _ => None,
+    }
+}
+
+/// Reads the servers' shared configuration.
+fn cluster(names: Names, config: &Config) -> Cluster {
+    let servers = NodeSet::first(names.servers);
+    let quorum = |parameter: Parameter| match u32::try_from(config.parameter(parameter)) {
+        Ok(size @ 1..) => size,
+        _ => servers.len() / 2 + 1,
+    };
+    Cluster {
+        servers,
+        quorums: Quorums {
+            phase1: quorum(Parameter::Phase1Quorum),
+            phase2: quorum(Parameter::Phase2Quorum),
+        },
+        has_log: config.parameter(Parameter::Log) == 1,
+        timeout_us: config.parameter_us(Parameter::Timeout),
+        heartbeat_us: config.parameter_us(Parameter::Heartbeat),
+    }
+}

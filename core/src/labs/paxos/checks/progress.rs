@@ -1,0 +1,175 @@
+//! The liveness check: once faults stop, proposers finish, and a leader serves its clients.
+
+use std::collections::BTreeMap;
+
+use super::{Ledger, leader};
+use crate::lab::declared::{Assumption, Observed, Report};
+use crate::labs::paxos::Check;
+use crate::labs::paxos::protocol::synod::Ballot;
+use crate::labs::paxos::protocol::{Cluster, Server, Slot};
+use crate::raft::message::Reply;
+use crate::raft::store::Answer;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The number of ballot timeouts in which the servers must settle on one proposer. A wait lasts up
+/// to two, and the first ballots after a fault can be too low.
+const SETTLING_TIMEOUTS: u64 = 8;
+/// The number of ballot timeouts between two probes of a settled cluster.
+const PROBE_TIMEOUTS: u64 = 2;
+/// The number of message delays that a ballot timeout must cover: a ballot takes four.
+const DELAYS_PER_TIMEOUT: u64 = 6;
+
+/// The state of a cluster with a log at one moment.
+#[derive(Clone, Debug)]
+struct Probe {
+    leader: Option<Ballot>,
+    /// The last slot that is chosen, or that the leader has proposed.
+    target: Slot,
+    /// The number of slots that each server has applied.
+    applied: Vec<Slot>,
+    /// The request that each client is waiting for.
+    waiting: BTreeMap<NodeId, u64>,
+}
+
+/// The record of the liveness check.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Progress {
+    /// The servers that were asked to propose, and have not crashed since.
+    asked: NodeSet,
+    has_crashed: bool,
+    /// The time of the last probe in this fault-free period.
+    probed_us: Option<u64>,
+    probe: Option<Probe>,
+    /// Each client's oldest unanswered request that reached a server of the settled cluster.
+    waiting: BTreeMap<NodeId, u64>,
+    /// The number of each client's last answered request.
+    answered: BTreeMap<NodeId, u64>,
+}
+
+impl Progress {
+    /// Records that a user has asked a server to propose.
+    pub(super) const fn on_proposal(&mut self, server: NodeId) {
+        self.asked = self.asked.with(server);
+    }
+
+    /// Records a crash, in which a server forgets what it was asked.
+    pub(super) const fn on_crash(&mut self, server: NodeId) {
+        self.asked = self.asked.without(server);
+        self.has_crashed = true;
+    }
+
+    /// Records that a client's request reaches a server.
+    pub(super) fn on_request(&mut self, client: NodeId, number: u64) {
+        if self.probe.is_some() && self.answered.get(&client).is_none_or(|last| *last < number) {
+            self.waiting.entry(client).or_insert(number);
+        }
+    }
+
+    /// Records that a reply reaches a client. A redirection counts only if it names the leader.
+    pub(super) fn on_reply(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        number: u64,
+        reply: &Reply<Answer>,
+    ) {
+        let is_served = match reply {
+            Reply::Applied(_) => {
+                let last = self.answered.entry(to).or_default();
+                *last = number.max(*last);
+                true
+            }
+            Reply::NotLeader(named) => {
+                let leader = self.probe.as_ref().and_then(|probe| probe.leader);
+                leader.is_some_and(|it| *named == Some(it.server) && from != it.server)
+            }
+        };
+        if is_served && self.waiting.get(&to).is_some_and(|waiting| *waiting <= number) {
+            self.waiting.remove(&to);
+        }
+    }
+
+    /// Evaluates the check after a step.
+    pub(super) fn observe(
+        &mut self,
+        (cluster, ledger): (&Cluster, &Ledger),
+        world: &Observed<'_, Server>,
+        report: &mut Report<'_>,
+    ) {
+        let has_learned = |id| world.node(id).process().learner.applied() > 0;
+        if !self.answered.is_empty() || self.asked.iter().any(has_learned) {
+            report.reach(Check::Progress);
+        }
+        let settling_us = SETTLING_TIMEOUTS * cluster.timeout_us;
+        let settled_us = world.fault_free_since_us().map_or(u64::MAX, |since| since + settling_us);
+        if self.probed_us.take_if(|probed_us| *probed_us < settled_us).is_some() {
+            self.probe = None;
+            self.waiting.clear();
+        }
+        let next_us = self.probed_us.map(|at_us| at_us + PROBE_TIMEOUTS * cluster.timeout_us);
+        if !report.is_due(settling_us) || next_us.is_some_and(|next_us| world.now_us() < next_us) {
+            return;
+        }
+        self.probed_us = Some(world.now_us());
+        let stuck =
+            if cluster.has_log { self.probe_log(ledger, world) } else { self.ignorant(world) };
+        if !stuck.is_empty() {
+            report.fail_unless(excuse(cluster, world), Check::Progress, stuck.iter().collect());
+        }
+    }
+
+    /// Returns the servers that should know the decree by now, but do not. A `Chosen` is sent only
+    /// once, so after a fault only those that were asked to propose must know.
+    fn ignorant(&self, world: &Observed<'_, Server>) -> NodeSet {
+        let all_must_know =
+            !self.asked.is_empty() && !self.has_crashed && world.asynchrony().is_none();
+        let obliged = world.nodes().filter(|node| {
+            all_must_know || self.asked.contains(node.id) && node.disks_destroyed() == 0
+        });
+        let is_done = |it: &Server| it.learner.applied() > 0 && it.role.ballot().is_none();
+        obliged.filter(|node| !is_done(node.process())).map(|node| node.id).collect()
+    }
+
+    /// Probes the cluster, and returns the nodes that have been stuck since the last probe.
+    fn probe_log(&mut self, ledger: &Ledger, world: &Observed<'_, Server>) -> NodeSet {
+        let leader = leader(world);
+        let proposed = leader.and_then(|ballot| ledger.ballots.get(&ballot));
+        let now = Probe {
+            leader,
+            target: ledger.last_chosen().max(proposed.map_or(0, |record| record.last)),
+            applied: world.nodes().map(|node| node.process().learner.applied()).collect(),
+            waiting: self.waiting.clone(),
+        };
+        let Some(before) = self.probe.replace(now) else { return NodeSet::EMPTY };
+        let has_one_leader = leader.is_some() && leader == before.leader;
+        let servers = world.nodes().zip(before.applied).filter(|(node, applied)| {
+            let is_stuck = *applied < before.target && node.process().learner.applied() == *applied;
+            node.up && (is_stuck || !has_one_leader)
+        });
+        let clients = before.waiting.iter().filter(|(id, it)| self.waiting.get(id) == Some(it));
+        servers.map(|(node, _)| node.id).chain(clients.map(|(id, _)| *id)).collect()
+    }
+}
+
+/// Returns the first broken assumption of progress, if any.
+fn excuse(cluster: &Cluster, world: &Observed<'_, Server>) -> Option<Assumption> {
+    let up = || world.nodes().filter(|node| node.up);
+    let voters: NodeSet = up().filter(|it| it.disks_destroyed() == 0).map(|it| it.id).collect();
+    let can_duel = cluster.has_log || up().filter(|it| it.process().wants.is_some()).count() > 1;
+    let is_slow = |delay_us| DELAYS_PER_TIMEOUT * delay_us > cluster.timeout_us;
+    let (delay_us, write_us) = (world.max_delay_us(), world.max_write_us());
+    let broken = [
+        (voters.len() < cluster.quorums.phase1, Assumption::TooManyFaults),
+        (voters.len() < cluster.quorums.phase2, Assumption::TooManyFaults),
+        (can_duel && up().any(|node| !node.process().has_backoff), Assumption::BackoffOff),
+        (cluster.has_log && !cluster.quorums_intersect(), Assumption::QuorumsDisjoint),
+        (is_slow(write_us), Assumption::DisksSlow),
+        (is_slow(delay_us + write_us), Assumption::NetworkSlow),
+        (
+            cluster.has_log && 2 * cluster.heartbeat_us > cluster.timeout_us,
+            Assumption::TimeoutsTight,
+        ),
+    ];
+    broken.into_iter().find_map(|(is_broken, assumption)| is_broken.then_some(assumption))
+}

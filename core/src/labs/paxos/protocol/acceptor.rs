@@ -1,0 +1,63 @@
+//! The acceptor: runs the [synod](super::synod)'s acceptor for each slot, with one shared promise.
+
+use super::synod::{Ballot, Vote};
+use super::{Bug, Command, Context, Event, Message, Record, Server, Slot};
+
+impl Server {
+    /// Phase 1b: promises `ballot`, and reports the votes in all slots from `first` on.
+    pub(super) fn on_prepare(&mut self, ballot: Ballot, first: Slot, context: &mut Context<'_>) {
+        let mut acceptor = self.acceptor(first);
+        if let Err(promised) = acceptor.prepare(ballot) {
+            return self.refuse(ballot, promised, context);
+        }
+        self.promised = acceptor.promised;
+        context.note(|| Event::Promised(ballot));
+        self.write(Record::Promised(ballot), context);
+        let votes = self.votes.range(first..).map(|(slot, vote)| (*slot, vote.clone())).collect();
+        self.reply(ballot, Message::Promise { ballot, votes }, context);
+    }
+
+    /// Phase 2b: votes for `value`, unless a higher ballot is promised.
+    pub(super) fn on_accept(
+        &mut self,
+        ballot: Ballot,
+        slot: Slot,
+        value: Command,
+        context: &mut Context<'_>,
+    ) {
+        if !self.may_vote() {
+            return;
+        }
+        let mut acceptor = self.acceptor(slot);
+        if let Err(promised) = acceptor.accept(ballot, value.clone()) {
+            return self.refuse(ballot, promised, context);
+        }
+        if !self.bugs.has(Bug::VoteKeepsPromise) {
+            self.promised = acceptor.promised;
+        }
+        let vote = Vote { ballot, value };
+        context.note(|| Event::Voted(slot, vote.clone()));
+        self.votes.insert(slot, vote.clone());
+        self.write(Record::Voted(slot, vote), context);
+        self.reply(ballot, Message::Accepted { ballot, slot }, context);
+    }
+
+    /// Tells the owner of `ballot` that it is too late. Safety would allow silence, but a refusal
+    /// saves the proposer a timeout (section 2.2).
+    pub(super) fn refuse(&self, ballot: Ballot, promised: Ballot, context: &mut Context<'_>) {
+        // A second copy of a `Prepare` needs no answer.
+        if promised > ballot && ballot.server != self.id {
+            context.note(|| Event::Refused(ballot, promised));
+            context.send(ballot.server, Message::Nack { promised });
+        }
+    }
+
+    /// Answers the owner of `ballot` once the last write is on disk.
+    fn reply(&mut self, ballot: Ballot, message: Message, context: &mut Context<'_>) {
+        if ballot.server == self.id {
+            self.own_replies.push_back((self.disk.journal.len(), message));
+        } else {
+            context.send(ballot.server, message);
+        }
+    }
+}

@@ -1,0 +1,258 @@
+//! The proposer: collects promises (phase 1), then votes (phase 2).
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use super::synod::{Ballot, Promises, Vote};
+use super::{Bug, Command, Context, Event, Message, Report, Request, Server, Slot, Timer};
+use crate::sim::event::EventId;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The random stream of the backoff.
+const BACKOFF_STREAM: usize = 0;
+
+/// The phase of a proposer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Role {
+    /// The server has no ballot under way.
+    Idle,
+    /// Phase 1: the server collects promises.
+    Preparing(Candidacy),
+    /// Phase 2: a quorum has promised, and the server proposes values.
+    Leading(Leadership),
+}
+
+/// The state of phase 1.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Candidacy {
+    ballot: Ballot,
+    /// The first slot that the ballot is for.
+    first: Slot,
+    /// The promises in the order of their arrival, one per acceptor.
+    promises: Vec<(NodeId, Report, EventId)>,
+}
+
+/// The state of phase 2.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Leadership {
+    pub(super) ballot: Ballot,
+    /// The proposals whose outcome is not yet known.
+    pub(super) pending: BTreeMap<Slot, Proposal>,
+    /// The first slot in which no promise has reported a vote and nothing has been proposed.
+    pub(super) next: Slot,
+    /// The requests that wait for room in the window, at most one per client.
+    pub(super) queue: VecDeque<Rc<Request>>,
+}
+
+/// A proposed value and its votes so far.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Proposal {
+    pub(super) value: Command,
+    pub(super) voters: NodeSet,
+    /// The arrival of each vote, for the trace.
+    arrivals: Vec<EventId>,
+    /// Whether it was already pending at the last heartbeat.
+    pub(super) is_overdue: bool,
+}
+
+impl Role {
+    /// Returns the ballot that is under way.
+    #[must_use]
+    pub const fn ballot(&self) -> Option<Ballot> {
+        match self {
+            Self::Idle => None,
+            Self::Preparing(Candidacy { ballot, .. })
+            | Self::Leading(Leadership { ballot, .. }) => Some(*ballot),
+        }
+    }
+}
+
+impl Candidacy {
+    /// Lists the votes that the promises report for one slot, each with its acceptor.
+    fn reports(&self, slot: Slot) -> impl Iterator<Item = (NodeId, &Vote<Command>)> {
+        self.promises.iter().filter_map(move |(acceptor, votes, _)| {
+            let index = votes.binary_search_by_key(&slot, |(slot, _)| *slot).ok()?;
+            Some((*acceptor, &votes[index].1))
+        })
+    }
+}
+
+impl Server {
+    /// Phase 1a: asks for promises for a ballot above all that the server has heard of.
+    pub(super) fn begin_ballot(&mut self, context: &mut Context<'_>) {
+        if !self.may_vote() {
+            return;
+        }
+        let ballot = Ballot::after(self.highest, self.id);
+        // One `Prepare` covers every slot whose value the server does not know (section 3).
+        let first = self.prefix() + 1;
+        self.highest = Some(ballot);
+        self.role = Role::Preparing(Candidacy { ballot, first, promises: Vec::new() });
+        context.note(|| Event::Began(ballot));
+        // Its own promise puts the ballot on disk before anybody else sees it (section 2.5).
+        self.on_prepare(ballot, first, context);
+        self.broadcast(&Message::Prepare { ballot, first }, context);
+        self.wait_for_turn(context);
+    }
+
+    /// Counts a promise, and begins phase 2 once a quorum has promised.
+    pub(super) fn on_promise(
+        &mut self,
+        from: NodeId,
+        ballot: Ballot,
+        votes: Report,
+        context: &mut Context<'_>,
+    ) {
+        let Role::Preparing(candidacy) = &mut self.role else { return };
+        // A promise for an earlier ballot does not report the votes that were cast since.
+        let is_current = ballot == candidacy.ballot || self.bugs.has(Bug::OldPromiseCounts);
+        if !is_current || candidacy.promises.iter().any(|(acceptor, ..)| *acceptor == from) {
+            return;
+        }
+        candidacy.promises.push((from, votes, context.event()));
+        let quorum: NodeSet = candidacy.promises.iter().map(|(acceptor, ..)| *acceptor).collect();
+        if quorum.len() >= self.cluster.quorums.phase1 {
+            let candidacy = candidacy.clone();
+            let arrivals = || candidacy.promises.iter().map(|(.., arrival)| *arrival).collect();
+            context.note_because(|| Event::Prepared(candidacy.ballot, quorum), arrivals);
+            self.lead(&candidacy, context);
+        }
+    }
+
+    /// Begins phase 2: proposes a value for every open slot up to the last reported vote.
+    fn lead(&mut self, candidacy: &Candidacy, context: &mut Context<'_>) {
+        let Candidacy { ballot, first, ref promises } = *candidacy;
+        let reported = promises.iter().filter_map(|(_, votes, _)| Some(votes.last()?.0));
+        let last = if self.cluster.has_log { reported.fold(first - 1, Slot::max) } else { 1 };
+        let (pending, queue) = Default::default();
+        self.role = Role::Leading(Leadership { ballot, pending, next: last + 1, queue });
+        for slot in first..=last {
+            if !self.cluster.has_log || self.learner.get(slot).is_none() {
+                self.select_and_propose(candidacy, slot, context);
+            }
+        }
+        if self.cluster.has_log {
+            context.cancel_timer(Timer::Election);
+            self.send_heartbeat(context);
+        }
+    }
+
+    /// Phase 2a: proposes the value of the highest reported vote in a slot (section 2.2).
+    fn select_and_propose(&mut self, candidacy: &Candidacy, slot: Slot, context: &mut Context<'_>) {
+        let mut promises = Promises::default();
+        let read = if self.bugs.has(Bug::FirstVoteAdopted) { 1 } else { usize::MAX };
+        for (acceptor, vote) in candidacy.reports(slot).take(read) {
+            promises.add(acceptor, Some(vote.clone()));
+        }
+        let source = promises.highest().map(|(acceptor, _)| *acceptor);
+        if source.is_none() && self.cluster.has_log && self.bugs.has(Bug::GapsLeft) {
+            return;
+        }
+        // Without a reported vote the slot is free. A leader fills such a gap with a no-op, so that
+        // the commands after it can be applied (section 3).
+        let value = promises.value(self.wants.map_or(Command::NoOp, Command::Letter));
+        // Votes from earlier ballots do not count, even if they are for the same value.
+        let mut voters = NodeSet::EMPTY;
+        if self.bugs.has(Bug::VotesCountedByValue) {
+            let alike = candidacy.reports(slot).filter(|(_, vote)| vote.value == value);
+            voters = alike.map(|(acceptor, _)| acceptor).collect();
+        }
+        let vote = || Vote { ballot: candidacy.ballot, value: value.clone() };
+        context.note(|| match source {
+            Some(acceptor) => Event::Adopted(slot, vote(), acceptor),
+            None => Event::Proposed(slot, vote()),
+        });
+        self.propose(slot, value, voters, context);
+    }
+
+    /// Asks all acceptors to vote for `value`, and counts from `voters` on.
+    pub(super) fn propose(
+        &mut self,
+        slot: Slot,
+        value: Command,
+        voters: NodeSet,
+        context: &mut Context<'_>,
+    ) {
+        let Role::Leading(Leadership { ballot, ref mut pending, .. }) = self.role else { return };
+        let arrivals = Vec::new();
+        pending
+            .insert(slot, Proposal { value: value.clone(), voters, arrivals, is_overdue: false });
+        let accept = Message::Accept { ballot, slot, value: value.clone(), prefix: self.prefix() };
+        self.broadcast(&accept, context);
+        self.on_accept(ballot, slot, value, context);
+    }
+
+    /// Counts a vote. A quorum of votes in one ballot shows that the value is chosen (section 2.3).
+    pub(super) fn on_accepted(
+        &mut self,
+        from: NodeId,
+        ballot: Ballot,
+        slot: Slot,
+        context: &mut Context<'_>,
+    ) {
+        let Role::Leading(leadership) = &mut self.role else { return };
+        let Some(proposal) = leadership.pending.get_mut(&slot) else { return };
+        if ballot != leadership.ballot || proposal.voters.contains(from) {
+            return;
+        }
+        proposal.voters = proposal.voters.with(from);
+        proposal.arrivals.push(context.event());
+        if proposal.voters.len() < self.cluster.quorums.phase2 {
+            return;
+        }
+        let (value, voters) = (proposal.value.clone(), proposal.voters);
+        let counted = || Event::Counted(slot, Vote { ballot, value: value.clone() }, voters);
+        context.note_because(counted, || proposal.arrivals.clone());
+        self.learn(slot, &value, context);
+        // In single decree the proposer tells the other learners. A leader's next message does.
+        if !self.cluster.has_log {
+            self.broadcast(&Message::Chosen { first: slot, values: Rc::new([value]) }, context);
+            context.persist(self.disk.clone());
+        }
+    }
+
+    /// Reacts to a ballot in a message. Progress needs a single proposer, so the server leaves the
+    /// field to the owner of the highest ballot (section 2.4).
+    pub(super) fn hear_of(&mut self, ballot: Ballot, context: &mut Context<'_>) {
+        if Some(ballot) < self.highest {
+            return;
+        }
+        self.highest = Some(ballot);
+        match self.role.ballot() {
+            None => self.wait_for_turn(context),
+            Some(own) if own < ballot => {
+                context.note(|| Event::Preempted(own, ballot));
+                self.step_down(context);
+                // Without backoff it tries again at once. Two such proposers can duel forever.
+                if self.wants.is_some() && !self.has_backoff {
+                    self.begin_ballot(context);
+                }
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Gives up the ballot that is under way.
+    pub(super) fn step_down(&mut self, context: &mut Context<'_>) {
+        if let Role::Leading(leadership) = std::mem::replace(&mut self.role, Role::Idle) {
+            context.cancel_timer(Timer::Heartbeat);
+            leadership.queue.iter().for_each(|request| self.return_request(request, context));
+        }
+        self.wait_for_turn(context);
+    }
+
+    /// Restarts the timer for the next ballot, if the server has a reason to begin one.
+    pub(super) fn wait_for_turn(&self, context: &mut Context<'_>) {
+        if !self.may_vote() || !self.cluster.has_log && self.wants.is_none() {
+            return context.cancel_timer(Timer::Election);
+        }
+        let timeout_us = self.cluster.timeout_us;
+        let backoff_us = if self.has_backoff {
+            context.random_between(BACKOFF_STREAM, 0, timeout_us)
+        } else {
+            0
+        };
+        context.set_timer(Timer::Election, timeout_us + backoff_us);
+    }
+}
