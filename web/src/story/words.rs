@@ -148,8 +148,9 @@ impl Language {
 
     /// Translates one of a query's possible answers, with a declared lab's own word if it has one.
     #[must_use]
-    pub fn told_option(self, lab: Lab, answer: &'static str) -> String {
-        let own = lab.manifest().map(|_| words(lab).term(self, answer));
+    pub fn told_option(self, lab: Lab, answer: &str) -> String {
+        let is_own = lab.manifest().is_some() && answer != NOBODY;
+        let own = is_own.then(|| words(lab).translated(self, answer));
         own.filter(|own| *own != answer).map_or_else(|| self.told_answer(answer), str::to_owned)
     }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::run::Run;
 use crate::timeline::words::TimelineWord;
 use crate::ui::icons::state_class;
-use crate::words::Language;
+use crate::words::{Language, words};
 
 /// The number of bands that are read of each lane, so that a frame's cost does not grow with the
 /// run.
@@ -41,7 +41,7 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
         html! {
             <span key={state as usize}>
                 <svg><rect class={classes!("band", state_class(state))} /></svg>
-                { language.lane_state(state) }
+                { words(run.scene.lab).lane_state(language, state) }
             </span>
         }
     };

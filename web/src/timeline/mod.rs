@@ -12,6 +12,7 @@
 //! - [`tiles`]: messages that were drawn once and are moved, not drawn again.
 //! - [`behind`]: lanes, columns and bars, kept in the same way.
 //! - [`ruler`]: how long the line is, its ticks, and the marks on it.
+//! - [`moments`]: a lab's key moments, marked on the lanes.
 //! - [`hit`]: what is under the pointer.
 //! - [`filter`]: which messages are drawn.
 //! - [`reading`]: brings the messages of a window, as it is looked at.
@@ -26,6 +27,7 @@ pub mod frame;
 pub mod hit;
 pub mod lanes;
 pub(crate) mod legend;
+pub mod moments;
 pub mod picture;
 pub mod reading;
 pub mod ruler;

@@ -1,6 +1,6 @@
 //! The lab-specific texts of the lazy UI chunk.
 
-use lockstep_core::check::{Check, Failure};
+use lockstep_core::check::{Check, Failure, LaneState};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
@@ -27,6 +27,11 @@ pub trait LabWords: Sync {
     /// Returns the lab's own name for a kind of message, if it has one.
     fn message_kind(&self, _: Language, _: MessageKind) -> Option<&'static str> {
         None
+    }
+
+    /// Returns the name of the state that a lane's colour stands for.
+    fn lane_state(&self, language: Language, state: LaneState) -> &'static str {
+        language.lane_state(state)
     }
 
     /// A check: its name, and what it says of a run.

@@ -14,7 +14,7 @@ use crate::metrics::view as metrics;
 use crate::playback::view as playback;
 use crate::search::view as search;
 use crate::timeline::view::Over;
-use crate::timeline::{controls, view as timeline};
+use crate::timeline::{controls, moments, view as timeline};
 use crate::words::Word;
 
 /// The card.
@@ -78,10 +78,12 @@ pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
         compare::overlay(compared, side, &model.metrics, &model.run, frame, page.language)
     });
     let branches = page.of(Action::Branches);
+    let key_moments = lab_page(model).key_moments(page.language, &model.run.scene.view);
     let over = Over {
         below_cursor: html! {
             <>
                 <g>{ compared.unwrap_or_default() }</g>
+                { moments::marks(&key_moments, frame) }
                 <g>{ for notes::flags(&model.run, &branches, frame) }</g>
             </>
         },

@@ -11,6 +11,7 @@ use crate::branches::figures::Figure;
 use crate::geometry::{Lane, Layout, Room};
 use crate::labs::declared::{cards, geometry};
 use crate::labs::{Action, Shown};
+use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::words::{Language, words};
 
@@ -70,6 +71,11 @@ pub trait Drawing: Debug + Sync {
     /// Draws the part of the inspector that follows a node's fields.
     fn details(&self, _: &Shown<'_>, _: &Page<Action>, _: NodeId) -> Html {
         Html::default()
+    }
+
+    /// Lists the latest key moments up to this view, oldest first. The timeline marks them.
+    fn key_moments(&self, _: Language, _: &LabView) -> Vec<KeyMoment> {
+        Vec::new()
     }
 
     /// Lists the figures by which two branches are compared.

@@ -33,6 +33,7 @@ use crate::interventions::{Command, Deed, Tool, fire, selected_node};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::run::{Reason, Run};
 use crate::table::Own;
+use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::kinds::Group;
 use crate::words::Language;
@@ -74,6 +75,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn signs(&self, language: Language) -> &'static str {
         self.1.signs(language)
+    }
+
+    fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
+        self.1.key_moments(language, view)
     }
 
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {

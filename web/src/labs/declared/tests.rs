@@ -20,7 +20,7 @@ use crate::labs::register::dictionary;
 use crate::labs::{self, Request, first_story};
 use crate::new_run::NewRun;
 use crate::run::{Reason, Selection};
-use crate::words::Language;
+use crate::words::{Language, words};
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -50,6 +50,8 @@ fn messages_and_events_have_the_labs_own_words() {
     let kind = model.run.scene.view.messages[0].kind;
     assert_eq!(Language::Indonesian.message_kind_in(Lab::Example, kind), "tersimpan");
     assert_eq!(Language::Indonesian.told_option(Lab::Example, "writing"), "menulis");
+    let tone = model.run.scene.view.declared_nodes()[0].state.look.lane_state();
+    assert_eq!(words(Lab::Example).lane_state(Language::English, tone), "serving");
     let mut run = first_story(Lab::Example).scenario();
     let (names, choices) = (run.config.names(), std::mem::take(&mut run.choices));
     let mut run = run.config.begin(1, true);

@@ -1,6 +1,6 @@
 //! Builds a declared lab's labels and sentences from its dictionary.
 
-use lockstep_core::check::Check;
+use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::declared::Number;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
@@ -86,6 +86,11 @@ impl LabWords for DeclaredUi {
     fn message_kind(&self, language: Language, kind: MessageKind) -> Option<&'static str> {
         let label = manifest(self.lab).messages.iter().find(|label| label.look.kind() == kind)?;
         Some(self.term(language, label.name))
+    }
+
+    fn lane_state(&self, language: Language, state: LaneState) -> &'static str {
+        let label = manifest(self.lab).states.iter().find(|it| it.look.lane_state() == state);
+        label.map_or_else(|| language.lane_state(state), |label| self.term(language, label.name))
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {

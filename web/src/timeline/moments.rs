@@ -1,0 +1,41 @@
+//! A lab's key moments, such as a commit point, marked on the lanes.
+
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::timeline::Frame;
+use crate::timeline::ruler::label_length;
+use crate::words::number::{tenths, whole};
+
+/// The distance from the middle of a mark to its label, in pixels.
+const LABEL_GAP: i64 = 9;
+
+/// A moment that decided something, whether or not any node knew it then.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyMoment {
+    /// Its time, in microseconds.
+    pub time_us: u64,
+    /// The node on whose lane it is marked.
+    pub node: NodeId,
+    /// A few words that say what was decided.
+    pub label: String,
+}
+
+/// Draws the moments, which are in order of time. Each has its label if it fits before the next.
+pub(crate) fn marks(moments: &[KeyMoment], frame: &Frame) -> Html {
+    let shown = || moments.iter().filter(|moment| frame.shows(moment.time_us));
+    let x = |moment: &KeyMoment| whole(frame.x(moment.time_us));
+    let limits = shown().skip(1).map(x).chain([frame.width.into()]);
+    let mark = |(index, (moment, limit)): (usize, (&KeyMoment, i64))| {
+        let fits = x(moment) + LABEL_GAP + label_length(&moment.label) < limit;
+        let place = format!("translate({} {})", x(moment), tenths(frame.y(moment.node)));
+        html! {
+            <g key={index} class="key-moment" transform={place}>
+                <title>{ moment.label.clone() }</title>
+                <circle r="4.5" />
+                <text x={LABEL_GAP.to_string()} y="4">{ for fits.then(|| moment.label.clone()) }</text>
+            </g>
+        }
+    };
+    html! { <g>{ for shown().zip(limits).enumerate().map(mark) }</g> }
+}
