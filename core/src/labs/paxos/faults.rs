@@ -2,8 +2,10 @@
 
 use super::{Parameter, Setting};
 use crate::lab::faults::{Fault, FaultProfile, Rng};
+use crate::sim::random::Probability;
+use crate::sim::time::MILLISECOND_US;
 
-/// Adjusts a drawn profile: mostly few servers, majorities and backoff, and sometimes lost disks.
+/// Adjusts a drawn profile: mostly few servers, majorities and backoff, and often contention.
 pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     // Few servers spend few steps on a ballot, so more ballots meet a fault.
     if !rng.once_in(4) {
@@ -12,6 +14,9 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     // The protocol is safe without a server's disk, so that fault is not only for wild runs.
     if rng.once_in(6) {
         profile.weights[Fault::DestroyDisk.place()] = rng.scale(1, 16);
+    }
+    if rng.once_in(2) {
+        contend(profile, rng);
     }
     let servers = u64::from(profile.config.servers);
     let Some(config) = profile.config.declared_mut() else { return };
@@ -22,4 +27,20 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
         config.parameters[usize::from(Parameter::Phase2Quorum)] = phase2;
     }
     config.settings[usize::from(Setting::Backoff)] = u64::from(!rng.once_in(4));
+}
+
+/// Makes ballots fail halfway. Most rules of Paxos matter only once acceptors hold different votes
+/// in one slot, which takes lost messages, rival proposers and requests that overlap.
+fn contend(profile: &mut FaultProfile, rng: &mut Rng) {
+    let config = &mut profile.config;
+    let loss = Probability::ALWAYS.parts() * rng.between(10, 50) / 100;
+    config.network.loss = Probability::from_parts(loss).expect("it is below one");
+    if config.clients > 0 {
+        config.clients = rng.small(2, 4);
+        config.load_us = Some(rng.scale(2, 30) * MILLISECOND_US);
+        config.request_timeout_us = rng.scale(20, 100) * MILLISECOND_US;
+    }
+    profile.gap = rng.scale(4, 40);
+    profile.favour(&[Fault::Campaign]);
+    profile.weights[Fault::Crash.place()] += rng.scale(1, 32);
 }

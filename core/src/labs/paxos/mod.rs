@@ -70,6 +70,8 @@ declare! {
         BallotFresh = Property::always("ballot_fresh"),
         /// Each proposal follows from a quorum of promises for its ballot.
         ProposalSafe = Property::always("proposal_safe"),
+        /// A leader skips no open slot, and runs at most a window ahead of the chosen slots.
+        ProposedInOrder = Property::always("proposed_in_order"),
         /// A value that a server takes for chosen is chosen.
         LearnedWasChosen = Property::always("learned_was_chosen"),
         /// Each answer results from applying the chosen commands in order, without a gap.

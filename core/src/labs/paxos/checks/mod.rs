@@ -93,12 +93,12 @@ impl Checks {
         self.require(is_durable && is_complete, Check::PromiseKept, from);
     }
 
-    /// Checks a proposal, seen in an `Accept` or in a vote. Returns `true` if it is new.
-    fn check_proposal(&mut self, slot: Slot, proposal: &Vote<Command>) -> bool {
+    /// Checks a proposal, seen in an `Accept` or in a vote.
+    fn check_proposal(&mut self, slot: Slot, proposal: &Vote<Command>) {
         let Vote { ballot, ref value } = *proposal;
         let known = self.ledger.proposals.get(&(slot, ballot));
         if known.is_some_and(|known| known.value == *value) {
-            return false;
+            return;
         }
         let is_safe = known.is_none() && self.ledger.allows(slot, proposal, self.cluster.quorums);
         self.require(is_safe, Check::ProposalSafe, ballot.server);
@@ -106,7 +106,18 @@ impl Checks {
         self.ledger.proposals.insert((slot, ballot), proposal);
         let record = self.ledger.ballot_mut(ballot);
         record.last = record.last.max(slot);
-        true
+    }
+
+    /// Checks the slot of a proposal that its leader has just made.
+    fn check_order(&mut self, slot: Slot, proposal: &Vote<Command>, window: u64) {
+        let (ledger, ballot, prefix) = (&self.ledger, proposal.ballot, self.oracle.prefix);
+        let last = ledger.ballots.get(&ballot).map_or(0, |record| record.last);
+        let skips = (last.max(prefix) + 1..slot).any(|open| ledger.chosen(open).is_empty());
+        // The window limits only new commands, not what a new leader has to finish.
+        let is_too_far = slot > prefix + window
+            && proposal.value != Command::NoOp
+            && !ledger.is_contested(slot, ballot);
+        self.require(!skips && !is_too_far, Check::ProposedInOrder, ballot.server);
     }
 
     /// Starts over where a crash has discarded a server's memory, or its disk.
@@ -192,12 +203,10 @@ impl Checks {
             let ballot = match record {
                 Record::Promised(ballot) => *ballot,
                 Record::Voted(slot, vote) => {
-                    // A value for an untouched slot is new, unless it is a no-op for a gap.
-                    let is_new = self.check_proposal(*slot, vote) && vote.value != Command::NoOp;
-                    if is_new && *slot > self.oracle.prefix + server.window {
-                        let is_adopted = self.ledger.is_contested(*slot, vote.ballot);
-                        self.require(is_adopted, Check::ProposalSafe, id);
+                    if vote.ballot.server == id {
+                        self.check_order(*slot, vote, server.window);
                     }
+                    self.check_proposal(*slot, vote);
                     vote.ballot
                 }
                 Record::Learned(slot, value) => {
