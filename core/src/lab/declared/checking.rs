@@ -123,7 +123,7 @@ impl<'a, P: Protocol> Observed<'a, P> {
 
     /// Returns the first broken assumption of the synchronous model, if any: a message was lost,
     /// duplicated or delayed by hand, a link was cut, a node was paused, or a clock or timer was
-    /// tampered with. Crashes and restarts do not count.
+    /// tampered with. Crashes and restarts count only with streams, where they lose messages.
     #[must_use]
     pub const fn asynchrony(&self) -> Option<Assumption> {
         self.timing.asynchrony

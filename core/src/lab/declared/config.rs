@@ -103,6 +103,16 @@ impl Manifest {
         (self.narrow)(name, counts(config), own(config))
     }
 
+    /// Returns a request's argument with the bounds that it has in this configuration.
+    #[must_use]
+    pub fn argument(&self, row: &Number, config: &LabConfig) -> Number {
+        let Some(bounds) = self.narrowed(row.name, config) else { return *row };
+        let random = Bounds::new(bounds.clamp(row.random.low), bounds.clamp(row.random.high));
+        let count = usize::try_from(bounds.high + 1).unwrap_or(usize::MAX);
+        let options = row.options.get(..count).unwrap_or(row.options);
+        Number { default: bounds.clamp(row.default), bounds, random, options, ..*row }
+    }
+
     /// Moves each count and parameter into its narrowed bounds.
     pub fn clamp(&self, config: &mut LabConfig) {
         let clamped = |name, value, config: &LabConfig| {
@@ -199,7 +209,7 @@ impl Setup for Manifest {
         let Some(row) = request.row().filter(|_| request.lab() == self.lab) else { return false };
         let mut pairs = row.arguments.iter().zip(&request.arguments);
         row.arguments.len() == request.arguments.len()
-            && pairs.all(|(row, value)| row.bounds.contains(*value))
+            && pairs.all(|(row, value)| self.argument(row, config).bounds.contains(*value))
     }
 
     fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {

@@ -156,7 +156,9 @@ impl FaultModel for Manifest {
         let first = if names.clients == 0 { 0 } else { names.servers };
         let node = NodeId(rng.small(first, names.servers + names.clients - 1));
         let kind = rng.small(0, u8::try_from(last).unwrap_or(u8::MAX));
-        let arguments = draw_values(self.requests[usize::from(kind)].arguments, rng);
+        let rows = self.requests[usize::from(kind)].arguments.iter();
+        let rows: Vec<_> = rows.map(|row| self.argument(row, &nemesis.profile.config)).collect();
+        let arguments = draw_values(&rows, rng);
         let operation = Ask::Declared(Request { lab: self.lab as u8, kind, arguments });
         nemesis.act(run, Choice::Operate { node, operation });
         true

@@ -82,8 +82,10 @@ impl JsonCodec for Manifest {
         let (kind, row) =
             (0..).zip(self.requests).find(|(_, row)| row.name == name).expect("listed");
         let given = given.fields()?;
-        let argument =
-            |row: &Number| given.get(row.name).map_or(Ok(row.default), |field| row.read(&field));
+        let argument = |row: &Number| {
+            let row = self.argument(row, config);
+            given.get(row.name).map_or(Ok(row.default), |field| row.read(&field))
+        };
         let arguments = row.arguments.iter().map(argument).collect::<Result<_, _>>()?;
         given.finish()?;
         Ok(Ask::Declared(Request { lab: self.lab as u8, kind, arguments }))

@@ -30,8 +30,8 @@ pub struct Manifest {
     pub clients: Count,
     /// Adds the lab's other nodes, such as a coordinator, to its servers and clients.
     pub names: fn(Names, &Config) -> Names,
-    /// Narrows the bounds of `servers`, `clients` or a parameter, by name, where they depend on
-    /// other numbers. A number that others depend on must itself have fixed bounds.
+    /// Narrows the bounds of `servers`, `clients`, a parameter or a request's argument, by name,
+    /// where they depend on other numbers. A number that others depend on must have fixed bounds.
     pub narrow: fn(&str, Names, &Config) -> Option<Bounds>,
     /// Whether the servers replicate the key-value store. The clients are then those of the Raft
     /// lab, and their history is checked for linearizability. `requests` apply only without them.

@@ -58,6 +58,12 @@ impl Timing {
         if is_lossy || has_copies {
             self.asynchrony.get_or_insert(Assumption::LinksDisorderly);
         }
+        // A crash breaks the node's connections, which drops what it has already sent.
+        if world.surroundings().transport == Transport::Streams
+            && world.nodes().iter().any(|node| !node.up)
+        {
+            self.asynchrony.get_or_insert(Assumption::NodesFailed);
+        }
         let is_fault_free = !is_lossy
             && links().all(|link| link.up)
             && world.flights().all(|flight| flight.held_us.is_none())
