@@ -1,0 +1,99 @@
+//! The liveness checks.
+
+use super::{COMMIT_DELAYS, Checks, Judge};
+use crate::lab::declared::Assumption;
+use crate::labs::commit::Check;
+use crate::labs::commit::protocol::{Answer, Outcome, Transaction, Variant};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// The message delays of one ballot of Paxos.
+const BALLOT_DELAYS: u64 = 4;
+
+impl Checks {
+    /// Checks the answer to a transaction that nothing has hindered.
+    pub(super) fn check_success(
+        &mut self,
+        transaction: Transaction,
+        answer: Answer,
+        judge: &mut Judge<'_, '_>,
+    ) {
+        let Some(index) = self.unhindered.iter().position(|id| *id == transaction.id) else {
+            return;
+        };
+        self.unhindered.remove(index);
+        if matches!(answer, Answer::Transfer(Outcome::Committed) | Answer::Balance(_)) {
+            judge.report.reach(Check::CommitsUnhindered);
+        } else if judge.is_synchronous() {
+            judge.blame(Check::CommitsUnhindered, transaction.participants());
+        }
+    }
+
+    /// Checks that nothing is left open once the run has been free of faults for long enough.
+    pub(super) fn check_progress(&mut self, judge: &mut Judge<'_, '_>) {
+        if !judge.is_synchronous() {
+            self.unhindered.clear();
+        }
+        let world = judge.world;
+        let is_in_doubt =
+            |node: &NodeId| self.ledgers[node.index()].lock.is_some() && world.node(*node).up;
+        let in_doubt: NodeSet = self.setup.participants.iter().filter(is_in_doubt).collect();
+        if in_doubt.is_empty() && self.latest.is_some() {
+            judge.report.reach(Check::Resolved);
+        }
+        let is_done = in_doubt.is_empty() && self.logged.is_empty() && self.unhindered.is_empty();
+        // The coordinator may wait twice. Each participant may then need an attempt of its own,
+        // with backoff, and three-phase commit takes three steps.
+        let attempts = u64::from(self.setup.participants.len()) + 3;
+        let bound_us = 2 * self.setup.vote_timeout_us
+            + attempts * self.setup.decision_timeout_us * 3 / 2
+            + 2 * COMMIT_DELAYS * judge.hop_us();
+        if is_done || !judge.report.is_due(bound_us) {
+            return;
+        }
+        let up: NodeSet = world.nodes().filter(|node| node.up).map(|node| node.id).collect();
+        for node in in_doubt.iter() {
+            judge.blame_unless(self.blockage(node, up, judge), Check::Resolved, NodeSet::of(node));
+        }
+        // A commit record must go once every participant can acknowledge it.
+        for record in self.logged.iter().filter_map(|id| self.records.get(id)) {
+            let is_stuck = up.contains(self.setup.coordinator) && record.all_but(up).is_empty();
+            judge.require(!is_stuck, Check::Resolved, self.setup.coordinator);
+        }
+        for record in self.unhindered.iter().filter_map(|id| self.records.get(id)) {
+            judge.blame(Check::CommitsUnhindered, NodeSet::of(record.transaction.payer));
+        }
+    }
+
+    /// Returns the reason why the protocol cannot release a participant from doubt, if it has one.
+    fn blockage(&self, node: NodeId, up: NodeSet, judge: &Judge<'_, '_>) -> Option<Assumption> {
+        let transaction = self.ledgers[node.index()].lock?.transaction;
+        let members = transaction.participants();
+        let ledgers = || members.intersection(up).iter().map(|peer| &self.ledgers[peer.index()]);
+        let asks_peers = self.setup.variant == Variant::ThreePhase
+            || judge.world.node(node).process().setup.is_cooperative;
+        // A peer that is not in doubt knows the decision, or is free to abort.
+        if asks_peers && ledgers().any(|it| it.lock.is_none_or(|it| it.transaction != transaction))
+        {
+            return None;
+        }
+        let is_slow = |delays: u64| self.setup.decision_timeout_us <= delays * judge.hop_us();
+        match self.setup.variant {
+            Variant::TwoPhase => {
+                (!up.contains(self.setup.coordinator)).then_some(Assumption::CoordinatorDown)
+            }
+            Variant::ThreePhase
+                if members.minus(up).is_empty() || ledgers().any(|it| !it.has_crashed) =>
+            {
+                is_slow(2).then_some(Assumption::NetworkSlow)
+            }
+            Variant::Replicated
+                if judge.is_majority(self.setup.acceptors.intersection(up).len() as usize) =>
+            {
+                // Proposers can preempt each other unless each can run a ballot in one timeout.
+                is_slow(BALLOT_DELAYS * u64::from(members.len())).then_some(Assumption::NetworkSlow)
+            }
+            _ => Some(Assumption::TooManyFaults),
+        }
+    }
+}

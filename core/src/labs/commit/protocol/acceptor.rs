@@ -1,0 +1,47 @@
+//! The acceptor of the replicated decision: one instance of Paxos for each transaction (4.1).
+
+use super::{Body, Context, Disk, Message, Outcome, TransactionId};
+use crate::labs::paxos::protocol::synod;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedMap;
+
+/// An acceptor's promise and vote for one transaction.
+pub type Instance = synod::Acceptor<Outcome>;
+
+/// An acceptor. All of its state is kept on disk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Acceptor {
+    instances: SharedMap<TransactionId, Instance>,
+    /// The transaction of its last promise or vote.
+    pub latest: Option<TransactionId>,
+}
+
+impl Acceptor {
+    /// Returns its promise and vote for a transaction.
+    #[must_use]
+    pub fn instance(&self, id: TransactionId) -> Instance {
+        self.instances.get(&id).copied().unwrap_or_default()
+    }
+
+    pub(super) fn receive(&mut self, from: NodeId, message: Message, context: &mut Context<'_>) {
+        let Message { transaction, body } = message;
+        let mut instance = self.instance(transaction.id);
+        let reply = match body {
+            // Phase 1b: promise a higher ballot, and report the last vote.
+            Body::NewBallot(ballot) => {
+                instance.prepare(ballot).map(|()| Body::Promise(ballot, instance.vote))
+            }
+            // Phase 2b: vote, unless a higher ballot has been promised.
+            Body::Accept(vote) => {
+                instance.accept(vote.ballot, vote.value).map(|()| Body::Accepted(vote))
+            }
+            _ => return,
+        };
+        if reply.is_ok() {
+            self.instances.insert(transaction.id, instance);
+            self.latest = Some(transaction.id);
+            context.persist(Disk::Acceptor(self.clone()));
+        }
+        transaction.send(from, reply.unwrap_or_else(Body::Nack), context);
+    }
+}

@@ -1,0 +1,71 @@
+//! Termination with a replicated decision: the participant becomes a Paxos proposer (4.1, 4.2).
+//!
+//! It would like to abort. But if the coordinator's commit may have been chosen, phase 1 reveals
+//! it, and the participant completes that commit instead.
+
+use super::Step;
+use crate::labs::commit::protocol::participant::Participant;
+use crate::labs::commit::protocol::{
+    Ballot, Body, Bug, Context, Event, Message, Outcome, Setup, Timer, Transaction, Vote,
+};
+use crate::labs::paxos::protocol::synod::Promises;
+use crate::sim::process::NodeId;
+
+/// The purpose of the random numbers for backoff.
+const BACKOFF: usize = 0;
+
+impl Participant {
+    /// Phase 1a: starts a higher ballot. Its round goes to disk first, so it is never reused.
+    pub(super) fn take_over(
+        &mut self,
+        transaction: Transaction,
+        setup: &Setup,
+        context: &mut Context<'_>,
+    ) {
+        self.account.round += 1;
+        self.persist(context);
+        let ballot = Ballot { round: self.account.round, server: context.node() };
+        self.doubt.enter(Step::Claiming(ballot, Promises::default()));
+        transaction.note(Event::TookOver(ballot), context);
+        transaction.broadcast(setup.acceptors, Body::NewBallot(ballot), context);
+        // Retry after a random time, so that two proposers do not preempt each other forever.
+        let backoff_us = context.random_between(BACKOFF, 0, setup.decision_timeout_us / 2);
+        context.set_timer(Timer::Decision, setup.decision_timeout_us + backoff_us);
+    }
+
+    pub(super) fn receive_from_acceptor(
+        &mut self,
+        from: NodeId,
+        Message { transaction, body }: Message,
+        setup: &Setup,
+        context: &mut Context<'_>,
+    ) {
+        let doubt = &mut self.doubt;
+        match (body, &mut doubt.step) {
+            (Body::Promise(ballot, vote), Step::Claiming(own, promises)) if ballot == *own => {
+                promises.add(from, vote.filter(|_| !setup.bugs.has(Bug::VotesIgnored)));
+                doubt.replies.add(from, context);
+                // Phase 2a: propose the highest reported vote, and abort only if there is none.
+                if setup.is_quorum(promises.acceptors()) {
+                    let proposal = Vote { ballot, value: promises.value(Outcome::Aborted) };
+                    doubt.replies.explain(transaction.id, Event::Proposed(proposal), context);
+                    doubt.enter(Step::Proposing(proposal));
+                    transaction.broadcast(setup.acceptors, Body::Accept(proposal), context);
+                }
+            }
+            // A majority has voted for the proposal in this ballot: it is the decision.
+            (Body::Accepted(vote), Step::Proposing(proposal)) if vote == *proposal => {
+                doubt.replies.add(from, context);
+                if setup.is_quorum(doubt.replies.nodes) {
+                    doubt.replies.explain(transaction.id, Event::Chosen(vote), context);
+                    self.announce(transaction, vote.value, context);
+                }
+            }
+            // Another proposer is ahead. The next attempt must exceed its ballot.
+            (Body::Nack(promised), _) => {
+                self.account.round = self.account.round.max(promised.round)
+            }
+            _ => {}
+        }
+    }
+}
