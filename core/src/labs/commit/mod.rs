@@ -150,7 +150,16 @@ declare! {
 }
 
 stories! {
-    questions: ["commit-blocks"],
+    questions: [
+        "commit-transfer",
+        "commit-no-majority",
+        "commit-blocks",
+        "commit-ask-peer",
+        "commit-lost-disk",
+        "commit-three-phase",
+        "commit-three-phase-split",
+        "commit-replicated",
+    ],
     bugs: [],
 }
 

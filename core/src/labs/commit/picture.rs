@@ -46,8 +46,8 @@ pub struct Focus {
     pub aborted: NodeSet,
     /// The decision, which perhaps no running node knows. If it is replicated: the chosen value.
     pub decision: Option<Outcome>,
-    /// The true time of the commit point.
-    pub commit_point_us: Option<u64>,
+    /// The true time of the commit point, in microseconds, and the node at which it was passed.
+    pub commit_point: Option<(u64, NodeId)>,
 }
 
 /// A participant.
@@ -107,10 +107,8 @@ pub struct AcceptorView {
 pub struct ClientView {
     /// The node.
     pub node: NodeId,
-    /// The last transaction that it has begun, while that has no answer.
-    pub pending: Option<Transaction>,
-    /// The number of its requests without an answer.
-    pub unanswered: usize,
+    /// Its oldest request without an answer.
+    pub waiting: Option<TransactionId>,
     /// Its last answers, oldest first.
     pub answers: Vec<(Transaction, Answer)>,
 }
@@ -213,7 +211,7 @@ impl Scene {
             committed: record.committed,
             aborted: record.aborted,
             decision: record.decision,
-            commit_point_us: record.commit_point_us,
+            commit_point: record.commit_point_us.zip(record.commit_point_node),
         });
         let acceptor = |node| match (world.node(node).disk(), id) {
             (Some(Disk::Acceptor(disk)), Some(id)) => {
@@ -227,8 +225,7 @@ impl Scene {
             let own = records.filter(|record| record.transaction.client == node.id);
             Some(ClientView {
                 node: node.id,
-                pending: client.latest.filter(|latest| client.waiting.contains(&latest.id)),
-                unanswered: client.waiting.len(),
+                waiting: client.waiting.iter().next().copied(),
                 answers: own.filter_map(|it| Some((it.transaction, it.told?))).collect(),
             })
         };

@@ -1,10 +1,147 @@
 //! The page of the commit lab.
+//!
+//! - `geometry`: the places of the nodes, and the lanes between them;
+//! - `participant`, `cards`: the participants' cards, and those of the other nodes;
+//! - `backdrop`: the links, the explanations and the sum of the money;
+//! - `situation`: the sentences that are derived from the run;
+//! - `dictionary`: the words for the lab's table.
 
-use crate::labs::declared::dictionary::Dictionary;
+mod backdrop;
+mod cards;
+mod dictionary;
+mod geometry;
+mod participant;
+mod situation;
+#[cfg(test)]
+mod tests;
 
-/// The lab's words.
-pub const WORDS: Dictionary = Dictionary {
-    name: ["Commit", "Commit"],
-    subject: ["Two-phase commit", "Two-phase commit"],
-    entries: &[],
-};
+use lockstep_core::lab::declared::Value;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::labs::commit::picture::Scene;
+use lockstep_core::labs::commit::protocol::Outcome;
+use lockstep_core::labs::commit::{MessageKind, State};
+use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+pub use crate::labs::commit::dictionary::WORDS;
+
+use crate::branches::figures::Figure;
+use crate::geometry::{Lane, Layout, Room};
+use crate::labs::commit::situation::Situation;
+use crate::labs::declared::{Cards, Drawing};
+use crate::labs::{Action, Shown};
+use crate::stage::drawn::facts;
+use crate::timeline::moments::KeyMoment;
+use crate::ui::Page;
+use crate::words::{Language, choose, say, words};
+
+/// The picture of the commit lab.
+#[derive(Debug)]
+pub struct Accounts;
+
+/// Returns the label of a name in the lab's table.
+fn term(language: Language, name: &'static str) -> &'static str {
+    words(Lab::Commit).term(language, name)
+}
+
+/// Names a decision. Both languages use the English words.
+const fn decision(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Committed => "commit",
+        Outcome::Aborted => "abort",
+    }
+}
+
+impl Drawing for Accounts {
+    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        geometry::layout(session.names(), room)
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        geometry::lane(layout, from, to, beside)
+    }
+
+    fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
+        Situation::new(language, view).map(|it| (it.headline(), it.remark())).unwrap_or_default()
+    }
+
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        let scene = &shown.run.scene;
+        let situation = Situation::new(shown.language, &scene.view);
+        situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default()
+    }
+
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        let Some(situation) = Situation::new(shown.language, &shown.run.scene.view) else {
+            return Html::default();
+        };
+        html! { <g class="accounts">{ for cards::all(shown, page, situation) }</g> }
+    }
+
+    /// Adds what a message says to its kind, where that decides what its receiver does.
+    fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        let (language, kind) = (shown.language, Cards.label(shown, message)?);
+        let Some(OwnMessageView::Fields(fields)) = &message.own else { return Some(kind) };
+        let text = |name| match fields.get(name) {
+            Some(Value::Text(text)) => Some(text.as_str()),
+            _ => None,
+        };
+        let outcome = [Outcome::Committed, Outcome::Aborted].into_iter().find(|outcome| {
+            text("outcome").or_else(|| text("vote")) == Some(State::from(*outcome).name())
+        });
+        let own = MessageKind::ALL.into_iter().find(|own| own.name() == message.kind_name)?;
+        Some(match (own, outcome.map(decision)) {
+            (MessageKind::Prepared, _) => choose!(language, "yes", "ya").into(),
+            (MessageKind::Refused, _) => choose!(language, "no", "tidak").into(),
+            (MessageKind::Transfer | MessageKind::Read | MessageKind::Answer, _) => {
+                format!("{kind} {}", text("transaction")?).into()
+            }
+            (MessageKind::Accept | MessageKind::Promise, Some(outcome)) => {
+                format!("{kind}: {outcome}").into()
+            }
+            _ => kind,
+        })
+    }
+
+    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+        let icon = html! {
+            <svg class="mark accounts" viewBox="-12 -12 24 24" aria-hidden="true">
+                { participant::padlock(true) }
+            </svg>
+        };
+        vec![(icon, choose!(language, "locked", "terkunci"))]
+    }
+
+    fn signs(&self, language: Language) -> &'static str {
+        choose!(
+            language,
+            "T1, T2, … are transactions. A red one was refused at a lock.",
+            "T1, T2, … adalah transaksi. Yang merah ditolak karena lock.",
+        )
+    }
+
+    fn details(&self, shown: &Shown<'_>, _: &Page<Action>, node: NodeId) -> Html {
+        let situation = Situation::new(shown.language, &shown.run.scene.view);
+        let own = |it: Situation<'_>| {
+            let account = it.scene.participants.get(node.index())?;
+            Some(facts(participant::details(it, account)))
+        };
+        situation.and_then(own).unwrap_or_default()
+    }
+
+    fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
+        let moment = |scene: &Scene| {
+            let focus = scene.focus?;
+            let (id, (time_us, node)) = (focus.transaction.id, focus.commit_point?);
+            let label = say!(language, "commit point of {id}", "titik commit {id}");
+            Some(KeyMoment { time_us, node, label })
+        };
+        view.picture().and_then(moment).into_iter().collect()
+    }
+
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
+        Situation::new(language, view).map(Situation::figures).unwrap_or_default()
+    }
+}

@@ -20,6 +20,9 @@ const LETTER: f64 = 6.4;
 const INSET: f64 = 10.0;
 /// The most nodes that the summary names for one state. More are counted.
 const MAX_NAMED: usize = 3;
+/// The most kinds of message that the legend lists. More would push the picture aside, and are left
+/// to the labels on the messages.
+const MAX_KINDS: usize = 12;
 
 /// Returns the look and the label of a node's state.
 pub(crate) fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static str) {
@@ -140,7 +143,7 @@ pub(super) fn inspector(
     }
 }
 
-/// Draws the legend: every state, every kind of message, and the lab's `own` items.
+/// Draws the legend: every state, the kinds of message, and the lab's `own` items.
 pub(super) fn legend(
     page: &Page<Action>,
     manifest: &Manifest,
@@ -148,7 +151,8 @@ pub(super) fn legend(
 ) -> Html {
     let term = |name| words(manifest.lab).term(page.language, name);
     let states = manifest.states.iter().map(|it| (state_icon(it.look.lane_state()), term(it.name)));
-    let kinds = manifest.messages.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
+    let kinds = if manifest.messages.len() <= MAX_KINDS { manifest.messages } else { &[] };
+    let kinds = kinds.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
     let item = |(index, (icon, label)): (usize, (Html, &'static str))| {
         html! { <li key={index}>{ icon }{ label }</li> }
     };

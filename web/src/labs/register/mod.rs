@@ -58,6 +58,12 @@ macro_rules! page_of {
     (System) => {
         $crate::labs::SYSTEM
     };
+    (Commit) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Commit,
+            $crate::labs::commit::Accounts,
+        )
+    };
     ($lab:ident) => {
         $crate::labs::declared::DeclaredPage(
             ::lockstep_core::lab::Lab::$lab,

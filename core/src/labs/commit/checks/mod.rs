@@ -114,7 +114,10 @@ impl Judge<'_, '_> {
         if !record.has(Outcome::Committed) {
             return;
         }
-        record.commit_point_us.get_or_insert(self.world.now_us());
+        if record.commit_point_us.is_none() {
+            record.commit_point_us = Some(self.world.now_us());
+            record.commit_point_node = self.world.changed().next().map(|node| node.id);
+        }
         self.blame(Check::AllPrepared, record.all_but(record.prepared));
         if record.has(Outcome::Aborted) {
             let mut nodes = record.committed.union(record.aborted);

@@ -6,6 +6,7 @@ use super::ballots::Ballots;
 use crate::labs::commit::protocol::participant::Lock;
 use crate::labs::commit::protocol::{Answer, Outcome, Transaction, TransactionId};
 use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
 
 /// The number of entries that a list for the picture keeps.
 const RECENT: usize = 8;
@@ -30,6 +31,8 @@ pub struct Record {
     /// The true time of the commit point: the first moment at which a disk held the commit, or a
     /// majority of the acceptors' disks a vote for it.
     pub commit_point_us: Option<u64>,
+    /// The node whose disk that was, or that completed the majority.
+    pub commit_point_node: Option<NodeId>,
     /// The first answer that has reached the client.
     pub told: Option<Answer>,
     /// The balances that a read may return: one for each time that it was delivered.
@@ -48,6 +51,7 @@ impl Record {
             aborted: NodeSet::EMPTY,
             decision: None,
             commit_point_us: None,
+            commit_point_node: None,
             told: None,
             readable: Vec::new(),
             ballots: Ballots::default(),

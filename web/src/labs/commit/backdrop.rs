@@ -1,0 +1,71 @@
+//! Draws what lies between the nodes: the coordinator's links, explanations, and the money.
+
+use yew::prelude::*;
+
+use crate::geometry::{Area, Form, Layout, Point};
+use crate::labs::commit::geometry::places;
+use crate::labs::commit::situation::{Explanation, Situation};
+use crate::stage::drawn::{fitted, letters, word};
+use crate::stage::links::line;
+
+/// The distance between the lines of an explanation.
+const LINE: f64 = 14.5;
+
+/// Draws the backdrop. Returns `None` for a layout of another lab.
+pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
+    let (places, scene) = (places(layout)?, situation.scene);
+    let coordinator = situation.node(scene.coordinator.node);
+    let class = if coordinator.up { "spoke" } else { "spoke dead" };
+    let is_whole = |name| !situation.view.cuts.contains(&(coordinator.name, name));
+    let nodes = scene.participants.iter().map(|view| situation.node(view.node));
+    let spokes = nodes.filter(|node| is_whole(node.name)).map(|node| {
+        line(class, layout.link(coordinator.node.index(), node.node.index()), node.name.to_string())
+    });
+    let notes = situation.explanations().into_iter().zip(&places.notes).map(explanation);
+    let centred = |class, area: Area, text: &str| {
+        fitted(class, Point::new(area.middle(), area.bottom() - 4.0), text, area.width)
+    };
+    let choice = places.choice.map(|area| match situation.choice() {
+        (true, text) => centred("small strong middle", area, &text),
+        (false, text) => centred("small quiet middle", area, &text),
+    });
+    let money = if scene.money.adds_up() { "small middle" } else { "small strong bad middle" };
+    let corner = Point::new(places.money.left, places.money.bottom() - 4.0);
+    let has_room = layout.form == Form::Wide && layout.told && scene.participants.len() <= 3;
+    Some(html! {
+        <g class="accounts">
+            <g>{ for spokes }</g>
+            <g class="explanations">{ for notes }</g>
+            <g>{ for choice }</g>
+            <g class="money">{ centred(money, places.money, &situation.money()) }</g>
+            <g>{ for has_room.then(|| word("small quiet", corner, situation.protocol())) }</g>
+        </g>
+    })
+}
+
+fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Html {
+    let at = |row: u8| Point::new(area.middle(), area.top + 16.0 + LINE * f64::from(row));
+    let lines = wrapped(&answer, letters(area.width * 1.1));
+    let text = |(text, row): (&String, u8)| word("small quiet middle", at(row), text);
+    html! {
+        <g key={question.clone()}>
+            { word("medium middle", Point::new(area.middle(), area.top + 14.0), &question) }
+            <g>{ for lines.iter().zip(1..).map(text) }</g>
+        </g>
+    }
+}
+
+/// Breaks a text into lines of at most `room` letters.
+fn wrapped(text: &str, room: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + word.chars().count() < room => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,167 @@
+//! Draws the cards of the clients, the coordinator and the acceptors.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::lab::declared::NodeView;
+use lockstep_core::labs::commit::picture::{AcceptorView, ClientView};
+use lockstep_core::labs::commit::protocol::coordinator::Phase;
+use lockstep_core::labs::commit::protocol::{Answer, Outcome, Variant};
+use lockstep_core::labs::commit::{State, ballot_text};
+use lockstep_core::sim::order::arrange;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::geometry::{Area, Point};
+use crate::labs::commit::situation::Situation;
+use crate::labs::commit::{decision, participant, term};
+use crate::labs::declared::selectable;
+use crate::labs::{Action, Shown};
+use crate::stage::drawn::{fitted, word};
+use crate::ui::Page;
+use crate::ui::icons::state_class;
+use crate::words::number::tenths;
+use crate::words::{Language, choose, say};
+
+/// The distance from a card's edge to its text.
+pub(super) const INSET: f64 = 7.0;
+/// The distance between the lines of a card.
+const LINE: f64 = 15.0;
+/// The least width of a card in the upper row that has its long texts.
+const WORDY_CARD: f64 = 90.0;
+
+/// Draws every node.
+pub(super) fn all(shown: &Shown<'_>, page: &Page<Action>, situation: Situation<'_>) -> Vec<Html> {
+    let (language, scene) = (situation.language, situation.scene);
+    let node = |id: NodeId, content: &dyn Fn(&NodeView, Area) -> Html| {
+        let (node, area) = (situation.node(id), shown.run.scene.layout.card(id.index()));
+        selectable(shown, page, node, content(node, area))
+    };
+    let mut all = Vec::new();
+    for view in &scene.clients {
+        all.push(node(view.node, &|node, area| client(language, node, view, area)));
+    }
+    all.push(node(scene.coordinator.node, &|node, area| coordinator(situation, node, area)));
+    for view in &scene.acceptors {
+        all.push(node(view.node, &|node, area| acceptor(language, node, view, area)));
+    }
+    for view in &scene.participants {
+        all.push(node(view.node, &|node, area| participant::card(situation, node, view, area)));
+    }
+    all
+}
+
+/// Draws a card around `content`, in the colour of a state. `None` is for a node that is down.
+pub(super) fn frame(state: Option<State>, area: Area, content: Html) -> Html {
+    let look = state.map_or(LaneState::Down, |state| state.row().look.lane_state());
+    html! {
+        <g class={classes!("toned", state_class(look))}>
+            <rect class="body" width={tenths(area.width)} height={tenths(area.height)} rx="9" />
+            { content }
+        </g>
+    }
+}
+
+/// Returns a node's name, with a sign if it is down or paused.
+fn title(node: &NodeView) -> String {
+    let sign = match (node.up, node.paused) {
+        (false, _) => " ✕",
+        (_, true) => " ‖",
+        _ => "",
+    };
+    format!("{}{sign}", node.name)
+}
+
+/// Draws a client: its oldest open request and its latest answers, as far as they have room.
+fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) -> Html {
+    let is_wordy = area.width >= WORDY_CARD;
+    let line = |id, (class, sign, text): (&'static str, &str, &str)| {
+        (id, class, format!("{id} {sign} {}", if is_wordy { text } else { "" }))
+    };
+    let open = view.waiting.iter().map(|id| line(*id, ("small", "…", term(language, "waiting"))));
+    let answered = view.answers.iter().rev().map(|(transaction, answer)| {
+        let (id, state) = (transaction.id, |outcome| term(language, State::from(outcome).name()));
+        match *answer {
+            Answer::Transfer(it @ Outcome::Committed) => line(id, ("small good", "✓", state(it))),
+            Answer::Transfer(it @ Outcome::Aborted) => line(id, ("small bad", "✕", state(it))),
+            Answer::Locked => line(id, ("small bad", "✕", term(language, "locked"))),
+            Answer::Balance(balance) => (id, "small", format!("{id} = {balance}")),
+        }
+    });
+    let rows = (1..).map(|row| 13.0 + f64::from(row) * (LINE - 0.5));
+    let rows: Vec<f64> = rows.take_while(|y| *y < area.height).collect();
+    let mut lines: Vec<_> = open.chain(answered).take(rows.len()).collect();
+    arrange(&mut lines, |(id, ..)| (id.0.into(), 0));
+    let texts = lines.iter().zip(rows).map(|((_, class, text), y)| {
+        fitted(class, Point::new(INSET, y), text.trim_end(), area.width - INSET - 2.0)
+    });
+    let role = if is_wordy { choose!(language, " · client", " · klien") } else { "" };
+    let content = html! {
+        <>
+            { word("small strong", Point::new(INSET, 13.5), &(title(node) + role)) }
+            <g>{ for texts }</g>
+        </>
+    };
+    frame(node.up.then_some(State::Idle), area, content)
+}
+
+/// Draws the coordinator: its phase or decision, the replies that it has, and its disk.
+fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
+    let Situation { language, scene, .. } = situation;
+    let view = scene.coordinator;
+    let (state, status) = match (view.memory, view.round) {
+        _ if !node.up => (None, choose!(language, "✕ crashed", "✕ crash")),
+        _ if node.paused => (Some(State::Idle), choose!(language, "paused", "dijeda")),
+        (Some(outcome), _) => (Some(outcome.into()), decision(outcome)),
+        (_, Some((Phase::PreCommitting, _))) => (Some(State::Waiting), "pre-commit"),
+        (_, Some((Phase::Proposing, _))) => {
+            (Some(State::Waiting), choose!(language, "proposing", "usul commit"))
+        }
+        (_, Some(_)) => (Some(State::Waiting), "voting"),
+        (None, None) => (Some(State::Idle), term(language, State::Idle.name())),
+    };
+    let voters = scene.focus.map_or(0, |focus| focus.transaction.participants().len() as usize);
+    let replies = view.round.map(|(phase, replies)| {
+        let (kind, all) = match phase {
+            Phase::Voting => (choose!(language, "yes", "ya"), voters),
+            Phase::Proposing => ("accepted", scene.acceptors.len()),
+            Phase::PreCommitting | Phase::Committing => ("ack", voters),
+        };
+        let count = replies.len();
+        say!(language, "{kind}: {count} of {all}", "{kind}: {count} dari {all}")
+    });
+    let disk = match (scene.variant, view.is_logged) {
+        (Variant::Replicated, _) => choose!(language, "disk: unused", "disk: tak dipakai"),
+        (_, true) => "disk: commit",
+        (_, false) => choose!(language, "disk: no record", "disk: tanpa catatan"),
+    };
+    let (at, room) = (|y| Point::new(area.width / 2.0, y), area.width - 8.0);
+    let content = html! {
+        <>
+            { word("small strong middle", at(13.5), &node.name.to_string()) }
+            { word(if node.up { "large tone middle" } else { "large bad middle" }, at(30.5), status) }
+            { fitted("small middle", at(45.0), &replies.unwrap_or_default(), room) }
+            { fitted("small quiet middle", at(59.0), disk, room) }
+        </>
+    };
+    frame(state, area, content)
+}
+
+/// Draws an acceptor: its vote, and the ballot of that vote or of a later promise.
+fn acceptor(language: Language, node: &NodeView, view: &AcceptorView, area: Area) -> Html {
+    let (vote, promised) = (view.disk.vote, view.disk.promised);
+    let ballot = promised.map(|ballot| {
+        let is_voted = vote.is_some_and(|vote| vote.ballot == ballot);
+        let kind = if is_voted { "ballot" } else { term(language, "promise") };
+        format!("{kind} {}", ballot_text(ballot))
+    });
+    let value = vote.map_or(choose!(language, "no vote", "kosong"), |vote| decision(vote.value));
+    let at = |row: f64| Point::new(area.width / 2.0, 13.5 + row * LINE);
+    let role = if area.width >= WORDY_CARD { " · acceptor" } else { "" };
+    let content = html! {
+        <>
+            { fitted("small strong middle", at(0.0), &(title(node) + role), area.width - 4.0) }
+            { word("medium tone middle", at(1.05), value) }
+            { fitted("small quiet middle", at(2.0), &ballot.unwrap_or_default(), area.width - 4.0) }
+        </>
+    };
+    frame(node.up.then(|| vote.map_or(State::Idle, |vote| vote.value.into())), area, content)
+}

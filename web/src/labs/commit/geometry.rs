@@ -1,0 +1,160 @@
+//! The layout: the participants in a row, and all other nodes in a row above them.
+//!
+//! Messages fly in the band between the two rows. Those within a row take an arc through it.
+
+use lockstep_core::lab::Names;
+
+use crate::geometry::lane::shifted;
+use crate::geometry::{Area, Form, LANE_GAP, LANE_OFFSET, Lane, Layout, Point, Room};
+use crate::table::Own;
+
+/// The least height of a participant's card. Its lines are placed for this height, and spread in a
+/// higher one.
+pub(super) const CARD_HEIGHT: f64 = 102.0;
+/// The height of the row of refused transactions below a participant.
+pub(super) const REFUSED_HEIGHT: f64 = 23.0;
+/// The least width of a card that has its long texts.
+pub(super) const WIDE_CARD: f64 = 200.0;
+const LEAST_CARD_WIDTH: f64 = 116.0;
+const TOP_HEIGHT: f64 = 65.0;
+/// The height of the line above the acceptors, and of the line with the money.
+const LINE: f64 = 16.0;
+/// The space around the drawing, which a partition's fence needs.
+const MARGIN: f64 = 3.0;
+/// The height of the lowest wide drawing, and of one that has room to spare.
+const LOWEST: f64 = 260.0;
+const AMPLE: f64 = 300.0;
+/// The most participants in a row on a phone.
+const MAX_IN_NARROW_ROW: u8 = 3;
+
+/// The places of everything that is not a node.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Places {
+    /// The height of the band between the rows.
+    band: f64,
+    /// The areas for explanations.
+    pub(super) notes: Vec<Area>,
+    /// The line above the acceptors, if there are any.
+    pub(super) choice: Option<Area>,
+    /// The line for the money.
+    pub(super) money: Area,
+}
+
+/// Returns the places of a layout of this lab.
+pub(super) fn places(layout: &Layout) -> Option<&Places> {
+    layout.own.as_ref()?.get()
+}
+
+/// Lays out the nodes for a room.
+pub(super) fn layout(names: Names, room: Room) -> Layout {
+    let frame = Layout::frame(names.servers, room.form);
+    let is_wide = room.form == Form::Wide;
+    let (width, card_height, band) = if is_wide {
+        let is_low = room.size_px.is_some_and(|[_, height]| f64::from(height) < AMPLE);
+        let (least_height, card_height) =
+            if is_low { (LOWEST, CARD_HEIGHT) } else { (AMPLE, 114.0) };
+        let least_width = (f64::from(names.servers) * (LEAST_CARD_WIDTH + 8.0)).max(540.0);
+        let (width, height) = room.filled_by_few(least_width, least_height);
+        let band = height - MARGIN - TOP_HEIGHT - card_height - REFUSED_HEIGHT - LINE;
+        (width, card_height, band.min(130.0))
+    } else {
+        (frame.width, CARD_HEIGHT, if names.servers > MAX_IN_NARROW_ROW { 70.0 } else { 100.0 })
+    };
+    let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, TOP_HEIGHT);
+    let first_row = Area { top: top.bottom() + band, height: card_height, ..top };
+    let in_row = if is_wide || names.servers <= MAX_IN_NARROW_ROW {
+        names.servers
+    } else {
+        names.servers.div_ceil(2)
+    };
+    let mut cards = participants(names.servers, in_row, first_row);
+    let end = cards.last().map_or(0.0, |card| card.bottom()) + REFUSED_HEIGHT;
+    let money = Area { top: end, height: LINE, ..top };
+    let (upper, choice) = upper_row(names, top, is_wide);
+    let notes = if is_wide {
+        beside_coordinator(names, top, &upper)
+    } else {
+        let (below, count) = (money.bottom() + 6.0, if choice.is_some() { 1 } else { 2 });
+        (0..count).map(|index| Area { top: below, ..top }.column(index, count)).collect()
+    };
+    cards.extend(upper);
+    Layout {
+        width,
+        height: notes.iter().map(|note| note.bottom()).fold(money.bottom(), f64::max),
+        others: cards.into_iter().map(Area::card).collect(),
+        speakers: Some(names.count().into()),
+        own: Some(Own::new(Places { band, notes, choice, money })),
+        ..frame
+    }
+}
+
+/// Places the participants in centred rows.
+fn participants(count: u8, in_row: u8, row: Area) -> Vec<Area> {
+    let columns = f64::from(in_row);
+    let gap = (row.width / columns - WIDE_CARD - 20.0).clamp(6.0, 40.0);
+    let width = ((row.width + gap) / columns - gap).min(260.0);
+    let card = |index: u8| {
+        let (line, column) = (index / in_row, index % in_row);
+        let in_line = f64::from(in_row.min(count - line * in_row));
+        let left = row.middle() + (f64::from(column) - in_line / 2.0) * (width + gap) + gap / 2.0;
+        let top = row.top + f64::from(line) * (row.height + REFUSED_HEIGHT + 8.0);
+        Area::new(left, top, width, row.height)
+    };
+    (0..count).map(card).collect()
+}
+
+/// Places the clients, the coordinator and the acceptors, and the line above the acceptors.
+fn upper_row(names: Names, row: Area, is_wide: bool) -> (Vec<Area>, Option<Area>) {
+    let (client_width, coordinator_width, acceptor_width, gap) = match (is_wide, names.acceptors) {
+        (true, _) => (112.0, (row.width / 4.5).min(160.0), (row.width / 7.5).min(96.0), 10.0),
+        (false, 0) => (100.0, 132.0, 0.0, 0.0),
+        (false, _) => (48.0, 102.0, 66.0, 3.0),
+    };
+    let height = (row.height + 3.0) / f64::from(names.clients) - 3.0;
+    let client = |index: u8| {
+        Area::new(row.left, row.top + f64::from(index) * (height + 3.0), client_width, height)
+    };
+    let span = f64::from(names.acceptors) * (acceptor_width + gap) - gap;
+    let choice = Area::new(row.left + row.width - span, row.top, span, LINE);
+    let acceptor = |index: u8| {
+        let left = choice.left + f64::from(index) * (acceptor_width + gap);
+        Area::new(left, choice.bottom(), acceptor_width, row.height - LINE)
+    };
+    let left = (row.middle() - coordinator_width / 2.0).min(choice.left - gap - coordinator_width);
+    let coordinator = Area { left, width: coordinator_width, ..row };
+    let cards = (0..names.clients).map(client).chain([coordinator]);
+    let cards = cards.chain((0..names.acceptors).map(acceptor));
+    (cards.collect(), (names.acceptors > 0).then_some(choice))
+}
+
+/// Returns the areas left and right of the coordinator, if they are free and wide enough to read.
+fn beside_coordinator(names: Names, row: Area, upper: &[Area]) -> Vec<Area> {
+    let (client, coordinator) = (upper[0], upper[usize::from(names.clients)]);
+    let width = (coordinator.left - client.left - client.width - 20.0).min(230.0);
+    let lefts = [coordinator.left - 10.0 - width, coordinator.left + coordinator.width + 10.0];
+    let count = if names.acceptors > 0 { 1 } else { 2 };
+    let areas = lefts.into_iter().take(count).map(|left| Area { left, width, ..row });
+    areas.filter(|area| area.width >= 150.0).collect()
+}
+
+/// Returns the line between two nodes, through the band. Returns `None` for participants in
+/// different rows.
+pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+    let (band, cards) = (places(layout)?.band, [layout.card(from), layout.card(to)]);
+    let is_upper = cards.map(|card| card.top < MARGIN + TOP_HEIGHT);
+    let [start, end] = [0, 1].map(|index| {
+        let (card, reach) = (cards[index], cards[index].width * 0.3);
+        let lean = ((cards[1 - index].middle() - card.middle()) * 0.15).clamp(-reach, reach);
+        Point::new(card.middle() + lean, if is_upper[index] { card.bottom() } else { card.top })
+    });
+    if is_upper[0] != is_upper[1] {
+        return Some(shifted(Lane::straight(start, end), LANE_OFFSET * beside, LANE_GAP * beside));
+    }
+    // Longer arcs reach further into the band, and so does one direction of each pair.
+    let reach = band * (0.55 + 0.8 * (end.x - start.x).abs() / layout.width);
+    let reach = reach + beside * if from < to { LANE_GAP } else { -LANE_GAP };
+    let middle = start.towards(end, 0.5);
+    let via = Point::new(middle.x, middle.y + if is_upper[0] { reach } else { -reach });
+    let is_in_one_row = is_upper[0] || (start.y - end.y).abs() < 1.0;
+    is_in_one_row.then_some(Lane { from: start, to: end, via: Some(via) })
+}

@@ -1,0 +1,252 @@
+//! The sentences that are derived from the run: headline, explanations, money and figures.
+
+use lockstep_core::lab::declared::NodeView;
+use lockstep_core::lab::{LabView, Names};
+use lockstep_core::labs::commit::picture::{DoubtView, Focus, Money, Scene};
+use lockstep_core::labs::commit::protocol::termination::Step;
+use lockstep_core::labs::commit::protocol::{Outcome, Variant};
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::branches::figures::Figure;
+use crate::labs::commit::{decision, term};
+use crate::words::{Language, choose, say};
+
+/// A moment of a run, and the language in which to describe it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Situation<'a> {
+    pub(super) language: Language,
+    pub(super) view: &'a LabView,
+    pub(super) scene: &'a Scene,
+}
+
+/// A question that a reader may have about the picture, with its answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Explanation {
+    pub(super) question: String,
+    pub(super) answer: String,
+}
+
+impl<'a> Situation<'a> {
+    /// Returns `None` for a view of another lab.
+    pub(super) fn new(language: Language, view: &'a LabView) -> Option<Self> {
+        Some(Self { language, view, scene: view.picture()? })
+    }
+
+    /// Returns the view of a node.
+    pub(super) fn node(self, id: NodeId) -> &'a NodeView {
+        &self.view.declared_nodes()[id.index()]
+    }
+
+    /// Lists the names of some nodes.
+    pub(super) fn names(self, nodes: NodeSet) -> String {
+        nodes.iter().map(|id| self.node(id).name.to_string()).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Formats the time since a participant's yes vote.
+    pub(super) fn time_in_doubt(self, doubt: &DoubtView) -> String {
+        let time_us = self.view.time_us.saturating_sub(doubt.since_us);
+        format!("{} s", self.language.tenths(time_us / 100_000))
+    }
+
+    /// Lists the participants that are in doubt about a transfer.
+    fn doubts(self, focus: Focus) -> impl Iterator<Item = (NodeId, &'a DoubtView)> {
+        let all = self.scene.participants.iter();
+        let own = all.filter(move |it| it.transfer.is_some_and(|it| it.0 == focus.transaction.id));
+        own.filter_map(|it| Some((it.node, it.doubt.as_ref()?)))
+    }
+
+    /// Lists those of them that are up, and whose wait for the decision has timed out.
+    fn overdue(self, focus: Focus) -> impl Iterator<Item = (NodeId, &'a DoubtView)> {
+        self.doubts(focus).filter(move |(id, it)| self.node(*id).up && it.step != Step::Waiting)
+    }
+
+    /// Returns the protocol's name.
+    pub(super) fn protocol(self) -> &'static str {
+        let name = match self.scene.variant {
+            Variant::TwoPhase => "two_phase",
+            Variant::ThreePhase => "three_phase",
+            Variant::Replicated => "replicated",
+        };
+        term(self.language, name)
+    }
+
+    /// Says how the transfer in focus stands.
+    pub(super) fn headline(self) -> String {
+        let language = self.language;
+        let Some(focus) = self.scene.focus else {
+            return say!(language, "No transfer has begun", "Belum ada transfer");
+        };
+        let (id, doubters) = (focus.transaction.id, self.doubts(focus).map(|it| it.0).collect());
+        let [committed, aborted, names] =
+            [focus.committed, focus.aborted, doubters].map(|nodes| self.names(nodes));
+        if !committed.is_empty() && !aborted.is_empty() {
+            return say!(
+                language,
+                "{id} has committed at {committed} but aborted at {aborted}",
+                "{id} di-commit di {committed}, tetapi di-abort di {aborted}",
+            );
+        }
+        match (doubters.is_empty(), focus.decision.map(decision)) {
+            (true, _) if !committed.is_empty() => {
+                say!(language, "{id} has committed", "{id} sudah di-commit")
+            }
+            (true, _) if !aborted.is_empty() => say!(language, "{id} has aborted", "{id} di-abort"),
+            (true, _) => say!(language, "{id} holds no lock", "{id} tidak memegang lock"),
+            (false, Some(decision)) => say!(
+                language,
+                "The decision on {id} is {decision}, and has not reached {names}",
+                "Keputusan untuk {id} adalah {decision}, dan belum sampai ke {names}",
+            ),
+            (false, None) if self.overdue(focus).next().is_some() => say!(
+                language,
+                "The decision on {id} is overdue at {names}",
+                "Keputusan untuk {id} tak kunjung sampai ke {names}",
+            ),
+            (false, None) => say!(
+                language,
+                "{id} is undecided, and holds locks at {names}",
+                "{id} belum diputuskan, dan memegang lock di {names}",
+            ),
+        }
+    }
+
+    /// Names the protocol, and the transfer in focus.
+    pub(super) fn remark(self) -> String {
+        let protocol = self.protocol();
+        let Some(Focus { transaction, .. }) = self.scene.focus else { return protocol.to_owned() };
+        let (id, amount) = (transaction.id, transaction.amount);
+        let (payer, payees) = (self.node(transaction.payer).name, self.names(transaction.payees));
+        say!(
+            self.language,
+            "{protocol} · {id}: {payer} pays {amount} to {payees}",
+            "{protocol} · {id}: {payer} membayar {amount} ke {payees}",
+        )
+    }
+
+    /// Explains what keeps participants in doubt, once their wait has timed out.
+    pub(super) fn explanations(self) -> Vec<Explanation> {
+        let Some(focus) = self.scene.focus else { return Vec::new() };
+        let Some((node, doubt)) = self.overdue(focus).next() else { return Vec::new() };
+        match (self.scene.variant, doubt.step) {
+            (Variant::TwoPhase, _) => {
+                [Outcome::Committed, Outcome::Aborted].map(|it| self.why_not(focus, it)).into()
+            }
+            (Variant::ThreePhase, _) => self.termination_rules().into(),
+            (Variant::Replicated, Step::Claiming(_, promises)) => {
+                let (name, count) = (self.node(node).name, promises.acceptors().len());
+                let needed = self.scene.acceptors.len() / 2 + 1;
+                vec![Explanation {
+                    question: say!(
+                        self.language,
+                        "Why does {name} wait?",
+                        "Mengapa {name} menunggu?"
+                    ),
+                    answer: say!(
+                        self.language,
+                        "It needs promises from {needed} acceptors, and has {count}.",
+                        "Ia butuh janji dari {needed} acceptor, dan baru punya {count}.",
+                    ),
+                }]
+            }
+            (Variant::Replicated, _) => Vec::new(),
+        }
+    }
+
+    /// Explains why the participants of two-phase commit may not choose an outcome themselves.
+    fn why_not(self, focus: Focus, outcome: Outcome) -> Explanation {
+        let language = self.language;
+        let (other, ended) = match outcome {
+            Outcome::Committed => (Outcome::Aborted, focus.aborted),
+            Outcome::Aborted => (Outcome::Committed, focus.committed),
+        };
+        let (wish, fear) = (decision(outcome), decision(other));
+        let answer = match ended.iter().next().map(|id| self.node(id).name) {
+            Some(name) => say!(
+                language,
+                "{name} has already carried out {fear}, and they have not heard of it.",
+                "{name} sudah melakukan {fear}, dan mereka belum mendengarnya.",
+            ),
+            None if focus.decision == Some(other) => say!(
+                language,
+                "The coordinator did decide to {fear}, and they have not heard of it.",
+                "Koordinator memang memutuskan {fear}, dan mereka belum mendengarnya.",
+            ),
+            None => say!(
+                language,
+                "For all they know, the coordinator decided to {fear}.",
+                "Bisa saja koordinator sudah memutuskan {fear}.",
+            ),
+        };
+        Explanation { question: say!(language, "Why not {wish}?", "Mengapa tidak {wish}?"), answer }
+    }
+
+    /// States the rules by which the participants of three-phase commit decide alone.
+    fn termination_rules(self) -> [Explanation; 2] {
+        let language = self.language;
+        let commit = Explanation {
+            question: say!(language, "When do they commit?", "Kapan mereka commit?"),
+            answer: say!(
+                language,
+                "If any participant within reach has pre-commit.",
+                "Jika ada partisipan terjangkau yang sudah pre-commit.",
+            ),
+        };
+        let abort = Explanation {
+            question: say!(language, "When do they abort?", "Kapan mereka abort?"),
+            answer: say!(
+                language,
+                "If all within reach are only prepared. Silence counts as a crash.",
+                "Jika semua yang terjangkau baru prepared. Diam dianggap crash.",
+            ),
+        };
+        [commit, abort]
+    }
+
+    /// Tells whether the acceptors have chosen a decision, and says which.
+    pub(super) fn choice(self) -> (bool, String) {
+        let language = self.language;
+        match self.scene.focus.and_then(|focus| focus.decision).map(decision) {
+            Some(value) => {
+                (true, say!(language, "the decision is {value}", "keputusannya {value}"))
+            }
+            None => (false, say!(language, "no decision is chosen", "belum ada yang terpilih")),
+        }
+    }
+
+    /// Adds up the balances, and the changes of committed transfers that wait behind locks.
+    pub(super) fn money(self) -> String {
+        let (language, Money { initial, total, pending }) = (self.language, self.scene.money);
+        let balances = self.scene.participants.iter().map(|it| it.balance.to_string());
+        let terms = balances.collect::<Vec<_>>().join(" + ");
+        let (sign, size) = (if pending < 0 { '−' } else { '+' }, pending.unsigned_abs());
+        let locked = match size {
+            0 => String::new(),
+            _ => say!(language, " {sign} {size} behind locks", " {sign} {size} di balik lock"),
+        };
+        let sum = total.saturating_add_signed(pending);
+        if self.scene.money.adds_up() {
+            say!(language, "money: {terms}{locked} = {sum} ✓", "uang: {terms}{locked} = {sum} ✓")
+        } else {
+            say!(
+                language,
+                "✕ {terms}{locked} = {sum}, but there was {initial}",
+                "✕ {terms}{locked} = {sum}, padahal tadinya {initial}",
+            )
+        }
+    }
+
+    /// Lists the lab's facts, and the longest current doubt.
+    pub(super) fn figures(self) -> Vec<Figure> {
+        let language = self.language;
+        let fact = |name| {
+            let value = self.view.declared()?.facts.get(name)?.text(Names::default())?;
+            Some((term(language, name).to_owned(), value))
+        };
+        let doubts = self.scene.participants.iter().filter_map(|it| it.doubt.as_ref());
+        let longest = doubts.min_by_key(|doubt| doubt.since_us);
+        let longest = longest.map_or_else(|| "—".to_owned(), |doubt| self.time_in_doubt(doubt));
+        let longest = (choose!(language, "in doubt for", "ragu selama").to_owned(), longest);
+        ["doubters", "refusals", "total"].into_iter().filter_map(fact).chain([longest]).collect()
+    }
+}

@@ -1,0 +1,94 @@
+//! Tests of the layout, and of the sentences that are derived from a run.
+
+use lockstep_core::lab::{Lab, LabView, Names};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+
+use crate::geometry::Room;
+use crate::geometry::area::assert_apart;
+use crate::labs::commit::geometry::{layout, places};
+use crate::labs::commit::situation::Situation;
+use crate::labs::{self, come};
+use crate::words::Language;
+
+fn at(story: &str, time_ms: u64) -> LabView {
+    come();
+    let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+    let mut session = story.scenario().open();
+    session.go(Goal::Moment(Moment::after(time_ms * MILLISECOND_US)));
+    session.view(0)
+}
+
+fn english(view: &LabView) -> Situation<'_> {
+    Situation::new(Language::English, view).expect("the view is of this lab")
+}
+
+fn answers(story: &str, time_ms: u64) -> Vec<String> {
+    english(&at(story, time_ms)).explanations().into_iter().map(|it| it.answer).collect()
+}
+
+#[test]
+fn nothing_overlaps_and_nothing_leaves_the_stage() {
+    let kinds = [(1, 0), (2, 0), (1, 3), (2, 3)];
+    for (servers, (clients, acceptors)) in (2..=6).flat_map(|count| kinds.map(|it| (count, it))) {
+        for room in Room::samples() {
+            let names =
+                Names { servers, clients, coordinator: true, acceptors, ..Names::default() };
+            let (layout, what) = (layout(names, room), format!("{names:?} {room:?}"));
+            let (own, mut areas) = (places(&layout).expect("it has places"), layout.drawn());
+            assert_eq!(areas.len(), usize::from(names.count()), "{what}");
+            areas.extend(own.notes.iter().chain(&own.choice).chain([&own.money]));
+            assert_apart(&areas, (layout.width, layout.height), &what);
+        }
+    }
+}
+
+#[test]
+fn explanations_appear_after_a_timeout_and_follow_the_run() {
+    assert_eq!(answers("commit-blocks", 700), [""; 0]);
+    assert_eq!(
+        answers("commit-blocks", 1_100)[1],
+        "For all they know, the coordinator decided to commit."
+    );
+    assert!(answers("commit-lost-disk", 1_100)[1].starts_with("n1 has already"));
+    assert_eq!(
+        answers("commit-replicated", 1_300),
+        ["It needs promises from 2 acceptors, and has 1."]
+    );
+    assert_eq!(answers("commit-blocks", 3_400), [""; 0]);
+}
+
+#[test]
+fn the_money_counts_changes_behind_locks_and_shows_a_loss() {
+    let money = |time_ms| english(&at("commit-lost-disk", time_ms)).money();
+    assert_eq!(money(450), "money: 70 + 50 + 80 + 30 behind locks = 230 ✓");
+    assert_eq!(money(1_900), "✕ 70 + 50 + 80 = 200, but there was 230");
+}
+
+#[test]
+fn the_headline_follows_the_transfer() {
+    for (time_ms, headline) in [
+        (0, "No transfer has begun"),
+        (250, "T1 is undecided, and holds locks at n1, n2, n3"),
+        (450, "The decision on T1 is commit, and has not reached n2, n3"),
+        (1_900, "T1 has committed at n1 but aborted at n2, n3"),
+    ] {
+        assert_eq!(english(&at("commit-lost-disk", time_ms)).headline(), headline);
+    }
+}
+
+#[test]
+fn the_commit_point_is_the_coordinators_sync_or_the_second_acceptors() {
+    let moments = |story, time_ms| {
+        let view = at(story, time_ms);
+        let moments = labs::page(Lab::Commit).key_moments(Language::English, &view);
+        moments.iter().map(|it| (it.time_us, it.node)).collect::<Vec<_>>()
+    };
+    assert_eq!(moments("commit-transfer", 285), []);
+    assert_eq!(moments("commit-transfer", 480), [(290_000, NodeId(4))]);
+    let [(350_000, NodeId(5 | 6))] = moments("commit-replicated", 450)[..] else {
+        panic!("the commit point is not at a1 or a2");
+    };
+}
