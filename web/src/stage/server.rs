@@ -40,14 +40,21 @@ pub(crate) struct Cell {
     pub(crate) sign: Option<Sign>,
 }
 
+/// Formats an operation in a few letters.
+pub(crate) fn short_operation(operation: &Operation) -> String {
+    match operation {
+        Operation::Put(key, value) => format!("{key}={value}"),
+        Operation::Append(key, value) => format!("{key}…{value}"),
+        Operation::Add(key, amount) => format!("{key}+{amount}"),
+        Operation::Get(key) => format!("get {key}"),
+        Operation::CompareAndSet(key, _, new) => format!("{key}→{new}"),
+    }
+}
+
 /// Returns an entry's command in short, or the kind of an entry that has none.
 pub(crate) fn command(language: Language, entry: &EntryView) -> Option<String> {
     Some(match &entry.operation {
-        EntryContent::Operation(Operation::Put(key, value)) => format!("{key}={value}"),
-        EntryContent::Operation(Operation::Append(key, value)) => format!("{key}…{value}"),
-        EntryContent::Operation(Operation::Add(key, amount)) => format!("{key}+{amount}"),
-        EntryContent::Operation(Operation::Get(key)) => format!("get {key}"),
-        EntryContent::Operation(Operation::CompareAndSet(key, _, new)) => format!("{key}→{new}"),
+        EntryContent::Operation(operation) => short_operation(operation),
         EntryContent::Blank => Sign::Blank.name(language).to_owned(),
         EntryContent::Configuration(_) => Sign::Members.name(language).to_owned(),
         EntryContent::Own(_) => return None,

@@ -119,7 +119,16 @@ declare! {
 }
 
 stories! {
-    questions: ["paxos-chosen"],
+    questions: [
+        "paxos-chosen",
+        "paxos-late-vote",
+        "paxos-different-ballots",
+        "paxos-duel",
+        "paxos-gap",
+        "paxos-shortest-log",
+        "paxos-flexible-quorums",
+        "paxos-disjoint-quorums",
+    ],
     bugs: [],
 }
 

@@ -28,8 +28,6 @@ pub struct Decree {
     pub quorums: Quorums,
     /// The highest ballots, in ascending order.
     pub ballots: Vec<BallotRow>,
-    /// The number of lower ballots that are left out.
-    pub omitted: usize,
     /// The first ballot to choose each chosen value, even if it is left out of `ballots`.
     pub chosen: Vec<BallotRow>,
     /// The value that each server has learned.
@@ -64,12 +62,12 @@ pub struct BallotRow {
 /// The picture of Multi-Paxos: the end of each server's log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// The quorum sizes.
-    pub quorums: Quorums,
+    /// The number of slots before the first in which nothing is chosen.
+    pub prefix: Slot,
     /// The last slots with a proposal, in ascending order.
     pub slots: Vec<SlotColumn>,
-    /// The leader's ballot, and the quorum whose promises made it leader.
-    pub leader: Option<(Ballot, NodeSet)>,
+    /// The leader's ballot.
+    pub leader: Option<Ballot>,
 }
 
 /// One slot of the log.
@@ -77,9 +75,8 @@ pub struct Log {
 pub struct SlotColumn {
     /// The slot.
     pub slot: Slot,
-    /// The chosen values, each with the first ballot that chose it and that ballot's voters. There
-    /// are several only if safety is violated.
-    pub chosen: Vec<(Vote<Command>, NodeSet)>,
+    /// The chosen values. There are several only if safety is violated.
+    pub chosen: Vec<Command>,
     /// The state of the slot on each server.
     pub cells: Vec<Cell>,
 }
@@ -91,8 +88,36 @@ pub struct Cell {
     pub vote: Option<Vote<Command>>,
     /// The value that the server knows to be chosen.
     pub learned: Option<Command>,
-    /// Whether the server has applied the slot.
-    pub is_applied: bool,
+}
+
+impl Decree {
+    /// Tells whether `value` is chosen.
+    #[must_use]
+    pub fn has_chosen(&self, value: &Command) -> bool {
+        self.chosen.iter().any(|row| row.proposed.as_ref() == Some(value))
+    }
+
+    /// Returns the highest ballot that has finished phase 1, if it is above the first chosen one.
+    #[must_use]
+    pub fn last_answered(&self) -> Option<&BallotRow> {
+        let row = self.ballots.iter().rfind(|row| !row.quorum.is_empty())?;
+        self.chosen.first().is_none_or(|first| first.ballot < row.ballot).then_some(row)
+    }
+
+    /// Returns the servers that voted for the chosen value and then answered that ballot.
+    #[must_use]
+    pub fn overlap(&self) -> NodeSet {
+        let both = self.chosen.first().zip(self.last_answered());
+        both.map_or(NodeSet::EMPTY, |(first, last)| first.voted.intersection(last.quorum))
+    }
+}
+
+impl BallotRow {
+    /// Returns [`Self::adopted_from`] if the proposer wanted another value.
+    #[must_use]
+    pub fn forced_by(&self) -> Option<(NodeId, Ballot)> {
+        self.adopted_from.filter(|_| self.proposed != self.wanted.map(Command::Letter))
+    }
 }
 
 impl Board {
@@ -114,7 +139,6 @@ fn decree(checks: &Checks, world: &Observed<'_, Server>) -> Decree {
     ballots.reverse();
     Decree {
         quorums: checks.cluster.quorums,
-        omitted: ledger.ballots.len() - ballots.len(),
         ballots,
         chosen: ledger.chosen(1).iter().filter_map(|vote| row(&vote.ballot)).collect(),
         learned: world.nodes().map(|node| node.process().learner.get(1).cloned()).collect(),
@@ -155,19 +179,17 @@ fn log(checks: &Checks, world: &Observed<'_, Server>) -> Log {
         let cell = |server: &Server| Cell {
             vote: server.votes.get(&slot).cloned(),
             learned: server.learner.get(slot).cloned(),
-            is_applied: slot <= server.learner.applied(),
         };
-        let chosen = ledger.chosen(slot).iter();
         SlotColumn {
             slot,
-            chosen: chosen.map(|vote| (vote.clone(), ledger.voters(slot, vote.ballot))).collect(),
+            chosen: ledger.chosen(slot).iter().map(|vote| vote.value.clone()).collect(),
             cells: world.nodes().map(|node| cell(node.process())).collect(),
         }
     };
     let last = ledger.last_proposed();
     Log {
-        quorums: checks.cluster.quorums,
+        prefix: checks.oracle.prefix,
         slots: (last.saturating_sub(MAX_SLOTS) + 1..=last).map(column).collect(),
-        leader: leader(world).and_then(|it| Some((it, ledger.ballots.get(&it)?.quorum))),
+        leader: leader(world),
     }
 }

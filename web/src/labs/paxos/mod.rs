@@ -1,10 +1,166 @@
-//! The Paxos lab in the page.
+//! The page of the Paxos lab: a grid of ballots for a single decree, and aligned logs for
+//! Multi-Paxos. Both tell a vote from a chosen value, and a chosen value from a learned one.
 
-use crate::labs::declared::dictionary::Dictionary;
+mod decree;
+mod dictionary;
+mod geometry;
+mod log;
+mod notes;
+mod shapes;
+#[cfg(test)]
+mod tests;
 
-/// The lab's words.
-pub const WORDS: Dictionary = Dictionary {
-    name: ["Paxos", "Paxos"],
-    subject: ["Consensus with Paxos", "Konsensus dengan Paxos"],
-    entries: &[],
-};
+use lockstep_core::lab::declared::{NodeView, Value};
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::labs::paxos::picture::Board;
+use lockstep_core::labs::paxos::{MessageKind, State};
+use yew::prelude::*;
+
+pub use crate::labs::paxos::dictionary::WORDS;
+
+use crate::branches::figures::Figure;
+use crate::geometry::{Area, Form, Lane, Layout, Room};
+use crate::labs::declared::{Drawing, selectable, state};
+use crate::labs::paxos::shapes::{rounded, two_lines};
+use crate::labs::{Action, Shown};
+use crate::ui::Page;
+use crate::ui::icons::state_class;
+use crate::ui::kinds::is_routine;
+use crate::words::{Language, choose, say, words};
+
+/// The picture of the Paxos lab.
+#[derive(Debug)]
+pub struct PaxosDrawing;
+
+impl Drawing for PaxosDrawing {
+    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        match session.names() {
+            names if session.config().asks_store() => geometry::log(names, room),
+            names => geometry::decree(names, room),
+        }
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        geometry::lane(layout, from, to, beside)
+    }
+
+    fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
+        match view.picture() {
+            Some(Board::Decree(decree)) => notes::decree_head(language, decree),
+            Some(Board::Log(log)) => notes::log_head(language, view, log),
+            None => Default::default(),
+        }
+    }
+
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        let (language, layout) = (shown.language, &*shown.run.scene.layout);
+        let draw = || {
+            let parts = layout.own.as_ref()?;
+            Some(match shown.run.scene.view.picture()? {
+                Board::Decree(decree) => {
+                    decree::Scene { language, layout, grid: *parts.get()?, decree }.draw()
+                }
+                Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
+            })
+        };
+        draw().unwrap_or_default()
+    }
+
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        let nodes = shown.run.scene.view.declared_nodes().iter();
+        html! { <>{ for nodes.map(|node| selectable(shown, page, node, server(shown, node))) }</> }
+    }
+
+    /// Labels the first message of each kind, with the value that it carries in a single decree.
+    fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        let run = shown.run;
+        let mut alike = run.scene.view.messages.iter().filter(|other| other.kind == message.kind);
+        let has_room = run.scene.layout.form == Form::Wide && alike.clone().count() <= 2;
+        let is_labelled = has_room || alike.next()?.id == message.id;
+        if is_routine(message.kind) || !is_labelled {
+            return None;
+        }
+        let kind = shown.language.message_kind_in(Lab::Paxos, message.kind);
+        let is_decree = run.scene.view.clients.is_empty();
+        let fields = is_decree.then(|| run.session.message_fields(message.id)).flatten();
+        let name =
+            if message.kind_name == MessageKind::Promise.row().name { "votes" } else { "value" };
+        let value =
+            fields.into_iter().flatten().find(|(field, text)| *field == name && text != "—");
+        Some(value.map_or_else(|| kind.into(), |(_, value)| format!("{kind} {value}").into()))
+    }
+
+    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+        let item = |(class, label)| {
+            let cell = rounded("cell", Area::new(1.0, 2.0, 13.0, 11.0), 3.0);
+            let icon = html! {
+                <svg class="mark paxos" viewBox="0 0 15 15" aria-hidden="true">
+                    <g {class}>{ cell }</g>
+                </svg>
+            };
+            (icon, label)
+        };
+        let items = [
+            ("vote", choose!(language, "vote", "suara")),
+            ("chosen", choose!(language, "chosen value", "nilai terpilih")),
+            ("learned", choose!(language, "learned", "diketahui")),
+        ];
+        items.map(item).into()
+    }
+
+    fn signs(&self, language: Language) -> &'static str {
+        choose!(
+            language,
+            "Ballot 2.3: round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
+            "Ballot 2.3: ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
+        )
+    }
+
+    /// Lists the facts of the run.
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
+        let words = words(Lab::Paxos);
+        let figure = |(name, value): (&'static str, &Value)| {
+            let text = value.text(Default::default());
+            let text = words.translated(language, text.as_deref().unwrap_or("none"));
+            (words.term(language, name).to_owned(), text.to_owned())
+        };
+        view.declared().iter().flat_map(|view| view.facts.iter()).map(figure).collect()
+    }
+}
+
+/// Draws a server: round in a single decree, and as a card with its promise beside a log.
+fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
+    let (language, scene) = (shown.language, &shown.run.scene);
+    let area = Area { left: 0.0, top: 0.0, ..scene.layout.card(node.node.index()) };
+    let (look, label) = state(language, Lab::Paxos, node);
+    let is_running = node.up && !node.paused;
+    let is_in = |state: State| is_running && node.state == state.row();
+    let (radius, title, below) = if let Some(Board::Decree(decree)) = scene.view.picture() {
+        let below = match label {
+            _ if is_running && decree.overlap().contains(node.node) => {
+                choose!(language, "in both", "irisan")
+            }
+            _ if is_in(State::Idle) => "",
+            label => label,
+        };
+        (area.height / 2.0, node.name.to_string(), below.to_owned())
+    } else {
+        let title = match label {
+            _ if is_in(State::Idle) => node.name.to_string(),
+            _ if is_in(State::Leading) => format!("{} · leader", node.name),
+            label => format!("{} · {label}", node.name),
+        };
+        let promised =
+            node.fields.get("promised").and_then(|it| it.text(shown.run.session.names()));
+        let below = promised.map(|ballot| say!(language, "promised {ballot}", "janji {ballot}"));
+        (8.0, title, below.unwrap_or_default())
+    };
+    let style = if !node.up && scene.view.clients.is_empty() { "fault" } else { "" };
+    html! {
+        <g class={classes!("paxos", "toned", state_class(look))}>
+            { rounded("body", area, radius) }
+            { two_lines(area, &title, (style, &below)) }
+        </g>
+    }
+}

@@ -58,6 +58,12 @@ macro_rules! page_of {
     (System) => {
         $crate::labs::SYSTEM
     };
+    (Paxos) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Paxos,
+            $crate::labs::paxos::PaxosDrawing,
+        )
+    };
     ($lab:ident) => {
         $crate::labs::declared::DeclaredPage(
             ::lockstep_core::lab::Lab::$lab,

@@ -1,0 +1,220 @@
+//! The headlines of the Paxos lab, and the short explanations in its picture.
+
+use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::labs::paxos::State;
+use lockstep_core::labs::paxos::picture::{BallotRow, Decree, Log};
+use lockstep_core::labs::paxos::protocol::{Command, Letter};
+use lockstep_core::sim::process::NodeId;
+
+use crate::words::{Language, choose, say};
+
+/// The most servers that a note names. More are counted.
+const MAX_NAMED: usize = 2;
+
+/// An explanation of two lines.
+#[derive(Debug)]
+pub(super) struct Note {
+    /// The class that colours the title.
+    pub(super) class: &'static str,
+    pub(super) title: String,
+    pub(super) detail: String,
+}
+
+impl Note {
+    pub(super) const fn new(class: &'static str, title: String, detail: String) -> Self {
+        Self { class, title, detail }
+    }
+}
+
+const fn server(node: NodeId) -> NodeName {
+    NodeName::Server(node.0 + 1)
+}
+
+/// Returns a ballot's proposed value, or nothing before phase 2.
+pub(super) fn proposed(row: &BallotRow) -> String {
+    row.proposed.as_ref().map(Command::to_string).unwrap_or_default()
+}
+
+/// Returns "The majority" for a quorum of that size, and otherwise "The quorum".
+fn quorum(language: Language, decree: &Decree, size: u32) -> String {
+    match usize::try_from(size) == Ok(decree.learned.len() / 2 + 1) {
+        true => say!(language, "The majority", "Mayoritas"),
+        false => say!(language, "The quorum", "Kuorum"),
+    }
+}
+
+/// Names the servers whose votes chose a value.
+pub(super) fn voters(language: Language, decree: &Decree, row: &BallotRow) -> Note {
+    let value = proposed(row);
+    let detail = say!(language, "that voted for {value}", "yang memilih {value}");
+    Note::new("good", quorum(language, decree, decree.quorums.phase2), detail)
+}
+
+/// Names the servers whose promises let a proposer propose.
+pub(super) fn answerers(language: Language, decree: &Decree, row: &BallotRow) -> Note {
+    let proposer = server(row.ballot.server);
+    let detail = say!(language, "that answered {proposer}", "yang menjawab {proposer}");
+    if !decree.chosen.is_empty() && decree.overlap().is_empty() {
+        let title = say!(language, "No overlap with those", "Tak beririsan dengan");
+        return Note::new("bad", title, detail);
+    }
+    Note::new("forced", quorum(language, decree, decree.quorums.phase1), detail)
+}
+
+/// Names a ballot, and the value that its proposer wants.
+pub(super) fn name(language: Language, row: &BallotRow) -> Note {
+    let (proposer, wanted) = (server(row.ballot.server), row.wanted.map(Letter::name));
+    let wish = wanted.map(|it| say!(language, "{proposer} wants {it}", "{proposer} ingin {it}"));
+    Note::new("", format!("Ballot {}", row.ballot), wish.unwrap_or_default())
+}
+
+/// Says how far a ballot has come.
+pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> Note {
+    let (proposer, value) = (server(row.ballot.server), proposed(row));
+    let (votes, needed) = (row.voted.len(), decree.quorums.phase2);
+    if let Some(index) = decree.chosen.iter().position(|chosen| chosen.ballot == row.ballot) {
+        if index > 0 {
+            let title = say!(language, "{value} is chosen too", "{value} juga terpilih");
+            let detail = say!(language, "Agreement is broken.", "Kesepakatan dilanggar.");
+            return Note::new("bad", title, detail);
+        }
+        let detail =
+            say!(language, "A quorum voted in one ballot.", "Kuorum memilihnya di satu ballot.",);
+        return Note::new("good", say!(language, "{value} is chosen", "{value} terpilih"), detail);
+    }
+    if let (Some((reporter, _)), Some(wanted)) = (row.forced_by(), row.wanted.map(Letter::name)) {
+        let title = say!(
+            language,
+            "{proposer} must propose {value}, not {wanted}",
+            "{proposer} wajib usul {value}, bukan {wanted}",
+        );
+        let reporter = server(reporter);
+        let detail = say!(
+            language,
+            "{reporter} reported a vote for {value}.",
+            "{reporter} melaporkan suara untuk {value}.",
+        );
+        return Note::new("forced", title, detail);
+    }
+    if row.is_chosen {
+        let title = say!(language, "{value} wins again", "{value} menang lagi");
+        let detail = say!(language, "It was already chosen.", "Nilai ini sudah terpilih.");
+        return Note::new("good", title, detail);
+    }
+    let title = if row.proposed.is_some() {
+        say!(
+            language,
+            "{value} has {votes} of {needed} votes",
+            "{value}: {votes} dari {needed} suara"
+        )
+    } else {
+        let (promises, needed) = (row.promised.len(), decree.quorums.phase1);
+        match promises < needed {
+            true => say!(
+                language,
+                "{proposer} has {promises} of {needed} promises",
+                "{proposer}: {promises} dari {needed} janji",
+            ),
+            false => say!(language, "{promises} have promised", "{promises} sudah berjanji"),
+        }
+    };
+    Note::new("", title, stage(language, row).to_owned())
+}
+
+/// Says why a ballot has chosen nothing so far.
+const fn stage(language: Language, row: &BallotRow) -> &'static str {
+    if !row.too_late.is_empty() {
+        choose!(language, "A higher ballot overtook it.", "Disalip ballot yang lebih tinggi.")
+    } else if !row.is_under_way {
+        choose!(language, "Its proposer has stopped.", "Proposer-nya sudah berhenti.")
+    } else if row.proposed.is_some() {
+        choose!(language, "Phase 2: collecting votes.", "Fase 2: mengumpulkan suara.")
+    } else {
+        choose!(language, "Phase 1: collecting promises.", "Fase 1: mengumpulkan janji.")
+    }
+}
+
+/// Says which servers have learned a value.
+pub(super) fn learners(language: Language, decree: &Decree) -> Note {
+    let informed = (0..).map(NodeId).zip(&decree.learned).filter(|(_, value)| value.is_some());
+    let names: Vec<String> = informed.map(|(node, _)| server(node).to_string()).collect();
+    let (count, all) = (names.len(), decree.learned.len());
+    let mut values = decree.learned.iter().flatten();
+    if let Some(value) = values.clone().find(|value| !decree.has_chosen(value)) {
+        let title = say!(language, "{value} was never chosen", "{value} tak pernah terpilih");
+        let detail = say!(language, "Yet a server learned it.", "Tapi ada yang mengira begitu.");
+        return Note::new("bad", title, detail);
+    }
+    let first = values.next();
+    let title = match count {
+        _ if values.any(|other| Some(other) != first) => {
+            let title = say!(language, "The servers disagree", "Server tidak sepakat");
+            return Note::new("bad", title, String::new());
+        }
+        0 if decree.chosen.is_empty() => say!(language, "Nothing to learn yet", "Belum ada hasil"),
+        0 => {
+            let title = say!(language, "Nobody has learned it", "Belum ada yang tahu");
+            let detail =
+                say!(language, "No server has seen the votes.", "Suaranya belum terhitung.");
+            return Note::new("", title, detail);
+        }
+        _ if count == all => say!(language, "All have learned it", "Semua sudah tahu"),
+        ..=MAX_NAMED => {
+            let names = language.listed(&names);
+            say!(language, "Only {names} learned it", "Hanya {names} yang tahu")
+        }
+        _ => say!(language, "{count} of {all} have learned it", "{count} dari {all} sudah tahu"),
+    };
+    Note::new("", title, String::new())
+}
+
+/// Returns the headline of a single decree, and a remark.
+pub(super) fn decree_head(language: Language, decree: &Decree) -> (String, String) {
+    let values = language.listed(&decree.chosen.iter().map(proposed).collect::<Vec<_>>());
+    let headline = match decree.chosen.len() {
+        0 => say!(language, "No value is chosen yet", "Belum ada nilai yang terpilih"),
+        1 => say!(language, "{values} is chosen", "{values} terpilih"),
+        _ => say!(language, "{values} are chosen", "{values} sama-sama terpilih"),
+    };
+    let remark = match decree.ballots.last() {
+        None => say!(language, "Ask a server to propose one", "Minta server mengusulkan nilai"),
+        Some(row) if decree.chosen.is_empty() => {
+            format!("Ballot {}: {}", row.ballot, ballot(language, decree, row).title)
+        }
+        Some(_) => learners(language, decree).title,
+    };
+    (headline, remark + ".")
+}
+
+/// Returns the headline of a log, and a remark.
+pub(super) fn log_head(language: Language, view: &LabView, log: &Log) -> (String, String) {
+    let mut nodes = view.declared_nodes().iter();
+    let candidate = nodes.find(|node| node.up && node.state == State::Preparing.row());
+    let headline = match (log.leader, candidate.map(|node| node.name)) {
+        (Some(ballot), _) => {
+            let leader = server(ballot.server);
+            say!(
+                language,
+                "{leader} leads in ballot {ballot}",
+                "{leader} memimpin di ballot {ballot}"
+            )
+        }
+        (None, Some(name)) => {
+            say!(language, "{name} is collecting promises", "{name} mengumpulkan janji")
+        }
+        (None, None) => say!(language, "There is no leader", "Tidak ada leader"),
+    };
+    let (prefix, next) = (log.prefix, log.prefix + 1);
+    let has_gap = log.slots.iter().any(|column| column.slot > next && !column.chosen.is_empty());
+    let remark = match prefix {
+        _ if has_gap => say!(
+            language,
+            "Slot {next} is a gap: later commands must wait.",
+            "Slot {next} masih celah: perintah berikutnya menunggu.",
+        ),
+        0 => say!(language, "No slot is chosen yet.", "Belum ada slot yang terpilih."),
+        1 => say!(language, "Slot 1 is chosen.", "Slot 1 terpilih."),
+        _ => say!(language, "Slots 1 to {prefix} are chosen.", "Slot 1 sampai {prefix} terpilih."),
+    };
+    (headline, remark)
+}

@@ -1,0 +1,54 @@
+//! The texts and boxes that both pictures of the Paxos lab are made of.
+
+use yew::prelude::*;
+
+use crate::geometry::{Area, Point};
+use crate::stage::drawn::{fitted, width};
+use crate::words::number::tenths;
+
+/// The smallest font size on the stage.
+pub(super) const SMALL: f64 = 12.0;
+
+/// Draws a text whose vertical middle is `at`. It has font size `size`, or less if its `room` is
+/// too narrow for that.
+pub(super) fn text(class: &'static str, at: Point, text: &str, size: f64, room: f64) -> Html {
+    let size = size.min(SMALL * room / width(text).max(1.0)).max(SMALL);
+    let base = Point::new(at.x, size.mul_add(0.35, at.y));
+    html! { <g font-size={tenths(size)}>{ fitted(class, base, text, room * SMALL / size + 0.1) }</g> }
+}
+
+/// Draws a text in the middle of an area.
+pub(super) fn centred(class: &'static str, area: Area, words: &str, size: f64) -> Html {
+    text(class, centre(area), words, size, area.width - 4.0)
+}
+
+/// Draws a box with rounded corners.
+pub(super) fn rounded(class: &'static str, area: Area, radius: f64) -> Html {
+    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
+    html! { <rect {class} {x} {y} {width} {height} rx={tenths(radius)} /> }
+}
+
+/// Returns the middle of an area.
+pub(super) fn centre(area: Area) -> Point {
+    Point::new(area.middle(), area.top + area.height / 2.0)
+}
+
+/// Returns an area without a margin of `x` at its sides and `y` above and below.
+pub(super) fn inset(area: Area, x: f64, y: f64) -> Area {
+    Area::new(area.left + x, area.top + y, area.width - 2.0 * x, area.height - 2.0 * y)
+}
+
+/// Draws a title in an area. A second line, with its class, stands below it if there is room.
+pub(super) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Html {
+    let size = (0.33 * area.height).clamp(13.0, 18.0);
+    if below.is_empty() || area.height < 30.0 || width(below) > 1.25 * area.width {
+        return centred("strong", area, title, size);
+    }
+    let line = |down: f64| Area { top: area.top + down, ..area };
+    html! {
+        <g>
+            { centred("strong", line(-7.5), title, size) }
+            { centred(class, line(0.56 * size), below, SMALL) }
+        </g>
+    }
+}
