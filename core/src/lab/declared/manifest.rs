@@ -63,6 +63,10 @@ pub struct Manifest {
     pub gauges: &'static [(Metric, &'static str)],
     /// The names of the lab's stories.
     pub stories: Stories,
+    /// Changes the default configuration so that "Find the planted bug" can expose the bug with
+    /// this index. The flag is set in half of the quizzes: use it to make the same change for some
+    /// other bugs, or the configuration gives the answer away.
+    pub quiz: fn(u16, bool, &mut Config),
     /// The number of steps during which a random run injects faults.
     pub fault_steps: Bounds,
     /// Adjusts the fault profile of a random run, where uniform draws would waste most runs.
@@ -93,6 +97,7 @@ impl Manifest {
             queries: &[],
             gauges: &[],
             stories: Stories { questions: &[], bugs: &[] },
+            quiz: |_, _, _| {},
             fault_steps: Bounds::new(50, 500),
             bias: |_, _| {},
         }

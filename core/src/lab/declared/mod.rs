@@ -19,6 +19,7 @@ mod looks;
 mod macros;
 mod manifest;
 mod monitor;
+mod quiz;
 mod store;
 mod timing;
 mod view;

@@ -6,6 +6,7 @@ mod fields;
 pub mod picture;
 pub mod protocol;
 mod queries;
+mod quiz;
 
 pub use fields::ballot_text;
 
@@ -211,6 +212,7 @@ pub static MANIFEST: Manifest = Manifest {
         (Metric::level("commit_unanswered", "A client's open requests.").by_node(), "unanswered"),
     ],
     stories: STORIES,
+    quiz: quiz::configure,
     ..Manifest::of(Lab::Commit)
 };
 

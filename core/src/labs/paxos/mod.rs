@@ -4,6 +4,7 @@ pub mod checks;
 mod faults;
 pub mod picture;
 pub mod protocol;
+mod quiz;
 mod view;
 
 use crate::lab::declared::{
@@ -190,6 +191,7 @@ pub static MANIFEST: Manifest = Manifest {
     queries: QUERIES,
     gauges: GAUGES,
     stories: STORIES,
+    quiz: quiz::configure,
     fault_steps: Bounds::new(50, 800),
     bias: faults::bias,
     ..Manifest::of(Lab::Paxos)

@@ -176,9 +176,7 @@ impl LabQuiz for DeclaredUi {
         manifest(self.lab).all_bugs().collect()
     }
 
-    fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
-        let mut config = self.usual();
-        config.plant(bug).expect("the bug is one of this lab");
-        config
+    fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
+        manifest(self.lab).quiz_config(bug, seed)
     }
 }
