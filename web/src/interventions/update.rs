@@ -1,6 +1,6 @@
 //! Intervening: from a button, a key or a pointer to the core's own choice.
 
-use lockstep_core::lab::{Choice, Names};
+use lockstep_core::lab::{Choice, Names, NodeName};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -185,10 +185,13 @@ fn confirm(tool: &mut Tool, names: Names) -> Vec<Request> {
 }
 
 /// Who is on one side of a partition or on the other. A client that was not chosen stays in touch
-/// with both sides; a home of lines, or the bus, is on one like everybody.
+/// with both sides; a home of lines, the bus, a coordinator or an acceptor is on one of them.
 pub(crate) fn parted(names: Names) -> impl Iterator<Item = NodeId> {
-    let all = if names.homes > 0 || names.bus { names.count() } else { names.servers };
-    (0..all).map(NodeId)
+    let has_homes = names.homes > 0 || names.bus;
+    let takes_side =
+        |name| matches!(name, NodeName::Server(_) | NodeName::Coordinator | NodeName::Acceptor(_));
+    let nodes = (0..names.count()).map(NodeId);
+    nodes.filter(move |node| has_homes || takes_side(names.name(*node)))
 }
 
 /// A server is told to do something.
