@@ -45,6 +45,10 @@ fn a_move_of_another_kind_is_refused() {
         ("sleeping-holder", "client: 'c1', run: 'write stock as 1'"),
         ("unknown-outcome", "timeout: 'c1', timer: 'request_timeout'"),
         ("worked-twice", "luck: 1"),
+        // With its disk gone, a server has learned nothing, and an account is empty.
+        ("chosen-unknown", "destroy_disk: 'n1'"),
+        ("money-from-nothing", "destroy_disk: 'n1'"),
+        ("still-in-doubt", "set: 'cooperative_termination', to: false"),
     ] {
         assert_eq!(
             breach(name, &format!("{{ at: '700ms', {choice} }}")),
@@ -90,4 +94,27 @@ fn an_edited_run_is_refused() {
         link.config = Scenario::from_json(file).unwrap().config;
     };
     assert_eq!(objection("hit-rate", "", reading_load), differs(Difference::Config));
+}
+
+#[test]
+fn an_allowed_shortcut_misses_the_goal() {
+    for (name, moves) in [
+        // A participant that is down keeps its lock, but is not running.
+        ("still-in-doubt", "{ at: '580ms', crash: 'n2' }, { at: '580ms', crash: 'n3' }"),
+        // All are in doubt, but nothing has committed.
+        ("still-in-doubt", "{ at: '480ms', crash: 'coordinator' }"),
+        // The others do not learn X, but the proposer has.
+        ("chosen-unknown", "{ at: '370ms', lose: 'n1>n2#3' }, { at: '370ms', lose: 'n1>n3#3' }"),
+        // Whoever proposes hears of the highest ballot first.
+        ("overruled-majority", "{ at: '400ms', client: 'n1', propose: { value: 'Y' } }"),
+        ("overruled-majority", "{ at: '400ms', client: 'n2', propose: { value: 'Y' } }"),
+        ("overruled-majority", "{ at: '400ms', client: 'n5', propose: { value: 'Y' } }"),
+        // All have pre-committed, so both sides commit.
+        ("money-from-nothing", "{ at: '680ms', partition: [['coordinator', 'n2'], ['n1', 'n3']] }"),
+    ] {
+        let case = Case::named(name);
+        for student in (0..20).map(|index| case.student(index)) {
+            assert!(!student.verdict(&student.attempt(moves)).is_reached(), "{name}: {moves}");
+        }
+    }
 }

@@ -69,6 +69,10 @@ exercises! {
     lone_general: 10,
     sold_not_shipped: 15,
     shipped_twice: 10,
+    chosen_unknown: 5,
+    overruled_majority: 15,
+    still_in_doubt: 5,
+    money_from_nothing: 15,
 }
 
 #[test]

@@ -241,3 +241,42 @@ pub(crate) fn sold_not_shipped(student: &Student<'_>) -> Attempts {
         wrong: one_move(sold_us + 250 * MILLISECOND_US, Choice::Crash(shop)),
     }
 }
+
+/// Loses three of the four votes on their way back. If the requests for them are lost instead, only
+/// two servers vote.
+pub(crate) fn chosen_unknown(student: &Student<'_>) -> Attempts {
+    let lose = |time: &str, message: fn(&str) -> String| {
+        ["n2", "n3", "n4"]
+            .map(|it| format!("{{ at: '{time}', lose: '{}' }},", message(it)))
+            .concat()
+    };
+    let votes = lose("310ms", |server| format!("{server}>n1#2"));
+    translated(student, &votes, &lose("250ms", |server| format!("n1>{server}#2")))
+}
+
+/// Keeps both votes of the highest ballot out of phase 1. It does not help to ask for Y, or to
+/// avoid the oldest vote for X.
+pub(crate) fn overruled_majority(student: &Student<'_>) -> Attempts {
+    let propose = |value: &str, avoided: [&str; 2]| {
+        let cuts = avoided.map(|it| format!("{{ at: '350ms', cut: ['n5', '{it}'] }},")).concat();
+        format!("{cuts} {{ at: '400ms', client: 'n5', propose: {{ value: '{value}' }} }}")
+    };
+    translated(student, &propose("Z", ["n3", "n4"]), &propose("Y", ["n1", "n3"]))
+}
+
+/// Loses `Commit` for two participants, and crashes both nodes that know the decision. If the payer
+/// keeps running, it tells its peers.
+pub(crate) fn still_in_doubt(student: &Student<'_>) -> Attempts {
+    let blocked = "{ at: '580ms', lose: 'coordinator>n2#2' },
+        { at: '580ms', lose: 'coordinator>n3#2' }, { at: '580ms', crash: 'coordinator' }";
+    translated(student, &format!("{blocked}, {{ at: '700ms', crash: 'n1' }}"), blocked)
+}
+
+/// Lets `PreCommit` reach a payee but not the payer. The other way round, money disappears.
+pub(crate) fn money_from_nothing(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '580ms', partition: [['coordinator', 'n2'], ['n1', 'n3']] }",
+        "{ at: '580ms', partition: [['coordinator', 'n1'], ['n2', 'n3']] }",
+    )
+}
