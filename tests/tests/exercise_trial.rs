@@ -62,6 +62,17 @@ fn trial(solved: &Scenario, goal: &[&str]) -> Result<Trial, Flaw> {
 }
 
 #[test]
+fn an_exercise_of_a_declared_lab_varies_the_servers_in_its_requests() {
+    let solved = scenario(
+        "{ lockstep: 1, lab: 'commit', until: '300ms', choices: [
+            { at: '10ms', client: 'c1', pay: { from: 'n1', to: 'n2', amount: 10 } },
+            { at: '100ms', client: 'c1', pay: { from: 'n2', to: 'n1', amount: 999 }, by_hand: true }] }",
+    );
+    let Trial { assignment, .. } = trial(&solved, &["told 2 is aborted"]).unwrap();
+    assert_eq!(assignment.exercise().vary.roles, [[NodeId(0), NodeId(1), NodeId(2)]]);
+}
+
+#[test]
 fn proposed_rules_allow_the_solution_and_hide_it() {
     let rules = propose_rules(&scenario(WORKED_TWICE));
     let kinds: Vec<_> = rules.moves.iter().map(|it| it.kind.clone()).collect();

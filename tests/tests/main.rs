@@ -20,6 +20,7 @@ mod declared;
 mod digests;
 mod exercise_cheats;
 mod exercise_class;
+mod exercise_declared;
 mod exercise_files;
 mod exercise_rules;
 mod exercise_solutions;

@@ -2,6 +2,7 @@
 
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::config::bounds::check_choice;
+use lockstep_core::lab::declared::Number;
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, LabConfig, LabView};
 use lockstep_core::raft::participant::Timer;
@@ -92,6 +93,29 @@ impl MoveForm {
             MoveKind::Cut | MoveKind::Heal if self.picked.len() == 1 => self.picked.push(node),
             _ => self.picked = vec![node],
         }
+    }
+
+    /// Lists the arguments of a declared lab's request, each with its word of the text. Returns
+    /// `None` for any other move.
+    pub(super) fn arguments(&self, config: &LabConfig) -> Option<Vec<(Number, &str)>> {
+        let MoveKind::Request(verb) = &self.permission.kind else { return None };
+        let manifest = config.lab().manifest().filter(|_| !config.asks_store())?;
+        let rows = manifest.requests.iter().find(|row| row.name == verb)?.arguments;
+        Some(
+            rows.iter()
+                .map(|row| manifest.argument(row, config))
+                .zip(self.text.split(' '))
+                .collect(),
+        )
+    }
+
+    /// Returns the form with one of its [arguments](Self::arguments) replaced.
+    pub(super) fn with_argument(&self, index: usize, text: &str) -> Self {
+        let text: String = text.split_whitespace().collect();
+        let words = self.text.split(' ').enumerate();
+        let words: Vec<&str> =
+            words.map(|(at, old)| if at == index { &*text } else { old }).collect();
+        Self { text: words.join(" "), ..self.clone() }
     }
 
     /// Returns the move, or `None` if the form is incomplete or its text does not fit.

@@ -178,3 +178,20 @@ fn a_partition_needs_two_groups_and_can_have_three_and_a_client() {
     let groups = vec![vec![NodeId(0), NodeId(3)], vec![NodeId(1)], vec![NodeId(2)]];
     assert_eq!(choice(&model), Some(Choice::Partition(groups)));
 }
+
+#[test]
+fn a_declared_request_is_put_together_argument_by_argument() {
+    let file = "{ lockstep: 1, lab: 'commit', until: '1s', config: { servers: 2 }, exercise:
+        { task: 'Pay.', allow: ['pay'], max_moves: 1, goal: ['told 1 is committed'] } }";
+    let assignment = Assignment::new(&Scenario::from_json(file).unwrap()).unwrap();
+    let config = assignment.config();
+    let form = MoveForm::new(&assignment.exercise().allow.moves[0], &assignment);
+    assert_eq!(form.arguments(config).unwrap()[0].0.options, ["n1", "n2"]);
+    let emptied = form.with_argument(0, "n2").with_argument(1, "n1").with_argument(2, " ");
+    assert!(emptied.is_refused(config) && emptied.arguments(config).unwrap().len() == 3);
+    let Some(Choice::Operate { operation, .. }) = emptied.with_argument(2, "12 ").choice(config)
+    else {
+        panic!("the form is complete");
+    };
+    assert_eq!(operation.to_string(), "pay n2 n1 12");
+}

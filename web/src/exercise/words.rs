@@ -4,14 +4,14 @@ use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::analysis::goal::{Finding, GoalLine, Replay};
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, LabConfig, Names, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Names, Timed};
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, say, words};
 
 /// Returns the name of a kind of move, as on its button.
-pub(crate) fn move_kind(language: Language, kind: &MoveKind) -> String {
+pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
     let name = match kind {
         MoveKind::Crash => language.word(Word::Crash),
         MoveKind::Restart => language.word(Word::Restart),
@@ -26,7 +26,7 @@ pub(crate) fn move_kind(language: Language, kind: &MoveKind) -> String {
         MoveKind::Delay => choose!(language, "Delay a message", "Tunda pesan"),
         MoveKind::Clock => choose!(language, "Clock rate", "Laju jam"),
         MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
-        MoveKind::Request(verb) => return capitalised(verb),
+        MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),
         MoveKind::Set(setting) => language.setting(*setting),
     };
     name.to_owned()

@@ -8,7 +8,7 @@ use std::mem::discriminant;
 
 use super::{AFTER_VARIANTS, Runner};
 use crate::exercise::{Assignment, Variant};
-use crate::lab::renaming::with_nodes;
+use crate::lab::renaming::{named_nodes, with_nodes};
 use crate::lab::{Choice, NodeName, Session, Timed};
 use crate::sim::network::MessageId;
 use crate::sim::process::NodeId;
@@ -151,7 +151,7 @@ impl<'a> Adapter<'a> {
                     settled.push(node);
                 }
             }
-            fixed.extend(choice.nodes());
+            fixed.extend(named_nodes(choice));
             let mut choice = renamed(choice, |node| stand_ins[node.index()]);
             if let Some((id, kind)) = message_of(&mut choice).zip(situation.message_kind) {
                 let before = session.steps();
@@ -170,7 +170,7 @@ impl<'a> Adapter<'a> {
 fn swaps(own: &Assignment, moves: &[Timed]) -> Vec<Vec<Timed>> {
     let names = own.config().names();
     let mut pairs = Vec::new();
-    for one in moves.iter().flat_map(|(_, choice)| choice.nodes()) {
+    for one in moves.iter().flat_map(|(_, choice)| named_nodes(choice)) {
         for (other, name) in names.nodes() {
             let pair = (one.min(other), one.max(other));
             let is_alike = discriminant(&name) == discriminant(&names.name(one));

@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use crate::analysis::condition::{Occasion, Relation};
 use crate::analysis::goal::GoalLine;
 use crate::exercise::Assignment;
+use crate::lab::renaming::named_nodes;
 use crate::lab::{Choice, Timed};
 use crate::scenario::exercise::{MAX_EXERCISE_US, Variation};
 use crate::sim::process::NodeId;
@@ -63,7 +64,7 @@ pub(super) fn candidates(assignment: &Assignment, moves: &[Timed]) -> Vec<Variat
 /// Groups the nodes by kind, and keeps the groups in which the exercise singles a node out.
 fn roles(assignment: &Assignment) -> Vec<Vec<NodeId>> {
     let (config, names) = (assignment.config(), assignment.config().names());
-    let scripted = assignment.start.choices.iter().flat_map(|(_, choice)| choice.nodes());
+    let scripted = assignment.start.choices.iter().flat_map(|(_, choice)| named_nodes(choice));
     let words = assignment.exercise.goal.iter().flat_map(|line| line.condition.split(' '));
     let in_goal = words.filter_map(|word| names.id(word.parse().ok()?));
     let preset = config.presets.iter().map(|(server, _)| *server);

@@ -3,8 +3,9 @@
 //! Some choices are never moves, because they reach a goal without any insight: planting a bug,
 //! reseeding, changing the whole network, and firing any timer but a server's election timer.
 
+use crate::lab::declared::TimerRole;
 use crate::lab::numbered::AnySetting;
-use crate::lab::{Choice, LabConfig};
+use crate::lab::{Choice, Lab, LabConfig};
 use crate::raft::participant::Timer;
 use crate::sim::process::TimerKind;
 
@@ -59,12 +60,17 @@ const FAULTS: [(MoveKind, &str); 13] = [
     (MoveKind::DestroyDisk, "destroy_disk"),
 ];
 
+/// Tells whether the lab's servers have an election timer.
+fn has_elections(lab: Lab) -> bool {
+    lab.has_raft() || lab.manifest().is_some_and(|it| it.timers.contains(&TimerRole::Election))
+}
+
 impl MoveKind {
     /// Lists the kinds that an exercise with this configuration can allow.
     #[must_use]
     pub fn all(config: &LabConfig) -> Vec<Self> {
         let faults = FAULTS.into_iter().map(|(kind, _)| kind);
-        let faults = faults.filter(|kind| *kind != Self::Timeout || config.lab().has_raft());
+        let faults = faults.filter(|kind| *kind != Self::Timeout || has_elections(config.lab()));
         let requests = config.request_forms().into_iter().map(|it| Self::Request(it.verb.into()));
         faults.chain(requests).chain(AnySetting::of_lab(config.lab()).map(Self::Set)).collect()
     }
@@ -79,7 +85,7 @@ impl MoveKind {
             Choice::Resume(_) => Self::Resume,
             Choice::Fire { node, timer }
                 if *timer == Timer::Election.number()
-                    && config.lab().has_raft()
+                    && has_elections(config.lab())
                     && node.0 < config.servers =>
             {
                 Self::Timeout

@@ -5,6 +5,7 @@
 //! - `moves`: the buttons of the allowed moves, and their forms;
 //! - `number`: the form for the student number.
 
+mod arguments;
 mod goal;
 mod moves;
 mod number;

@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{FORM, MOVES, button, submit};
+use super::{FORM, MOVES, arguments, button, submit};
 use crate::exercise::form::example;
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
@@ -31,7 +31,7 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     };
     let kind = |permission: &Permission| {
         let form = MoveForm::new(permission, &solving.assignment);
-        let name = words::move_kind(language, &permission.kind);
+        let name = words::move_kind(language, run.scene.lab, &permission.kind);
         let button = button(page, "button strong", &name, Action::Form(Some(form)));
         html! { <li key={permission.kind.name()}>{ button }</li> }
     };
@@ -72,9 +72,10 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
 
 fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
     let (language, config, kind) = (page.language, run.session.config(), &form.permission.kind);
-    let (name, choice) = (words::move_kind(language, kind), form.choice(config));
+    let (name, choice) = (words::move_kind(language, config.lab(), kind), form.choice(config));
     let nodes = form.nodes(&solving.assignment, &run.scene.view);
     let chip = |node: &NodeId| node_chip(form, *node, config.names(), page);
+    let arguments = arguments::controls(form, config, page);
     let is_of_messages = matches!(kind, MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay);
     let [all_links, confirm, cancel] = choose!(
         language,
@@ -94,7 +95,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
                 { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
             }
             <ul>{ for nodes.iter().map(chip) }</ul>
-            { details(form, config.names(), page) }
+            { arguments.unwrap_or_else(|| details(form, config.names(), page)) }
             if is_of_messages {
                 { messages(form, run, page) }
             } else if !form.takes_one_pick() {
@@ -145,7 +146,7 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
             "Pisahkan langkah dengan “;”: lock NAMA x (eksklusif), lock NAMA s (bersama), read, \
              write, work 100ms, release NAMA.",
         ),
-        MoveKind::Request(verb) if form.is_refused(config) => {
+        MoveKind::Request(verb) if form.is_refused(config) && form.arguments(config).is_none() => {
             let example = example(verb, config);
             say!(language, "Example: {example}", "Contoh: {example}")
         }

@@ -23,7 +23,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     let mut others = MoveKind::all(&draft.solved.config);
     others.retain(|kind| permissions.iter().all(|it| it.kind != *kind));
     let other = |kind: MoveKind| {
-        let (key, name) = (kind.name(), move_kind(language, &kind));
+        let (key, name) = (kind.name(), move_kind(language, draft.solved.config.lab(), &kind));
         let onclick = page.on::<MouseEvent>(Action::ToggleKind(kind));
         html! { <button {key} class="button" {onclick}>{ name }</button> }
     };
@@ -92,7 +92,7 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
         <li key={kind.name()}>
             <details>
                 <summary>
-                    <b>{ move_kind(language, kind) }</b>
+                    <b>{ move_kind(language, draft.solved.config.lab(), kind) }</b>
                     { " " }
                     <span class="editor-hint">{ nodes }</span>
                 </summary>

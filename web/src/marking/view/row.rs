@@ -1,6 +1,7 @@
 //! One student's row.
 
 use lockstep_core::exercise::Assignment;
+use lockstep_core::lab::Lab;
 use lockstep_core::marking::{Group, Move, Outcome, Row, UnmetLine};
 use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
@@ -73,7 +74,10 @@ pub(super) fn row(
                     { sign(look) }<span>{ words::row::result(language, &row.outcome) }</span>
                 </div>
             </td>
-            <td class="mark-deeds">{ chips(row, language) }{ remarks(row, exercise, language) }</td>
+            <td class="mark-deeds">
+                { chips(row, exercise.config().lab(), language) }
+                { remarks(row, exercise, language) }
+            </td>
             { count("mark-moves", None, row.moves().map(<[_]>::len)) }
             { count("mark-tries", Some(word(words::CLAIMED_TRIES)), tries) }
             <td class="mark-reason">{ reason(claim.map_or("", |claim| &claim.reason)) }</td>
@@ -94,9 +98,12 @@ pub(super) fn row(
 }
 
 /// Draws the moves, and the setting that the student names.
-fn chips(row: &Row, language: Language) -> Html {
+fn chips(row: &Row, lab: Lab, language: Language) -> Html {
     let chip = |it: &Move| {
-        (move_kind(language, &MoveKind::named(&it.kind)), Some(words::row::a_move(language, it)))
+        (
+            move_kind(language, lab, &MoveKind::named(&it.kind)),
+            Some(words::row::a_move(language, it)),
+        )
     };
     let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into()).map(chip);
     let setting = row.judgement.as_ref().and_then(|it| Some((it.setting.clone()?, None)));
