@@ -41,6 +41,7 @@ mod lock_gallery;
 mod lock_outcome;
 mod lock_situation;
 mod marking;
+mod message_clocks;
 mod metrics;
 mod odds;
 mod operation_outcome;

@@ -168,7 +168,7 @@ pub struct Stamp {
 
 impl Stamp {
     /// Takes in what another event knew.
-    fn join(&mut self, other: &Self) {
+    pub(super) fn join(&mut self, other: &Self) {
         self.lamport = self.lamport.max(other.lamport);
         for (own, others) in self.vector.iter_mut().zip(other.vector) {
             *own = (*own).max(others);

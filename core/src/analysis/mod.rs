@@ -6,6 +6,7 @@
 //! - [`futures`]: how often something happens when a run continues with other seeds.
 //! - [`goal`]: the conditions that decide an exercise.
 //! - [`landmark`]: events to jump to or to stop at.
+//! - [`message_clocks`]: Lamport and vector clocks that count only sends and receipts.
 //! - [`silence`]: what an expired timer was waiting for, and why it did not arrive.
 //! - [`mod@switch`]: the same run with one setting changed.
 //! - [`timeline_data`]: a stretch of a run as arrows and dots, ready to draw.
@@ -19,6 +20,7 @@ pub mod condition;
 pub mod futures;
 pub mod goal;
 pub mod landmark;
+pub mod message_clocks;
 mod queries;
 pub mod silence;
 pub mod switch;

@@ -4,8 +4,9 @@ use super::breakpoint::read_outcome;
 use super::{
     Answer, Caption, Expectations, Must, Origin, Problem, Question, Scenario, Wrong, check_length,
 };
-use crate::lab::Session;
+use crate::analysis::message_clocks::ClockQuery;
 use crate::lab::query::{LONGEST_QUERY, topic};
+use crate::lab::{Lab, Names, Session};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -41,7 +42,10 @@ impl Scenario {
         for (field, query, guessed) in asked.chain(granted).chain(possible) {
             let path = format!("{path}.{field}");
             check_length(&path, query, LONGEST_QUERY)?;
-            let known = topic(lab, names, query, guessed);
+            let known = match field {
+                "expect" => check_expected(lab, names, query),
+                _ => topic(lab, names, query, guessed).map(drop),
+            };
             known.map_err(|(wrong, forms)| Problem::new(path, wrong).instead(forms))?;
         }
         let path = format!("{path}.expect");
@@ -80,10 +84,37 @@ impl Scenario {
     }
 }
 
+/// Checks a query in a caption's `expect`, which may also be about logical clocks. The error lists
+/// the valid forms.
+pub(super) fn check_expected(
+    lab: Lab,
+    names: Names,
+    query: &str,
+) -> Result<(), (Wrong, Vec<String>)> {
+    if ClockQuery::read(names, query).is_some() {
+        return Ok(());
+    }
+    topic(lab, names, query, false).map(drop).map_err(|(wrong, forms)| {
+        let is_meant = |form: &&str| form.split(' ').next() == query.split(' ').next();
+        let of_clocks = ClockQuery::FORMS.into_iter().find(is_meant);
+        (wrong, of_clocks.map_or(forms, |form| vec![form.to_owned()]))
+    })
+}
+
+/// Evaluates a query in a caption's `expect` at the session's cursor.
+#[must_use]
+pub fn caption_answer(session: &Session, query: &str) -> String {
+    let of_clocks = ClockQuery::read(session.names(), query);
+    of_clocks.map_or_else(|| session.answer(query), |query| query.answer(session))
+}
+
 /// Returns the answer to `query` at the session's cursor if it contradicts what a caption `said`.
 /// The verdict of a check that has changed since the run's release contradicts nothing.
 #[must_use]
 pub fn contradiction(session: &Session, origin: Origin, query: &str, said: &str) -> Option<String> {
+    if let Some(query) = ClockQuery::read(session.names(), query) {
+        return Some(query.answer(session)).filter(|found| found != said);
+    }
     let agrees = session.confirms(query, said)
         || Expectations::of_captions(session, origin).excuses_caption(session, query, said);
     (!agrees).then(|| session.answer(query))

@@ -26,7 +26,7 @@ mod source;
 mod trial;
 mod warnings;
 
-pub use asking::{Untrue, contradiction};
+pub use asking::{Untrue, caption_answer, contradiction};
 pub use bookmark::{Bookmark, rehomed};
 pub use expectations::{Expectations, Mismatches, Origin};
 pub use log::log_line;

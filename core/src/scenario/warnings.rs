@@ -6,6 +6,8 @@
 use super::{Answer, Caption, Problem, Scenario};
 use crate::analysis::condition::scope::Scope;
 use crate::analysis::condition::{Fact, Relation};
+use crate::analysis::message_clocks::ClockQuery;
+use crate::lab::Names;
 
 impl Scenario {
     /// Returns the scope in which conditions on any of its branches are read.
@@ -25,7 +27,7 @@ impl Scenario {
             warnings.extend(problem.map(|it| it.within(format!("breakpoints[{place}]"))));
         }
         for (place, caption) in self.captions.iter().enumerate() {
-            for (field, problem) in of_caption(&scope, caption) {
+            for (field, problem) in of_caption(&scope, names, caption) {
                 warnings.push(problem.within(format!("captions[{place}].{field}")));
             }
         }
@@ -34,14 +36,17 @@ impl Scenario {
 }
 
 /// Lists the problems of a caption, each with its field.
-fn of_caption(scope: &Scope<'_>, caption: &Caption) -> Vec<(&'static str, Problem)> {
+fn of_caption(scope: &Scope<'_>, names: Names, caption: &Caption) -> Vec<(&'static str, Problem)> {
     let asked = caption.ask.iter().map(|question| match &question.answer {
         Answer::Run(query) => ("ask", scope.check_query(query)),
         Answer::Possible(query) => ("possible", scope.check_query(query)),
         Answer::Decided(goal) => ("decided", scope.outcome(goal).map(drop)),
         Answer::Written { .. } => ("answers", Ok(())),
     });
-    let expected = caption.expect.iter().map(|(query, answer)| {
+    // A query about logical clocks is checked in full when the caption is read.
+    let of_lab =
+        caption.expect.iter().filter(|(query, _)| ClockQuery::read(names, query).is_none());
+    let expected = of_lab.map(|(query, answer)| {
         let fact = Fact { query: query.clone(), relation: Relation::Is, answer: answer.clone() };
         ("expect", scope.check_fact(&fact, true))
     });

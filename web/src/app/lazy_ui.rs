@@ -31,6 +31,7 @@ use crate::run::{Origin, Run};
 use crate::saved;
 use crate::saved::trail::Held;
 use crate::search::{Finding, Search};
+use crate::stage::space_time::Diagram;
 use crate::stage::view::Details;
 use crate::story::Telling;
 use crate::tour;
@@ -81,14 +82,17 @@ pub trait LazyUi: Debug + Sync {
     /// What is asked, as a question.
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
 
-    /// What a story shows of futures.
-    fn futures(&self, model: &Model, page: &Context) -> Option<Instead>;
+    /// Draws the parts of a story's page that futures or a space-time diagram replace.
+    fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
 
     /// What can happen from here, in the nodes.
     fn shares(&self, model: &Model) -> Option<Html>;
 
     /// Draws the stage's faults, log table and detailed labels.
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
+
+    /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
+    fn diagram(&self, run: &Run, page: &Context) -> Option<Html>;
 
     /// Draws the button that shows and hides the log table, where there is one.
     fn log_switch(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -259,8 +263,11 @@ impl LazyUi for WholeLazyUi {
         }
     }
 
-    fn futures(&self, model: &Model, page: &Context) -> Option<Instead> {
+    fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
+        // A space-time diagram is a timeline itself.
+        let without_timeline = |_| Instead { course: Some(Html::default()), ..Instead::default() };
         view::story_futures::instead(model, model.story.as_ref()?, page)
+            .or_else(|| Diagram::of(&model.run).map(without_timeline))
     }
 
     fn shares(&self, model: &Model) -> Option<Html> {
@@ -271,6 +278,10 @@ impl LazyUi for WholeLazyUi {
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
         let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
         crate::stage::details::details(shown.run, &page.of(Action::Interventions), is_asking)
+    }
+
+    fn diagram(&self, run: &Run, page: &Context) -> Option<Html> {
+        Some(Diagram::of(run)?.draw(&page.of(Action::Interventions)))
     }
 
     fn log_switch(&self, model: &Model, page: &Context) -> Option<Html> {
@@ -309,7 +320,7 @@ impl LazyUi for WholeLazyUi {
     fn what_if(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
         let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
-        let signs = view::lab_page(model).signs(page.language);
+        let signs = view::signs(&model.run, view::lab_page(model), page.language);
         let offer = view::story_futures::offer(model, telling, page);
         let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));

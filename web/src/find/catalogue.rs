@@ -62,6 +62,11 @@ impl Shelf {
     pub(super) fn groups(&'static self) -> impl Iterator<Item = Group> {
         self.topics.iter().map(move |topic| Group::Topic(self, topic))
     }
+
+    /// Tells whether one of its topics lists a story.
+    pub(super) fn has(&self, story: Story) -> bool {
+        self.topics.iter().any(|topic| topic.has(story))
+    }
 }
 
 impl Topic {

@@ -2,11 +2,10 @@
 
 use std::ptr;
 
-use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Wording;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::find::catalogue::Group;
+use crate::find::catalogue::{Group, Shelf};
 use crate::find::register::{SHELVES, also_practised_under};
 use crate::words::Language;
 
@@ -25,9 +24,13 @@ impl Subject {
         Self { name: Wording { english, indonesian }, stories }
     }
 
-    fn of_labs(labs: &[Lab]) -> Self {
-        let name = |language: Language| language.lab(labs[0]).to_owned();
-        Self::new(name, |story| labs.contains(&story.section().lab()))
+    /// Collects the stories of a shelf's topics, and those of its labs that no shelf lists.
+    fn of_shelf(shelf: &Shelf) -> Self {
+        let name = |language: Language| language.shelf(shelf).to_owned();
+        Self::new(name, |story| match SHELVES.iter().find(|other| other.has(story)) {
+            Some(other) => ptr::eq(other, shelf),
+            None => shelf.labs.contains(&story.section().lab()),
+        })
     }
 }
 
@@ -35,7 +38,7 @@ impl Subject {
 pub(crate) fn subjects() -> Vec<Subject> {
     let mut subjects = Vec::new();
     for shelf in &SHELVES {
-        subjects.push(Subject::of_labs(shelf.labs));
+        subjects.push(Subject::of_shelf(shelf));
         for topic in shelf.topics {
             let name = |language: Language| language.heading(Group::Topic(shelf, topic));
             let is_added =

@@ -95,6 +95,8 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
         ("phi; φ accrual; cassandra", "detector-three-eights"),
         ("gossip; gosip; SWIM", "detector-one-way"),
         ("two generals; dua jenderal", "generals-together"),
+        ("Lamport; lamport clocks; logical clock; happened before; jam logis", "lamport-clocks"),
+        ("vector clock; Vector clocks; jam vektor", "vector-clocks"),
         ("tour; tur", "system-tour-1"),
         ("outage; github", "incident-github-2018"),
         ("dynamodb", "incident-aws-2025"),

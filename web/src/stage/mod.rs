@@ -14,5 +14,6 @@ pub(crate) mod links;
 pub(crate) mod log_table;
 pub(crate) mod message;
 pub(crate) mod server;
+pub(crate) mod space_time;
 pub(crate) mod view;
 pub(crate) mod words;

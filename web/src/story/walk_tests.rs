@@ -3,8 +3,8 @@
 //!
 //! It looks at what the page shows, and asks the run itself. What the page judges by is not asked.
 
-use lockstep_core::scenario::Caption;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{Caption, caption_answer};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
 
@@ -103,7 +103,7 @@ impl Walk {
         let wrong = |caption: &Caption| {
             let mut expect = caption.expect.iter();
             expect.find_map(|(query, said)| {
-                let found = session.answer(query);
+                let found = caption_answer(session, query);
                 (found != *said).then(|| format!("{query} is {found}, not {said}"))
             })
         };

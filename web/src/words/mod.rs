@@ -11,6 +11,7 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
+pub(crate) mod clocks;
 pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod exams;

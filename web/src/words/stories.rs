@@ -102,6 +102,7 @@ impl Language {
         match story {
             Story::Happened(incident) => self.incident(incident),
             Story::Exam(story) => self.exam(story),
+            Story::Clocks(story) => self.clock_story(story),
             _ => words(story.section().lab()).story(self, story),
         }
     }
@@ -325,6 +326,7 @@ impl Language {
             Section::Of(lab) => self.lab(lab),
             Section::Happened(_) => choose!(self, "Real outages", "Insiden nyata"),
             Section::Exams(_) => choose!(self, "Exam questions", "Soal ujian"),
+            Section::Clocks => choose!(self, "Logical clocks", "Jam logis"),
             Section::BrokenOf(lab) => {
                 let lab = self.lab(lab);
                 return say!(self, "{lab}: planted bugs", "{lab}: bug yang ditanam");

@@ -31,6 +31,8 @@ use crate::app::classroom;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::labs::{LabPage, page as page_of};
+use crate::run::Run;
+use crate::stage::space_time::Diagram;
 use crate::ui::Page;
 use crate::words::{Language, words};
 
@@ -40,6 +42,11 @@ pub type Context = Page<Action>;
 /// What the lab on the stage adds to the page: the run's own, or one of its layers.
 pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
     page_of(model.run.scene.layout.lab)
+}
+
+/// Explains the letters and numbers in a story's picture.
+pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'static str {
+    if Diagram::of(run).is_some() { language.diagram_key() } else { lab.signs(language) }
 }
 
 /// What is said of this moment: the story's sentence, a caption, or what is going on.

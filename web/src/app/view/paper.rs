@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::features::paper::link_of_story;
 use crate::app::model::Model;
-use crate::app::view::{Context, stage_card, story};
+use crate::app::view::{Context, signs, stage_card, story};
 use crate::interventions::Interventions;
 use crate::labs;
 use crate::labs::Shown;
@@ -33,7 +33,7 @@ pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Optio
     let steps = steps(&model.run, telling.branch, language, &hands);
     let head = Head {
         title: story::title(model, telling, language),
-        signs: labs::page(model.run.scene.lab).signs(language),
+        signs: signs(&model.run, labs::page(model.run.scene.lab), language),
         link: link_of_story(model, telling),
     };
     (!steps.is_empty()).then(|| view::handout(language, head, &steps))

@@ -107,6 +107,9 @@ fn drawn(
     [marks, menu]: [Html; 2],
     width: Option<String>,
 ) -> Html {
+    if let Some(diagram) = lazy_ui().and_then(|lazy_ui| lazy_ui.diagram(shown.run, page)) {
+        return diagram;
+    }
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let footer = labs::page(shown.run.scene.lab).footer(shown);

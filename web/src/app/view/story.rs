@@ -51,7 +51,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
     let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
-    let instead = lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, page)).unwrap_or_default();
+    let instead = lazy_ui().and_then(|lazy_ui| lazy_ui.instead(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
         legend: lazy_ui().map(|lazy_ui| lazy_ui.lane_legend(model, language)).unwrap_or_default(),

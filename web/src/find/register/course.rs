@@ -10,8 +10,9 @@ pub(in crate::find) const BOOKS: [(&str, &str); 2] = [
 ];
 
 /// Every topic is in exactly one week.
-pub(in crate::find) static WEEKS: [Week; 14] = [
+pub(in crate::find) static WEEKS: [Week; 15] = [
     Week { name: ["Agreement", "Kesepakatan"], topics: &[&GENERALS], chapters: ["8.2", "8, 9"] },
+    Week { name: ["Logical clocks", "Jam logis"], topics: &[&CLOCKS], chapters: ["5.2", "5, 9"] },
     Week {
         name: ["Failure detectors", "Detektor kegagalan"],
         topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP],

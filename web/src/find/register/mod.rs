@@ -52,7 +52,7 @@ pub(super) static SHELVES: [Shelf; 6] = [
         labs: &[Lab::Detectors, Lab::Generals],
         opening: Story::Detectors(DetectorStory::DeadSlowCut),
         picture: pictures::silence,
-        topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP, &GENERALS],
+        topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP, &GENERALS, &CLOCKS],
     },
     Shelf {
         labs: &[Lab::System],
@@ -67,7 +67,7 @@ pub(super) static NEAREST: [(&str, &Topic); 9] = [
     ("bully, ring election, zookeeper, consul", &ELECTION),
     ("paxos, zab, viewstamped, chain replication", &REPLICATION),
     ("two phase commit, three phase commit, 2pc, 3pc, byzantine, bizantium, pbft", &GENERALS),
-    ("crdt, eventual consistency, vector clock, lamport, jam vektor", &SPLIT_BRAIN),
+    ("crdt, eventual consistency", &SPLIT_BRAIN),
     ("ricart, agrawala, maekawa, token ring, semaphore, semafor, banker", &DEADLOCK),
     ("chord, dht, kademlia", &HASHING),
     ("saga, outbox, kafka, rabbitmq, sqs, retry storm, circuit breaker", &DUPLICATES),

@@ -4,8 +4,8 @@
 //! each hit, so they must not give away what the story asks its reader to guess.
 
 use lockstep_core::scenario::gallery::{
-    BrokerStory, CacheStory, DetectorStory, ExamStory, GeneralsStory, Incident, LockStory, Story,
-    SystemStory, TourPart,
+    BrokerStory, CacheStory, ClockStory, DetectorStory, ExamStory, GeneralsStory, Incident,
+    LockStory, Story, SystemStory, TourPart,
 };
 
 use crate::find::catalogue::Topic;
@@ -513,6 +513,27 @@ pub(super) static GENERALS: Topic = Topic {
         (
             Story::Generals(GeneralsStory::LastLost),
             ["unreliable network, handshake", "jaringan tak andal, handshake"],
+        ),
+    ],
+};
+
+pub(super) static CLOCKS: Topic = Topic {
+    name: ["Logical clocks", "Jam logis"],
+    terms: [
+        "logical time, happened before, happens before, causality, order of events",
+        "waktu logis, jam logika, happened before, kausalitas, urutan event",
+    ],
+    stories: &[
+        (
+            Story::Clocks(ClockStory::Lamport),
+            [
+                "Lamport clock, Lamport timestamp, space-time diagram",
+                "jam Lamport, timestamp Lamport",
+            ],
+        ),
+        (
+            Story::Clocks(ClockStory::Vector),
+            ["vector clock, vector timestamp, partial order", "jam vektor, urutan parsial"],
         ),
     ],
 };
