@@ -16,6 +16,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import axe from "axe-core";
 import { chromium } from "playwright-core";
+import { settled } from "./legibility.mjs";
 
 function fromEnvironment(name) {
   const value = process.env[name];
@@ -29,6 +30,28 @@ export const site = {
   cli: fromEnvironment("LOCKSTEP_CLI"),
 };
 
+// Chromium reads only the last `--disable-features`, so this list repeats Playwright's (`disabledFeatures` in
+// playwright-core) before it adds to it.
+const disabledFeatures = [
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "TcpPortRandomizationWin",
+  "ThirdPartyStoragePartitioning",
+  // The address bar's popups are web pages that each new window loads: 0.7 s of CPU time for every test.
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxPopup",
+];
+
 // Chromium's own services would look for hosts that a closed network does not have; the sandbox
 // needs rights that a container rarely gives.
 const flags = [
@@ -39,6 +62,7 @@ const flags = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  `--disable-features=${disabledFeatures.join(",")}`,
 ];
 
 let launched;
@@ -194,7 +218,7 @@ export async function waitFor(page, what, argument) {
   await page.waitForFunction(what, argument, { timeout: 20_000 });
 }
 
-// Goes to a time of the run, and waits until the page is there.
+// Goes to a time of the run, and waits until the page is there and has drawn it.
 export async function seek(page, seconds) {
   await page.evaluate((time) => globalThis.lockstep.seek(time), seconds);
   await waitFor(
@@ -205,6 +229,7 @@ export async function seek(page, seconds) {
     },
     seconds,
   );
+  await settled(page);
 }
 
 // Opens the laboratory's menu or list of this name, unless it is open.
@@ -225,6 +250,7 @@ export async function inEachLab(page, use) {
   for (const lab of await page.locator(".lab-choice b").allInnerTexts()) {
     await chooseLab(page, lab);
     await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
+    await settled(page);
     await use(lab);
   }
 }
