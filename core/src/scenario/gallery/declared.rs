@@ -54,6 +54,22 @@ impl DeclaredStory {
         all
     };
 
+    /// Returns the story with this name.
+    ///
+    /// # Panics
+    /// If there is none. In a constant, that is a compile error.
+    #[must_use]
+    pub const fn named(name: &str) -> Self {
+        let mut index = 0;
+        while index < COUNT {
+            if Self::ALL[index].name().eq_ignore_ascii_case(name) {
+                return Self::ALL[index];
+            }
+            index += 1;
+        }
+        panic!("no declared lab has a story of this name")
+    }
+
     const fn stories(self) -> Stories {
         LABS[self.lab as usize].1
     }

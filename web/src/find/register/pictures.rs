@@ -37,6 +37,25 @@ pub(super) fn two_candidates() -> Html {
     ])
 }
 
+/// Two quorums of five acceptors, which share one.
+pub(super) fn two_quorums() -> Html {
+    let quorums = [tile("green line", 8, 22, 112, 48), tile("blue line", 80, 30, 112, 48)];
+    let classes = ["green", "green", "amber solid", "blue", "blue"];
+    let acceptors = (0..).zip(classes).map(|(nth, class)| disc(class, 28 + 36 * nth, 50, 11));
+    quorums.into_iter().chain(acceptors).collect()
+}
+
+/// A crashed coordinator, and three participants in doubt.
+pub(super) fn in_doubt() -> Html {
+    let coordinator = [
+        path("wire", "M45 74 100 24l55 50M100 24v50"),
+        tile("grey", 78, 8, 44, 30),
+        path("red line", "M92 15l16 16m0-16-16 16"),
+    ];
+    let participant = |x| [disc("amber", x, 74, 17), text("large", x, 74, "?")];
+    coordinator.into_iter().chain([45, 100, 155].into_iter().flat_map(participant)).collect()
+}
+
 /// Two clients, each of which waits for the other.
 pub(super) fn deadlock() -> Html {
     Html::from_iter([

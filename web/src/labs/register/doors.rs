@@ -26,9 +26,11 @@ impl Family {
         }
     }
 
-    /// Returns the labs of this family.
+    /// Returns the labs of this family. The two generals, who cannot agree, follow the protocols
+    /// that can.
     pub(crate) fn labs(self) -> impl Iterator<Item = Lab> {
-        Lab::ALL.into_iter().filter(move |lab| Self::of(*lab) == self)
+        let others = Lab::ALL.into_iter().filter(|lab| *lab != Lab::Generals);
+        others.chain([Lab::Generals]).filter(move |lab| Self::of(*lab) == self)
     }
 
     /// Returns the heading above its labs.
@@ -61,6 +63,16 @@ pub(crate) const fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
             language,
             ["Consensus", "How do servers elect a leader and keep one log?"],
             ["Konsensus", "Bagaimana server memilih leader dan menjaga satu log?"],
+        ),
+        Lab::Paxos => choose!(
+            language,
+            ["Quorums", "When is a value chosen, and who knows it?"],
+            ["Kuorum", "Kapan sebuah nilai terpilih, dan siapa yang tahu?"],
+        ),
+        Lab::Commit => choose!(
+            language,
+            ["2PC and 3PC", "How do you make a transfer all or nothing?"],
+            ["2PC dan 3PC", "Bagaimana agar transfer berhasil utuh atau batal?"],
         ),
         Lab::Generals => choose!(
             language,
@@ -104,6 +116,18 @@ pub(crate) fn emblem(lab: Lab) -> Html {
             ("drawn", "M24 9 10 31h28z"),
             ("green", "M16 9a8 8 0 1 0 16 0 8 8 0 1 0-16 0"),
             ("blue", "M3 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0M31 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
+        ],
+        Lab::Paxos => &[
+            ("amber", "M24 7.3a15 15 0 0 1 0 25.4 15 15 0 0 1 0-25.4"),
+            ("drawn green", "M1 20a15 15 0 1 0 30 0 15 15 0 1 0-30 0"),
+            ("drawn blue", "M17 20a15 15 0 1 0 30 0 15 15 0 1 0-30 0"),
+        ],
+        Lab::Commit => &[
+            ("drawn", "M8 30 24 8l16 22M24 8v22"),
+            ("ink", "M18 1h12v12H18z"),
+            ("green", "M1 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0M17 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
+            ("amber", "M33 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
+            ("drawn paper", "M5 31l2 3 4-5M21 31l2 3 4-5M40 27v4h3"),
         ],
         Lab::Generals => &[
             ("drawn", "M4 3v35M44 3v35"),
