@@ -33,7 +33,7 @@ use crate::search;
 use crate::words as catalogue;
 use crate::words::{LabWords, Language, choose};
 
-/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab has the default page,
+/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab has the default picture,
 /// unless it has a line here.
 #[macro_export]
 macro_rules! page_of {
@@ -58,8 +58,17 @@ macro_rules! page_of {
     (System) => {
         $crate::labs::SYSTEM
     };
+    (Paxos) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Paxos,
+            $crate::labs::paxos::PaxosDrawing,
+        )
+    };
     ($lab:ident) => {
-        $crate::labs::declared::DeclaredPage(::lockstep_core::lab::Lab::$lab)
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::$lab,
+            $crate::labs::declared::Cards,
+        )
     };
 }
 
