@@ -73,6 +73,17 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
             "minority-leader",
         ),
         ("quorum; mayoritas; why odd number of nodes; how many replicas", "smallest-cluster"),
+        ("Paxos; basic paxos; proposer; single decree", "paxos-chosen"),
+        ("multi-paxos; Multi Paxos", "paxos-gap"),
+        ("flexible paxos; kuorum fleksibel", "paxos-flexible-quorums"),
+        ("livelock; dueling proposers", "paxos-duel"),
+        (
+            "2PC; two-phase commit; two phase commit; atomic commit; commit dua fase; \
+             distributed transactions; transaksi terdistribusi",
+            "commit-transfer",
+        ),
+        ("3PC; three-phase commit; commit tiga fase", "commit-three-phase"),
+        ("in doubt", "commit-blocks"),
         ("prevote; pre-vote", "disruptive-server"),
         ("stale read; clock skew; linearizable", "stale-lease"),
         ("idempotency", "applied-twice"),
@@ -158,8 +169,8 @@ fn where_nothing_is_found_other_searches_are_offered() {
     for (text, offered) in [
         ("dedlock", vec!["deadlock"]),
         ("laeder elektion", vec!["leader election"]),
-        ("multi-paxos", vec!["Log replication"]),
-        ("two-phase commit", vec!["Two generals"]),
+        ("zab", vec!["Log replication"]),
+        ("pbft", vec!["Two generals"]),
         ("kubernetes deadlock", vec!["deadlock"]),
         ("herd", vec![]),
         ("xyzzy", vec![]),
@@ -175,7 +186,7 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
     for (text, name) in [
         ("pesan dobel", "queue-fifty-runs"),
         ("jaringan putus jadi dua", "minority-leader"),
-        ("two phase commit", "generals-together"),
+        ("byzantine agreement", "generals-together"),
         ("lock holder dies", "lock-paused-client"),
         ("pemegang lock mati", "lock-paused-client"),
     ] {

@@ -159,7 +159,9 @@ fn an_earlier_question_in_a_line_of_its_own_precedes_its_answer() {
 #[test]
 fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
     let topics = pool::topics();
-    for name in ["Raft", "Raft: Leader election", "Raft: Log replication", "Locks", "Everything"] {
+    let parts_of_raft = ["Raft: Leader election", "Raft: Log replication"];
+    for name in ["Raft", "Paxos", "Commit", "Locks", "Everything"].into_iter().chain(parts_of_raft)
+    {
         assert!(topics.iter().any(|topic| topic.name.english == name), "{name}");
     }
     for (topic, seed) in topics.iter().flat_map(|topic| (0..20).map(move |seed| (topic, seed))) {

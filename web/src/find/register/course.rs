@@ -1,6 +1,7 @@
 //! A course in distributed systems: its weeks, and what to read with each.
 
 use crate::find::catalogue::Week;
+use crate::find::register::agreement::*;
 use crate::find::register::topics::*;
 
 /// The textbooks: a short name, and the whole one. Other editions number their chapters otherwise.
@@ -9,8 +10,8 @@ pub(in crate::find) const BOOKS: [(&str, &str); 2] = [
     ("Kleppmann", "Kleppmann, Designing Data-Intensive Applications, 1st edition"),
 ];
 
-/// Every topic is in exactly one week.
-pub(in crate::find) static WEEKS: [Week; 15] = [
+/// The fourteen weeks of a semester. Every topic is in exactly one week.
+pub(in crate::find) static WEEKS: [Week; 14] = [
     Week { name: ["Agreement", "Kesepakatan"], topics: &[&GENERALS], chapters: ["8.2", "8, 9"] },
     Week { name: ["Logical clocks", "Jam logis"], topics: &[&CLOCKS], chapters: ["5.2", "5, 9"] },
     Week {
@@ -19,14 +20,9 @@ pub(in crate::find) static WEEKS: [Week; 15] = [
         chapters: ["8.2, 5.5", "8"],
     },
     Week {
-        name: ["Locks and deadlock", "Lock dan deadlock"],
-        topics: &[&DEADLOCK, &PREVENTION, &WAITING],
-        chapters: ["5.3", "7"],
-    },
-    Week {
-        name: ["Leases and fencing", "Lease dan fencing"],
-        topics: &[&LEASES],
-        chapters: ["5.3", "8"],
+        name: ["Locks, deadlock and leases", "Lock, deadlock, dan lease"],
+        topics: &[&DEADLOCK, &PREVENTION, &WAITING, &LEASES],
+        chapters: ["5.3", "7, 8"],
     },
     Week {
         name: ["Consensus: leader election", "Konsensus: pemilihan leader"],
@@ -35,14 +31,19 @@ pub(in crate::find) static WEEKS: [Week; 15] = [
     },
     Week { name: ["Partitions", "Partisi"], topics: &[&SPLIT_BRAIN], chapters: ["8.2", "8, 9"] },
     Week {
-        name: ["Consensus: log replication", "Konsensus: replikasi log"],
-        topics: &[&REPLICATION],
+        name: ["Consensus: log and membership", "Konsensus: log dan keanggotaan"],
+        topics: &[&REPLICATION, &MEMBERSHIP],
         chapters: ["8.2", "5, 9"],
     },
     Week {
-        name: ["Membership changes", "Perubahan keanggotaan"],
-        topics: &[&MEMBERSHIP],
-        chapters: ["8.2", ""],
+        name: ["Consensus: Paxos", "Konsensus: Paxos"],
+        topics: &[&SINGLE_DECREE, &MULTI_PAXOS, &FLEXIBLE_QUORUMS],
+        chapters: ["8.2", "9"],
+    },
+    Week {
+        name: ["Atomic commit", "Commit atomik"],
+        topics: &[&TWO_PHASE, &THREE_PHASE, &REPLICATED_COMMIT],
+        chapters: ["8.5", "9"],
     },
     Week {
         name: ["Retries and duplicates", "Retry dan duplikat"],
@@ -50,11 +51,10 @@ pub(in crate::find) static WEEKS: [Week; 15] = [
         chapters: ["8.3", "11"],
     },
     Week {
-        name: ["Message queues", "Antrean pesan"],
-        topics: &[&LOST_MESSAGES, &POISON],
-        chapters: ["4.3", "11"],
+        name: ["Queues and consistent hashing", "Antrean dan consistent hashing"],
+        topics: &[&LOST_MESSAGES, &POISON, &HASHING],
+        chapters: ["4.3, 6.2", "6, 11"],
     },
-    Week { name: ["Consistent hashing", ""], topics: &[&HASHING], chapters: ["6.2", "6"] },
     Week {
         name: ["Cache coherence", "Koherensi cache"],
         topics: &[&MESI, &MISSES, &RACES, &NODE_FAILS],

@@ -1,6 +1,8 @@
 //! The registry of searchable content: each lab's place in the overview, its topics, and the weeks
-//! of the course. A new story needs a line in `topics`; a test fails if it has none.
+//! of the course. A new story needs a line in `topics` or `agreement`; a test fails if it has
+//! none.
 
+mod agreement;
 mod course;
 mod exercises;
 mod pictures;
@@ -13,6 +15,7 @@ use lockstep_core::scenario::gallery::{
 };
 
 use crate::find::catalogue::{Shelf, Topic};
+use crate::find::register::agreement::*;
 pub(super) use crate::find::register::course::{BOOKS, WEEKS};
 pub(super) use crate::find::register::exercises::topic_of_exercise;
 pub(crate) use crate::find::register::practice::NOT_PRACTISED;
@@ -21,14 +24,26 @@ pub(super) use crate::find::register::topics::INCIDENTS;
 use crate::find::register::topics::*;
 
 /// The labs, in the order in which one learns. The two generals stand with the detectors: both are
-/// about what a silence can mean.
-pub(super) static SHELVES: [Shelf; 6] = [
+/// about what a silence can mean. So do logical clocks: they also ask what a node can know.
+pub(super) static SHELVES: [Shelf; 8] = [
     Shelf {
         labs: &[Lab::Raft],
         // The first page has just shown the first election.
         opening: Story::SplitVote,
         picture: pictures::two_candidates,
         topics: &[&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP, &EXAMS],
+    },
+    Shelf {
+        labs: &[Lab::Paxos],
+        opening: declared("paxos-chosen"),
+        picture: pictures::two_quorums,
+        topics: &[&SINGLE_DECREE, &MULTI_PAXOS, &FLEXIBLE_QUORUMS],
+    },
+    Shelf {
+        labs: &[Lab::Commit],
+        opening: declared("commit-blocks"),
+        picture: pictures::in_doubt,
+        topics: &[&TWO_PHASE, &THREE_PHASE, &REPLICATED_COMMIT],
     },
     Shelf {
         labs: &[Lab::Locks],
@@ -65,8 +80,8 @@ pub(super) static SHELVES: [Shelf; 6] = [
 /// Subjects and products that have no story here, with the topic that is nearest to them.
 pub(super) static NEAREST: [(&str, &Topic); 9] = [
     ("bully, ring election, zookeeper, consul", &ELECTION),
-    ("paxos, zab, viewstamped, chain replication", &REPLICATION),
-    ("two phase commit, three phase commit, 2pc, 3pc, byzantine, bizantium, pbft", &GENERALS),
+    ("zab, viewstamped, chain replication", &REPLICATION),
+    ("byzantine, bizantium, pbft", &GENERALS),
     ("crdt, eventual consistency", &SPLIT_BRAIN),
     ("ricart, agrawala, maekawa, token ring, semaphore, semafor, banker", &DEADLOCK),
     ("chord, dht, kademlia", &HASHING),

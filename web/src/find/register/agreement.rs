@@ -1,0 +1,133 @@
+//! The topics of the Paxos and commit labs. See [`topics`](super::topics) for the rules.
+
+use lockstep_core::scenario::gallery::{DeclaredStory, Story};
+
+use crate::find::catalogue::Topic;
+
+/// Returns a declared lab's story. A wrong name does not compile.
+pub(super) const fn declared(name: &str) -> Story {
+    Story::Declared(DeclaredStory::named(name))
+}
+
+// Paxos: one value, then a log of them, then other quorums than majorities.
+
+pub(super) static SINGLE_DECREE: Topic = Topic {
+    name: ["Single decree", ""],
+    terms: [
+        "basic Paxos, synod, proposer, acceptor, learner, ballot",
+        "Paxos dasar, synod, proposer, acceptor, learner, ballot",
+    ],
+    stories: &[
+        (
+            declared("paxos-chosen"),
+            [
+                "chosen or learned, prepare, promise, accept",
+                "terpilih atau diketahui, prepare, janji, accept",
+            ],
+        ),
+        (
+            declared("paxos-late-vote"),
+            ["delayed message, old ballot", "pesan terlambat, ballot lama"],
+        ),
+        (
+            declared("paxos-different-ballots"),
+            ["proposal number, highest ballot", "nomor proposal, ballot tertinggi"],
+        ),
+        (
+            declared("paxos-duel"),
+            [
+                "dueling proposers, livelock, liveness, backoff, FLP",
+                "duel proposer, livelock, liveness, backoff, FLP",
+            ],
+        ),
+    ],
+};
+
+pub(super) static MULTI_PAXOS: Topic = Topic {
+    name: ["Multi-Paxos", ""],
+    terms: ["slot, replicated log", "slot, log tereplikasi"],
+    stories: &[
+        (declared("paxos-gap"), ["gap, hole, new leader", "celah, lubang, leader baru"]),
+        (declared("paxos-shortest-log"), ["Paxos vs Raft, phase 1", "Paxos vs Raft, fase 1"]),
+    ],
+};
+
+pub(super) static FLEXIBLE_QUORUMS: Topic = Topic {
+    name: ["Flexible Paxos", ""],
+    terms: ["flexible quorums, quorum intersection", "kuorum fleksibel, irisan kuorum"],
+    stories: &[
+        (
+            declared("paxos-flexible-quorums"),
+            ["quorum size, even number of servers", "ukuran kuorum, jumlah server genap"],
+        ),
+        (
+            declared("paxos-disjoint-quorums"),
+            ["disjoint quorums, overlap", "kuorum terpisah, beririsan"],
+        ),
+    ],
+};
+
+// Commit: two phases and their blocking, then the two ways out.
+
+pub(super) static TWO_PHASE: Topic = Topic {
+    name: ["Two-phase commit", ""],
+    terms: [
+        "2PC, atomic commit, distributed transaction, XA",
+        "2PC, commit atomik, commit dua fase, transaksi terdistribusi, XA",
+    ],
+    stories: &[
+        (
+            declared("commit-transfer"),
+            [
+                "atomicity, coordinator, participant, prepare",
+                "atomisitas, koordinator, partisipan, prepare",
+            ],
+        ),
+        (
+            declared("commit-no-majority"),
+            ["participant failure, missing vote", "partisipan gagal, suara tak datang"],
+        ),
+        (
+            declared("commit-blocks"),
+            [
+                "blocking, in doubt, coordinator failure",
+                "blocking, ragu, in doubt, koordinator gagal",
+            ],
+        ),
+        (
+            declared("commit-ask-peer"),
+            ["termination protocol, uncertainty period", "protokol terminasi, masa ragu"],
+        ),
+        (
+            declared("commit-lost-disk"),
+            [
+                "presumed abort, transaction log, recovery",
+                "presumed abort, log transaksi, pemulihan",
+            ],
+        ),
+    ],
+};
+
+pub(super) static THREE_PHASE: Topic = Topic {
+    name: ["Three-phase commit", ""],
+    terms: ["3PC, pre-commit, Skeen", "3PC, commit tiga fase, pre-commit, Skeen"],
+    stories: &[
+        (declared("commit-three-phase"), ["non-blocking commit", "commit non-blocking"]),
+        (
+            declared("commit-three-phase-split"),
+            ["synchrony assumption, wrong suspicion", "asumsi sinkron, salah curiga"],
+        ),
+    ],
+};
+
+pub(super) static REPLICATED_COMMIT: Topic = Topic {
+    name: ["Replicated commit", "Commit tereplikasi"],
+    terms: ["replicated coordinator, Spanner", "koordinator tereplikasi, Spanner"],
+    stories: &[(
+        declared("commit-replicated"),
+        [
+            "Paxos Commit, non-blocking commit, takeover",
+            "Paxos Commit, commit non-blocking, ambil alih",
+        ],
+    )],
+};
