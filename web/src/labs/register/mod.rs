@@ -64,6 +64,12 @@ macro_rules! page_of {
             $crate::labs::paxos::PaxosDrawing,
         )
     };
+    (Commit) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Commit,
+            $crate::labs::commit::Accounts,
+        )
+    };
     ($lab:ident) => {
         $crate::labs::declared::DeclaredPage(
             ::lockstep_core::lab::Lab::$lab,
