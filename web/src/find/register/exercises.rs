@@ -1,9 +1,10 @@
 //! The topic of each built-in exercise, which gives it its search terms and its week.
 
 use crate::find::catalogue::Topic;
+use crate::find::register::agreement::{SINGLE_DECREE, THREE_PHASE, TWO_PHASE};
 use crate::find::register::topics::*;
 
-static EXERCISES: [(&Topic, &[&str]); 13] = [
+static EXERCISES: [(&Topic, &[&str]); 16] = [
     (&GENERALS, &["lone-general"]),
     (&HEARTBEATS, &["false-suspicion"]),
     (&DEADLOCK, &["cycle-of-three"]),
@@ -12,6 +13,9 @@ static EXERCISES: [(&Topic, &[&str]); 13] = [
     (&SPLIT_BRAIN, &["two-leaders", "no-majority", "stale-lease"]),
     (&REPLICATION, &["vanishing-entry", "overwritten-majority", "lost-write"]),
     (&DUPLICATES, &["unknown-outcome", "applied-twice"]),
+    (&SINGLE_DECREE, &["chosen-unknown", "overruled-majority"]),
+    (&TWO_PHASE, &["still-in-doubt"]),
+    (&THREE_PHASE, &["money-from-nothing"]),
     (&LOST_MESSAGES, &["worked-twice"]),
     (&MESI, &["silent-write", "reach-a-state"]),
     (&MISSES, &["hit-rate"]),
