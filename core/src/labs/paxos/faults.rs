@@ -3,7 +3,6 @@
 use super::{Parameter, Setting};
 use crate::lab::faults::{Fault, FaultProfile, Rng};
 use crate::sim::random::Probability;
-use crate::sim::time::MILLISECOND_US;
 
 /// Adjusts a drawn profile: mostly few servers, majorities and backoff, and often contention.
 pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
@@ -33,14 +32,21 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
 /// in one slot, which takes lost messages, rival proposers and requests that overlap.
 fn contend(profile: &mut FaultProfile, rng: &mut Rng) {
     let config = &mut profile.config;
-    let loss = Probability::ALWAYS.parts() * rng.between(10, 50) / 100;
+    let loss = Probability::ALWAYS.parts() * rng.between(15, 45) / 100;
     config.network.loss = Probability::from_parts(loss).expect("it is below one");
-    if config.clients > 0 {
+    if config.clients == 0 {
+        // A single decree is soon settled, and later steps show little.
+        (profile.gap, profile.steps) = (rng.scale(2, 12), rng.between(30, 200));
+    } else {
+        // Clients that give up early keep several slots open at once.
+        let hop_us = config.network.delay_max_us + config.sync_max_us;
         config.clients = rng.small(2, 4);
-        config.load_us = Some(rng.scale(2, 30) * MILLISECOND_US);
-        config.request_timeout_us = rng.scale(20, 100) * MILLISECOND_US;
+        config.request_timeout_us = hop_us * rng.between(4, 8);
+        (config.load_us, config.retry_us) = (Some(hop_us), hop_us);
+        (profile.gap, profile.steps) = (rng.scale(15, 80), rng.between(500, 1_500));
+        // Such clients would make a fault-free period very long.
+        profile.fault_free = false;
     }
-    profile.gap = rng.scale(4, 40);
-    profile.favour(&[Fault::Campaign]);
-    profile.weights[Fault::Crash.place()] += rng.scale(1, 32);
+    profile.favour(&[Fault::Campaign, Fault::Crash]);
+    profile.lasts_us.high /= 4;
 }

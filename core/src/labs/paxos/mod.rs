@@ -72,7 +72,7 @@ declare! {
         ProposalSafe = Property::always("proposal_safe"),
         /// A leader skips no open slot, and runs at most a window ahead of the chosen slots.
         ProposedInOrder = Property::always("proposed_in_order"),
-        /// A value that a server takes for chosen is chosen.
+        /// A value that a server takes for chosen is chosen, and the server has proof of it.
         LearnedWasChosen = Property::always("learned_was_chosen"),
         /// Each answer results from applying the chosen commands in order, without a gap.
         AppliedInOrder = Property::always("applied_in_order"),

@@ -37,6 +37,8 @@ pub struct Proposal {
     pub value: Command,
     /// The acceptors whose vote is on disk.
     pub voters: NodeSet,
+    /// The acceptors whose vote has reached the proposer.
+    pub heard: NodeSet,
 }
 
 /// The record of a run.
@@ -100,8 +102,11 @@ impl Ledger {
             .map(|((.., ballot), value)| Vote { ballot: *ballot, value: value.clone() })
     }
 
-    /// Tells whether an acceptor's vote has reached its disk.
-    pub(super) fn has_voted(&self, slot: Slot, acceptor: NodeId, ballot: Ballot) -> bool {
+    /// Records that a vote reaches its proposer. Returns `false` if it is not on disk.
+    pub(super) fn hear_vote(&mut self, slot: Slot, acceptor: NodeId, ballot: Ballot) -> bool {
+        if let Some(proposal) = self.proposals.get_mut(&(slot, ballot)) {
+            proposal.heard = proposal.heard.with(acceptor);
+        }
         self.votes.contains_key(&(slot, acceptor, ballot))
     }
 

@@ -57,6 +57,8 @@ pub struct Checks {
     pub ballots_begun: u64,
     watches: Vec<Watch>,
     progress: Progress,
+    /// Whether the message of the current step can tell its receiver what is chosen.
+    is_told: bool,
     /// The violations of the current step.
     violations: Vec<(Check, NodeSet)>,
 }
@@ -102,7 +104,8 @@ impl Checks {
         }
         let is_safe = known.is_none() && self.ledger.allows(slot, proposal, self.cluster.quorums);
         self.require(is_safe, Check::ProposalSafe, ballot.server);
-        let proposal = Proposal { value: value.clone(), voters: NodeSet::EMPTY };
+        let proposal =
+            Proposal { value: value.clone(), voters: NodeSet::EMPTY, heard: NodeSet::EMPTY };
         self.ledger.proposals.insert((slot, ballot), proposal);
         let record = self.ledger.ballot_mut(ballot);
         record.last = record.last.max(slot);
@@ -118,6 +121,16 @@ impl Checks {
             && proposal.value != Command::NoOp
             && !ledger.is_contested(slot, ballot);
         self.require(!skips && !is_too_far, Check::ProposedInOrder, ballot.server);
+    }
+
+    /// Checks a value that a server has just learned. Unless another server has told it, it must
+    /// have heard a quorum of votes in its own last ballot: being right by chance is not enough.
+    fn check_learned(&mut self, id: NodeId, slot: Slot, value: &Command) {
+        let own = self.watches[id.index()].used;
+        let own = || own.and_then(|ballot| self.ledger.proposals.get(&(slot, ballot)));
+        let has_proof =
+            self.is_told || own().is_some_and(|own| own.heard.len() >= self.cluster.quorums.phase2);
+        self.require(has_proof && self.ledger.is_chosen(slot, value), Check::LearnedWasChosen, id);
     }
 
     /// Starts over where a crash has discarded a server's memory, or its disk.
@@ -152,6 +165,9 @@ impl Checks {
                 Record::Voted(slot, vote) => {
                     floor = floor.max(Some(vote.ballot));
                     self.count_vote(*slot, id, vote);
+                    if vote.ballot.server == id {
+                        self.ledger.hear_vote(*slot, id, vote.ballot);
+                    }
                 }
                 Record::Learned(..) => {}
             }
@@ -210,7 +226,7 @@ impl Checks {
                     vote.ballot
                 }
                 Record::Learned(slot, value) => {
-                    self.require(self.ledger.is_chosen(*slot, value), Check::LearnedWasChosen, id);
+                    self.check_learned(id, *slot, value);
                     continue;
                 }
             };
@@ -247,6 +263,7 @@ impl Checker<Server> for Checks {
             ballots_begun: 0,
             watches: vec![Watch::default(); names.servers.into()],
             progress: Progress::default(),
+            is_told: false,
             violations: Vec::new(),
         }
     }
@@ -259,10 +276,12 @@ impl Checker<Server> for Checks {
             }
             Message::Promise { ballot, ref votes } => self.check_promise(from, ballot, votes),
             Message::Accept { ballot, slot, ref value, .. } => {
+                self.is_told = true;
                 self.check_proposal(slot, &Vote { ballot, value: value.clone() });
             }
             Message::Accepted { ballot, slot } => {
-                self.require(self.ledger.has_voted(slot, from, ballot), Check::PromiseKept, from);
+                let is_durable = self.ledger.hear_vote(slot, from, ballot);
+                self.require(is_durable, Check::PromiseKept, from);
             }
             Message::Client(Exchange::Request { request, ref operation, .. }) => {
                 self.oracle.add_request(from, request, operation);
@@ -275,10 +294,8 @@ impl Checker<Server> for Checks {
                 }
                 self.progress.on_reply(from, to, request, reply);
             }
-            Message::Nack { .. }
-            | Message::Chosen { .. }
-            | Message::Heartbeat { .. }
-            | Message::Fetch { .. } => {}
+            Message::Chosen { .. } | Message::Heartbeat { .. } => self.is_told = true,
+            Message::Nack { .. } | Message::Fetch { .. } => {}
         }
     }
 
@@ -296,6 +313,7 @@ impl Checker<Server> for Checks {
             self.read_written(&node, server);
             self.read_applied(node.id, server);
         }
+        self.is_told = false;
         // Quorums that need not intersect excuse a second value, and the answers that follow it.
         let is_forked = self.ledger.most_values > 1 && !self.cluster.quorums_intersect();
         for (check, nodes) in self.violations.drain(..) {
