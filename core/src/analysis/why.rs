@@ -11,6 +11,7 @@
 
 use super::silence::{Silence, awaited_since};
 use crate::lab::Note;
+use crate::lab::machine::Own;
 use crate::lab::session::EventReader;
 use crate::lab::{Event, Session, What};
 use crate::sim::event::EventId;
@@ -209,9 +210,13 @@ impl Inquiry {
     }
 }
 
-/// Whether a majority brought it about.
+/// Tells whether a quorum brought the event about. A declared lab says so by naming more causes.
 const fn is_quorum(event: &Event) -> bool {
-    matches!(event.what, What::Noted(Note::Committed { .. } | Note::BecameLeader { .. }))
+    match event.what {
+        What::Noted(Note::Committed { .. } | Note::BecameLeader { .. }) => true,
+        What::Noted(Note::Own(Own::Declared(_))) => event.causes.len() > 1,
+        _ => false,
+    }
 }
 
 /// Whether it only stands between two events that say more.
