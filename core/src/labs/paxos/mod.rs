@@ -122,7 +122,19 @@ declare! {
 
 stories! {
     questions: ["paxos-chosen"],
-    bugs: [],
+    bugs: [
+        "paxos-bug-vote-keeps-promise",
+        "paxos-bug-old-promise-counts",
+        "paxos-bug-empty-disk-votes",
+        "paxos-bug-gaps-left",
+        "paxos-bug-answered-beyond-gap",
+        "paxos-bug-stale-vote-learned",
+        "paxos-bug-ballot-reused",
+        "paxos-bug-prefix-ignores-ballot",
+        "paxos-bug-promise-forgotten",
+        "paxos-bug-first-vote-adopted",
+        "paxos-bug-votes-counted-by-value",
+    ],
 }
 
 /// The answer that there is no such value.
