@@ -49,6 +49,7 @@ mod paper_5_2;
 mod paper_5_3;
 mod paper_5_3_consistency;
 mod paper_5_4;
+mod paxos;
 mod published;
 mod queries;
 mod queue_cases;

@@ -1,0 +1,197 @@
+//! The Paxos lab against results from outside, and the rules that no check covers.
+//!
+//! The schedule of question 2 of the Paxos quiz is `cases/paxos-quiz-2.json`.
+
+mod search;
+
+use lockstep_core::analysis::why::Inquiry;
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::view::message_kind_name;
+use lockstep_core::lab::{Event, Note, Session, What};
+use lockstep_core::labs::paxos::protocol::Quorums;
+use lockstep_core::labs::paxos::{Bug, STORIES, STORY_FILES};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+use search::Model;
+
+/// The model `MCPaxosTiny` of the TLA+ examples: three acceptors, two values, two ballots.
+const TINY: Model = Model {
+    acceptors: 3,
+    ballots: 2,
+    quorums: Quorums { phase1: 2, phase2: 2 },
+    bug: None,
+    is_symmetric: false,
+};
+/// The delay of every message in the runs of [`run`].
+const DELAY_US: u64 = 10_000;
+
+fn played(file: &str) -> Session {
+    let scenario = Scenario::from_json(file).expect("the file is valid");
+    let mut session = scenario.open();
+    session.go(Goal::Moment(scenario.end()));
+    session
+}
+
+/// Plays four seconds with fixed delays and disks that take no time.
+fn run(config: &str, choices: &str) -> Session {
+    played(&format!(
+        r#"{{lockstep: 1, lab: "paxos", until: "4s", choices: [{choices}],
+            config: {{network: {{delay: ["10ms", "10ms"]}}, disk: {{sync: [0, 0]}}, {config}}}}}"#
+    ))
+}
+
+fn events(session: &Session) -> Vec<Event> {
+    session.events(0, session.steps())
+}
+
+/// Counts the messages sent from `from_us` on, except those of the kinds in `ignored`.
+fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
+    let counts = |event: &&Event| match &event.what {
+        What::Sent { message, .. } => !ignored.contains(&message_kind_name(message)),
+        _ => false,
+    };
+    events(session).iter().filter(|event| event.time_us >= from_us).filter(counts).count() as u64
+}
+
+fn first_trace_event(session: &Session, name: &str) -> Event {
+    let is_named = |event: &Event| matches!(&event.what, What::Noted(Note::Own(Own::Declared(it))) if it.name == name);
+    events(session).into_iter().find(is_named).expect("the event happens")
+}
+
+/// Returns a check's verdict, or the assumption that voids it.
+fn verdict(session: &Session, check: &str) -> &'static str {
+    let reports = session.verdicts(100_000);
+    let verdict = &reports.iter().find(|it| it.check.name() == check).expect("a check").verdict;
+    verdict.assumption().map_or(verdict.name(), |assumption| assumption.name())
+}
+
+#[test]
+fn the_protocol_has_the_3921_states_of_the_specification() {
+    assert_eq!(TINY.safe_states(), Some(3_921));
+}
+
+#[test]
+fn a_vote_that_keeps_the_promise_takes_three_ballots_to_choose_two_values() {
+    let is_safe =
+        |ballots, bug| Model { ballots, bug, is_symmetric: true, ..TINY }.safe_states().is_some();
+    assert!(is_safe(2, Some(Bug::VoteKeepsPromise)));
+    assert!(!is_safe(3, Some(Bug::VoteKeepsPromise)));
+    assert!(is_safe(3, None));
+}
+
+#[test]
+fn ten_of_the_sixteen_pairs_of_quorums_of_four_acceptors_are_safe() {
+    let pairs = (1..=4).flat_map(|phase1| (1..=4).map(move |phase2| (phase1, phase2)));
+    let is_safe = |&(phase1, phase2): &(u32, u32)| {
+        let quorums = Quorums { phase1, phase2 };
+        Model { acceptors: 4, quorums, is_symmetric: true, ..TINY }.safe_states().is_some()
+    };
+    let safe: Vec<_> = pairs.filter(is_safe).collect();
+    assert_eq!(safe.len(), 10);
+    assert!(safe.iter().all(|(phase1, phase2)| phase1 + phase2 > 4), "{safe:?}");
+}
+
+#[test]
+fn a_decree_takes_four_delays_and_four_messages_for_each_other_server() {
+    for servers in 2..=9 {
+        let propose = r#"{at: 0, client: "n1", propose: {value: "X"}}"#;
+        let session = run(&format!("servers: {servers}"), propose);
+        assert_eq!(messages(&session, 0, &["chosen"]), 4 * (servers - 1));
+        assert_eq!(first_trace_event(&session, "value_learned").time_us, 4 * DELAY_US);
+        assert_eq!(session.answer("informed"), servers.to_string());
+    }
+}
+
+#[test]
+fn a_stable_leader_takes_four_delays_and_two_messages_per_server_for_a_command() {
+    let choices = r#"{at: 0, timeout: "n1"}, {at: "1s", client: "c1", put: ["x", "1"]}"#;
+    for servers in 2..=9 {
+        let session = run(&format!("servers: {servers}, log: true"), choices);
+        assert_eq!(messages(&session, 1_000_000, &["heartbeat"]), 2 * servers);
+        let is_answer = |event: &Event| matches!(event.what, What::Noted(Note::Completed { .. }));
+        let answer = events(&session).into_iter().find(is_answer).expect("c1 is answered");
+        assert_eq!(answer.time_us, 1_000_000 + 4 * DELAY_US);
+        assert_eq!(session.answer(&format!("applied n{servers}")), "1");
+    }
+}
+
+#[test]
+fn the_schedules_of_quiz_questions_4_6_and_7_do_harm_only_with_their_bugs() {
+    for (bug, query, with, without) in [
+        (Bug::PrefixIgnoresBallot, "answered c1", "yes", "no"),
+        (Bug::BallotReused, "chosen_values", "2", "1"),
+        (Bug::VoteKeepsPromise, "chosen_values", "2", "1"),
+    ] {
+        let file = STORY_FILES[STORIES.questions.len() + usize::from(bug)];
+        assert_eq!(played(file).answer(query), with, "{bug:?}");
+        let fixed = played(&file.replace(&format!("\"{}\"", bug.name()), ""));
+        assert_eq!(fixed.answer(query), without, "{bug:?}");
+    }
+}
+
+#[test]
+fn why_shows_each_member_of_both_quorums() {
+    let config = "servers: 5, phase1_quorum: 4, phase2_quorum: 2";
+    let session = run(config, r#"{at: 0, client: "n1", propose: {value: "X"}}"#);
+    for (name, members) in [("promises_counted", 4), ("votes_counted", 2)] {
+        let mut inquiry = Inquiry::begin(&session, first_trace_event(&session, name).id);
+        while !inquiry.work(&session, u64::MAX) {}
+        assert_eq!(inquiry.reason().members.len(), members, "{name}");
+    }
+}
+
+#[test]
+fn a_server_without_its_disk_catches_up_but_completes_no_quorum() {
+    let config = r#"log: true, load: {every: "5ms"}"#;
+    let loss = r#"{at: 0, timeout: "n1"}, {at: "2s", destroy_disk: "n3"}, {at: "2s", restart: "n3"},
+        {at: "2.1s", crash: "n2"}"#;
+    let session = run(config, loss);
+    let length: u64 = session.answer("log_length").parse().expect("a number");
+    assert!((40..50).contains(&length), "the log stops growing at the crash: {length}");
+    assert_eq!(session.answer("applied n3"), length.to_string());
+    assert_eq!(session.answer("state n3"), "learning_only");
+    assert_eq!(session.answer("promised n3"), "nothing");
+}
+
+#[test]
+fn a_duel_without_backoff_voids_progress_and_backoff_ends_it() {
+    let file = |later: &str| {
+        format!(
+            r#"{{lockstep: 1, lab: "paxos", until: "3s", config: {{features: {{backoff: false}},
+                network: {{delay: ["10ms", "10ms"]}}, disk: {{sync: ["1ms", "1ms"]}}}}, choices: [
+                {{at: 0, client: "n1", propose: {{value: "X"}}}},
+                {{at: "15ms", client: "n3", propose: {{value: "Y"}}}}, {later}]}}"#
+        )
+    };
+    let duel = played(&file(""));
+    assert_eq!((&*duel.answer("chosen"), verdict(&duel, "progress")), ("none", "backoff_off"));
+    let ended = played(&file(r#"{at: "1s", set: "backoff", to: true}"#));
+    assert_eq!((&*ended.answer("informed"), verdict(&ended, "progress")), ("3", "holds"));
+}
+
+#[test]
+fn disjoint_quorums_void_the_checks_that_a_second_value_breaks() {
+    let config = "servers: 4, clients: 2, log: true, phase1_quorum: 2, phase2_quorum: 2";
+    let choices = r#"{at: 0, timeout: "n3"}, {at: "50ms", client: "c2", put: ["x", "1"]},
+        {at: "200ms", partition: [["n1", "n2", "c1"], ["n3", "n4", "c2"]]},
+        {at: "201ms", timeout: "n1"}, {at: "300ms", client: "c1", put: ["x", "2"]},
+        {at: "400ms", client: "c2", get: "x"}"#;
+    let session = run(config, choices);
+    assert_eq!([session.answer("slot 2"), session.answer("told c2")], ["several", "1"]);
+    for check in ["one_value_chosen", "applied_in_order", "linearizable_history"] {
+        assert_eq!(verdict(&session, check), "quorums_disjoint", "{check}");
+    }
+}
+
+#[test]
+fn a_configuration_that_cannot_run_is_refused_with_its_place() {
+    for (config, place) in [
+        ("phase1_quorum: 4", "config.phase1_quorum"),
+        ("clients: 1", "config.clients"),
+        ("log: true, clients: 0", "config.clients"),
+    ] {
+        let file = format!(r#"{{lockstep: 1, lab: "paxos", config: {{{config}}}}}"#);
+        let problem = Scenario::from_json(&file).expect_err("the file is refused").to_string();
+        assert!(problem.contains(place), "{problem}");
+    }
+}
