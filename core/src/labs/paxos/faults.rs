@@ -3,6 +3,7 @@
 use super::{Parameter, Setting};
 use crate::lab::faults::{Fault, FaultProfile, Rng};
 use crate::sim::random::Probability;
+use crate::sim::time::MILLISECOND_US;
 
 /// Adjusts a drawn profile: mostly few servers, majorities and backoff, and often contention.
 pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
@@ -34,19 +35,24 @@ fn contend(profile: &mut FaultProfile, rng: &mut Rng) {
     let config = &mut profile.config;
     let loss = Probability::ALWAYS.parts() * rng.between(15, 45) / 100;
     config.network.loss = Probability::from_parts(loss).expect("it is below one");
+    // All times follow the network's, so that few steps are spent on waiting.
+    let hop_ms = config.network.delay_max_us.div_ceil(MILLISECOND_US) + 4;
+    let timeout_ms = hop_ms * rng.between(6, 10);
+    let (hop_us, timeout_us) = (hop_ms * MILLISECOND_US, timeout_ms * MILLISECOND_US);
+    if let Some(config) = config.declared_mut() {
+        config.parameters[usize::from(Parameter::Timeout)] = timeout_ms;
+        config.parameters[usize::from(Parameter::Heartbeat)] = timeout_ms / 2;
+    }
     if config.clients == 0 {
         // A single decree is soon settled, and later steps show little.
         (profile.gap, profile.steps) = (rng.scale(2, 12), rng.between(30, 200));
     } else {
-        // Clients that give up early keep several slots open at once.
-        let hop_us = config.network.delay_max_us + config.sync_max_us;
         config.clients = rng.small(2, 4);
-        config.request_timeout_us = hop_us * rng.between(4, 8);
-        (config.load_us, config.retry_us) = (Some(hop_us), hop_us);
-        (profile.gap, profile.steps) = (rng.scale(15, 80), rng.between(500, 1_500));
-        // Such clients would make a fault-free period very long.
-        profile.fault_free = false;
+        (config.load_us, config.retry_us) = (Some(hop_us), 2 * hop_us);
+        config.request_timeout_us = hop_us * rng.between(3, 6);
+        (profile.gap, profile.steps) = (rng.scale(20, 100), rng.between(800, 2_000));
     }
-    profile.favour(&[Fault::Campaign, Fault::Crash]);
-    profile.lasts_us.high /= 4;
+    (profile.lasts_us.high, profile.slowest_us) = (2 * timeout_us, 2 * timeout_us);
+    profile.rests_us = 4 * timeout_us;
+    profile.favour(&[Fault::Campaign, Fault::PowerFailure]);
 }
