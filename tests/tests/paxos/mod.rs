@@ -12,6 +12,7 @@ use lockstep_core::labs::paxos::protocol::Quorums;
 use lockstep_core::labs::paxos::{Bug, STORIES, STORY_FILES};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 use search::Model;
 
 /// The model `MCPaxosTiny` of the TLA+ examples: three acceptors, two values, two ballots.
@@ -151,6 +152,21 @@ fn a_server_without_its_disk_catches_up_but_completes_no_quorum() {
     assert_eq!(session.answer("applied n3"), length.to_string());
     assert_eq!(session.answer("state n3"), "learning_only");
     assert_eq!(session.answer("promised n3"), "nothing");
+}
+
+#[test]
+fn a_leader_that_is_far_behind_repeats_all_lost_proposals_at_once() {
+    let config = r#"log: true, clients: 4, load: {every: "5ms"}"#;
+    let choices = r#"{at: 0, crash: "n3"}, {at: 0, timeout: "n1"}, {at: "2s", restart: "n3"},
+        {at: "2s", crash: "n1"}, {at: "2s", timeout: "n3"}, {at: "2025ms", cut: ["n2", "n3"]},
+        {at: "2040ms", heal: "all"}"#;
+    let mut session = run(config, choices);
+    let mut applied_at = |time_us| {
+        session.go(Goal::Moment(Moment::after(time_us)));
+        session.answer("applied n3").parse::<u64>().expect("a number")
+    };
+    assert_eq!(applied_at(2_060_000), 0);
+    assert!(applied_at(2_150_000) > 150);
 }
 
 #[test]

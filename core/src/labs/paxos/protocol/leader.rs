@@ -5,7 +5,6 @@
 
 use std::rc::Rc;
 
-use super::learner::MAX_BATCH;
 use super::synod::{Ballot, Vote};
 use super::{Command, Context, Event, Message, Request, Role, Server, Slot, Timer};
 use crate::raft::exchange::Exchange;
@@ -20,7 +19,7 @@ impl Server {
         let (prefix, peers) = (self.prefix(), self.peers());
         let Role::Leading(leadership) = &mut self.role else { return };
         let ballot = leadership.ballot;
-        for (&slot, proposal) in leadership.pending.iter_mut().take(MAX_BATCH) {
+        for (&slot, proposal) in &mut leadership.pending {
             if std::mem::replace(&mut proposal.is_overdue, true) {
                 for peer in peers.minus(proposal.voters).iter() {
                     let value = proposal.value.clone();

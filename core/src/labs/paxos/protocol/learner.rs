@@ -9,8 +9,8 @@ use crate::raft::store::{Answer, Store};
 use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 
-/// The most values in one `Chosen`, and the most proposals that one heartbeat repeats.
-pub(super) const MAX_BATCH: usize = 16;
+/// The most values in one `Chosen`.
+const MAX_BATCH: usize = 16;
 
 /// The values that a server knows to be chosen, and the state that they produce.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
