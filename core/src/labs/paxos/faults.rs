@@ -33,14 +33,26 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
 /// in one slot, which takes lost messages, rival proposers and requests that overlap.
 fn contend(profile: &mut FaultProfile, rng: &mut Rng) {
     let config = &mut profile.config;
-    let loss = Probability::ALWAYS.parts() * rng.between(10, 50) / 100;
+    let loss = Probability::ALWAYS.parts() * rng.between(15, 45) / 100;
     config.network.loss = Probability::from_parts(loss).expect("it is below one");
-    if config.clients > 0 {
-        config.clients = rng.small(2, 4);
-        config.load_us = Some(rng.scale(2, 30) * MILLISECOND_US);
-        config.request_timeout_us = rng.scale(20, 100) * MILLISECOND_US;
+    // All times follow the network's, so that few steps are spent on waiting.
+    let hop_ms = config.network.delay_max_us.div_ceil(MILLISECOND_US) + 4;
+    let timeout_ms = hop_ms * rng.between(6, 10);
+    let (hop_us, timeout_us) = (hop_ms * MILLISECOND_US, timeout_ms * MILLISECOND_US);
+    if let Some(config) = config.declared_mut() {
+        config.parameters[usize::from(Parameter::Timeout)] = timeout_ms;
+        config.parameters[usize::from(Parameter::Heartbeat)] = timeout_ms / 2;
     }
-    profile.gap = rng.scale(4, 40);
-    profile.favour(&[Fault::Campaign]);
-    profile.weights[Fault::Crash.place()] += rng.scale(1, 32);
+    if config.clients == 0 {
+        // A single decree is soon settled, and later steps show little.
+        (profile.gap, profile.steps) = (rng.scale(2, 12), rng.between(30, 200));
+    } else {
+        config.clients = rng.small(2, 4);
+        (config.load_us, config.retry_us) = (Some(hop_us), 2 * hop_us);
+        config.request_timeout_us = hop_us * rng.between(3, 6);
+        (profile.gap, profile.steps) = (rng.scale(20, 100), rng.between(800, 2_000));
+    }
+    (profile.lasts_us.high, profile.slowest_us) = (2 * timeout_us, 2 * timeout_us);
+    profile.rests_us = 4 * timeout_us;
+    profile.favour(&[Fault::Campaign, Fault::PowerFailure]);
 }
