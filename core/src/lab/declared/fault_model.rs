@@ -12,7 +12,7 @@ use crate::lab::faults::{
 };
 use crate::lab::machine::Ask;
 use crate::lab::parts::Setup;
-use crate::lab::{Choice, LabConfig};
+use crate::lab::{Choice, LabConfig, NodeName};
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
@@ -46,6 +46,11 @@ fn draw_values(rows: &[Number], rng: &mut Rng) -> Vec<u64> {
         if is_time && low > 0 { rng.scale(low, high) } else { rng.between(low, high) }
     };
     rows.iter().map(draw).collect()
+}
+
+/// Picks the coordinator every other time, if the lab has one: all other nodes depend on it.
+fn coordinator(nemesis: &mut Nemesis) -> Option<NodeId> {
+    nemesis.profile.config.names().id(NodeName::Coordinator).filter(|_| nemesis.rng.once_in(2))
 }
 
 impl Manifest {
@@ -117,10 +122,10 @@ impl FaultModel for Manifest {
         Some(profile)
     }
 
-    /// Picks any server, to stay down through the fault-free period.
+    /// Picks the coordinator or any server, to stay down through the fault-free period.
     fn dispensable(&self, nemesis: &mut Nemesis, _: &LabRun) -> Option<NodeId> {
         let last = nemesis.profile.config.servers - 1;
-        Some(NodeId(nemesis.rng.small(0, last)))
+        coordinator(nemesis).or_else(|| Some(NodeId(nemesis.rng.small(0, last))))
     }
 
     fn inject(&self, nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
@@ -133,7 +138,8 @@ impl FaultModel for Manifest {
         if first >= names.count() {
             return;
         }
-        let node = NodeId(nemesis.rng.small(first, names.count() - 1));
+        let node = coordinator(nemesis)
+            .unwrap_or_else(|| NodeId(nemesis.rng.small(first, names.count() - 1)));
         if destroys {
             nemesis.act(run, Choice::DestroyDisk(node));
             nemesis.passes(run, Choice::Restart(node));
