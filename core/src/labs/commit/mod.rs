@@ -151,7 +151,19 @@ declare! {
 
 stories! {
     questions: ["commit-blocks"],
-    bugs: [],
+    bugs: [
+        "commit-bug-prepared-aborts-alone",
+        "commit-bug-prepared-lost-in-restart",
+        "commit-bug-decision-not-logged",
+        "commit-bug-abort-presumed-early",
+        "commit-bug-decision-dropped-early",
+        "commit-bug-prepared-never-resolved",
+        "commit-bug-read-passes-prepared",
+        "commit-bug-commit-without-votes",
+        "commit-bug-commit-applied-twice",
+        "commit-bug-vote-deadline-truncated",
+        "commit-bug-takeover-ignores-votes",
+    ],
 }
 
 /// The initial balance of each participant.
