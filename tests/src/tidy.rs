@@ -85,6 +85,10 @@ pub const LABS: [&[&str]; 6] = [
     &["system", "shop"],
 ];
 
+/// The folders of the declared labs. Shared code has no variants of theirs to name, and "commit" is
+/// also a word of Raft.
+pub const DECLARED_LABS: &[&str] = &["paxos", "commit"];
+
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
 pub const REGISTRIES: [&str; 10] = [
@@ -316,7 +320,9 @@ pub fn may_name_labs(place: &str) -> bool {
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']))
     };
     let stem = place.rsplit('/').next().unwrap_or(place).trim_end_matches(".rs");
-    LABS.into_iter().any(is_own) || REGISTRIES.iter().any(is_register) || stem.ends_with("tests")
+    LABS.into_iter().chain([DECLARED_LABS]).any(is_own)
+        || REGISTRIES.iter().any(is_register)
+        || stem.ends_with("tests")
 }
 
 /// Names in code, before its tests, of which a lab's name is a part: `LockTable` or `cache_view`.

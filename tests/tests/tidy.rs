@@ -5,9 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
-    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES, imports_upwards, left_behind,
-    may_name_labs, missing_opening, names_of_labs, page_imports_upwards, protocol_imports,
-    wide_lines, words,
+    BROWSER_CRATES, DECLARED_LABS, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES, imports_upwards,
+    left_behind, may_name_labs, missing_opening, names_of_labs, page_imports_upwards,
+    protocol_imports, wide_lines, words,
 };
 
 /// Where a forbidden word must stand: the file, the word, and why.
@@ -132,7 +132,7 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
     for entry in fs::read_dir(root.join("web/src/labs")).expect("the labs' pages are there") {
         let entry = entry.expect("it can be read");
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_known = LABS.into_iter().any(|lab| lab.contains(&&*name));
+        let is_known = LABS.into_iter().chain([DECLARED_LABS]).any(|lab| lab.contains(&&*name));
         assert!(
             is_known || ["declared", "register"].contains(&&*name) || entry.path().is_file(),
             "`LABS` does not know {name}"
