@@ -10,4 +10,5 @@ pub const REFERENCE: &str = concat!(
     include_str!("../../docs/labs/queue.md"),
     include_str!("../../docs/labs/detectors.md"),
     include_str!("../../docs/labs/system.md"),
+    include_str!("../../docs/labs/commit.md"),
 );

@@ -15,6 +15,8 @@ mod cache_misses;
 mod cases;
 mod causality;
 mod checks;
+mod commit;
+mod commit_states;
 mod conditions;
 mod declared;
 mod digests;

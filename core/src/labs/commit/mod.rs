@@ -2,6 +2,7 @@
 //! none. `docs/labs/commit.md` describes it, with the source of each bug.
 
 pub mod checks;
+mod faults;
 mod fields;
 pub mod picture;
 pub mod protocol;
@@ -214,6 +215,7 @@ pub static MANIFEST: Manifest = Manifest {
         (Metric::level("commit_unanswered", "A client's open requests.").by_node(), "unanswered"),
     ],
     stories: STORIES,
+    bias: faults::bias,
     ..Manifest::of(Lab::Commit)
 };
 

@@ -4,7 +4,7 @@ use super::{Checks, Judge, Ledger, Recent, Record};
 use crate::lab::declared::ObservedNode;
 use crate::labs::commit::Check;
 use crate::labs::commit::protocol::participant::{Account, Lock};
-use crate::labs::commit::protocol::{Body, Disk, Node, Outcome, Variant};
+use crate::labs::commit::protocol::{Body, Disk, Node, Outcome, TransactionId, Variant};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -38,7 +38,11 @@ impl Checks {
         let Some(before) = before else { return };
         let id = before.transaction.id;
         let is_kept = match (memory.lock_of(id), memory.outcome(id)) {
-            (Some(lock), None) => lock.is_precommitted || !before.is_precommitted,
+            (Some(lock), None) if lock == before => true,
+            (Some(Lock { is_precommitted: true, .. }), None) => {
+                self.has_arrived(id, Body::PreCommit)
+                    || self.may_lead(node.id, before, Outcome::Committed)
+            }
             (None, Some(outcome)) => self.may_finish(node.id, before, outcome, judge),
             _ => false,
         };
@@ -54,28 +58,19 @@ impl Checks {
         judge: &mut Judge<'_, '_>,
     ) -> bool {
         let id = lock.transaction.id;
-        let Some(record) = self.records.get(&id) else { return false };
-        let message = self.delivery.map(|it| (it.to, it.message.transaction.id, it.message.body));
-        if message == Some((node, id, Body::Decision(outcome))) {
-            return true;
-        }
-        match (self.setup.variant, outcome) {
-            (Variant::TwoPhase, _) => false,
-            (Variant::Replicated, _) => record.decision == Some(outcome),
-            // A participant may terminate only when no running one is in the opposite state.
-            (Variant::ThreePhase, _) => {
-                let is_commit = outcome == Outcome::Committed;
-                let is_opposed = |peer: &NodeId| {
-                    let Ledger { lock, has_crashed, .. } = &self.ledgers[peer.index()];
-                    let lock = lock.filter(|lock| lock.transaction.id == id && !has_crashed);
-                    lock.is_some_and(|lock| lock.is_precommitted != is_commit)
-                };
-                let is_safe = !record.all_but(NodeSet::of(node)).iter().any(|it| is_opposed(&it));
-                let blamed = if is_safe { NodeSet::EMPTY } else { NodeSet::of(node) };
-                judge.blame_unless(judge.wrong_suspicion(), Check::VoteKept, blamed);
-                lock.is_precommitted == is_commit
+        self.has_arrived(id, Body::Decision(outcome))
+            || match self.setup.variant {
+                Variant::TwoPhase => false,
+                Variant::ThreePhase => self.may_terminate(node, lock, outcome, judge),
+                Variant::Replicated => {
+                    self.records.get(&id).is_some_and(|record| record.decision == Some(outcome))
+                }
             }
-        }
+    }
+
+    /// Tells whether the current step has delivered this message.
+    fn has_arrived(&self, id: TransactionId, body: Body) -> bool {
+        self.delivery.is_some_and(|it| (it.message.transaction.id, it.message.body) == (id, body))
     }
 
     /// Records what has reached a participant's disk, and checks its balance.

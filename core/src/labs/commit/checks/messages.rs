@@ -20,8 +20,12 @@ impl Checks {
             if !ledger.watched.contains(&id) {
                 ledger.watched.push(id);
             }
-            if matches!(body, Body::Begin | Body::Prepare) {
-                self.meet_account(transaction, to);
+            match body {
+                Body::Begin | Body::Prepare => self.meet_account(transaction, to),
+                Body::Unsure(state) if ledger.lock.is_some_and(|it| it.transaction.id == id) => {
+                    ledger.heard.0.insert(from, state);
+                }
+                _ => {}
             }
         } else if to == self.setup.coordinator {
             // The coordinator may turn away a transaction that a later one has overtaken.

@@ -8,6 +8,7 @@ mod ballots;
 mod messages;
 mod progress;
 mod record;
+mod three_phase;
 
 pub use record::{Ledger, Recent, Record};
 
@@ -200,6 +201,10 @@ impl Checker<Node> for Checks {
             match (&node.process().role, node.disk()) {
                 (Role::Participant(participant), _) => {
                     self.observe_memory(&node, &participant.account, judge);
+                    // The participant starts a new round of questions by dropping the old answers.
+                    if participant.doubt.unsure.is_empty() {
+                        self.ledgers[node.id.index()].heard.0.clear();
+                    }
                     self.observe_disk(&node, &participant.account, judge);
                 }
                 (Role::Coordinator(_), Some(Disk::Coordinator(log))) => {

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use super::ballots::Ballots;
+use super::three_phase::Heard;
 use crate::labs::commit::protocol::participant::Lock;
 use crate::labs::commit::protocol::{Answer, Outcome, Transaction, TransactionId};
 use crate::sim::node_set::NodeSet;
@@ -84,6 +85,7 @@ pub struct Ledger {
     pub refused: Recent<TransactionId>,
     /// Whether it has been down since it took its current lock.
     pub(super) has_crashed: bool,
+    pub(super) heard: Heard,
     /// The lock in memory after the last step.
     pub(super) lock: Option<Lock>,
     /// The balance in memory after the last step.
