@@ -84,7 +84,7 @@ declare! {
         TakeoverSafe = Property::always("takeover_safe"),
         /// Once faults stop, no participant stays in doubt.
         Resolved = Property::within("doubt_resolved"),
-        /// A transaction that meets no fault, lock or lack of funds succeeds.
+        /// Without faults, a transaction is answered. It fails only at a lock or a low balance.
         CommitsUnhindered = Property::within("commits_unhindered"),
     }
     /// A timer.

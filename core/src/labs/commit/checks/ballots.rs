@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Checks, Delivery, Judge, Record};
 use crate::labs::commit::Check;
 use crate::labs::commit::protocol::acceptor::{Acceptor, Instance};
-use crate::labs::commit::protocol::{Ballot, Body, Outcome, Vote};
+use crate::labs::commit::protocol::{Ballot, Body, Disk, Outcome, Vote};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
@@ -88,6 +88,9 @@ impl Judge<'_, '_> {
         let Delivery { from, message, .. } = delivery;
         let disk = record.ballots.disks.get(&from).copied().unwrap_or_default();
         let holds = match message.body {
+            // The proposer's round is on disk, so that a restart cannot reuse the ballot.
+            Body::NewBallot(ballot) => matches!(self.world.node(from).disk(),
+                Some(Disk::Participant(account)) if account.round >= ballot.round),
             // The promise is on disk, and it hides no vote in a lower ballot.
             Body::Promise(ballot, vote) => {
                 record.ballots.update(ballot, |tally| tally.promises.insert(from, vote));

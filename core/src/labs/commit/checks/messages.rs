@@ -20,19 +20,18 @@ impl Checks {
             if !ledger.watched.contains(&id) {
                 ledger.watched.push(id);
             }
-            match body {
-                Body::Begin | Body::Prepare => self.meet_account(transaction, to),
-                Body::Unsure(state) if ledger.lock.is_some_and(|it| it.transaction.id == id) => {
-                    ledger.heard.0.insert(from, state);
-                }
-                _ => {}
+            if ledger.lock.is_some_and(|lock| lock.transaction.id == id) {
+                ledger.heard.hear(from, body);
+            }
+            if matches!(body, Body::Begin | Body::Prepare) {
+                self.meet_account(transaction, to);
             }
         } else if to == self.setup.coordinator {
             // The coordinator may turn away a transaction that a later one has overtaken.
             if self.highest.get(&transaction.client).is_none_or(|highest| *highest <= id) {
                 self.highest.insert(transaction.client, id);
             } else if body == Body::Prepared && from == transaction.payer {
-                self.unhindered.retain(|other| *other != id);
+                self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
             }
         } else if self.setup.acceptors.contains(to) && !self.voting.contains(&(to, id)) {
             self.voting.push((to, id));
@@ -56,7 +55,7 @@ impl Checks {
         let sum: i64 = transaction.participants().iter().map(|it| transaction.change(it)).sum();
         judge.require(sum == 0, Check::MoneyConserved, transaction.payer);
         if judge.is_synchronous() && judge.world.nodes().all(|node| node.up) {
-            self.unhindered.push(transaction.id);
+            self.undisturbed.insert(transaction.id, true);
         }
     }
 
@@ -66,7 +65,7 @@ impl Checks {
         let holder = ledger.lock.map(|lock| lock.transaction.id).filter(|holder| *holder != id);
         let is_covered = ledger.balance.checked_add_signed(transaction.change(node)).is_some();
         if holder.is_some() || !is_covered {
-            self.unhindered.retain(|other| *other != id);
+            self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
         }
         // The balance is stale if a client knows that the lock's holder has committed.
         let told = holder.and_then(|holder| self.records.get(&holder)?.told);

@@ -12,6 +12,8 @@ mod three_phase;
 
 pub use record::{Ledger, Recent, Record};
 
+use std::collections::BTreeMap;
+
 use super::protocol::{
     Disk, Message, Node, Outcome, Role, Setup, Transaction, TransactionId, Variant,
 };
@@ -53,8 +55,9 @@ pub struct Checks {
     logged: Vec<TransactionId>,
     /// For each client, the highest transaction that has reached the coordinator.
     highest: SharedMap<NodeId, TransactionId>,
-    /// The unanswered transactions that nothing has hindered so far.
-    unhindered: Vec<TransactionId>,
+    /// The unanswered transactions that have met no fault, and so must be answered. Each comes with
+    /// `true` until it meets another reason to fail.
+    undisturbed: BTreeMap<TransactionId, bool>,
     /// The acceptors whose disks may be about to change, each with the transaction.
     voting: Vec<(NodeId, TransactionId)>,
 }
@@ -180,7 +183,7 @@ impl Checker<Node> for Checks {
             delivery: None,
             logged: Vec::new(),
             highest: SharedMap::default(),
-            unhindered: Vec::new(),
+            undisturbed: BTreeMap::new(),
             voting: Vec::new(),
         }
     }
@@ -196,15 +199,12 @@ impl Checker<Node> for Checks {
         }
         for node in world.changed() {
             if !node.up {
-                self.unhindered.clear();
+                self.undisturbed.clear();
             }
             match (&node.process().role, node.disk()) {
                 (Role::Participant(participant), _) => {
                     self.observe_memory(&node, &participant.account, judge);
-                    // The participant starts a new round of questions by dropping the old answers.
-                    if participant.doubt.unsure.is_empty() {
-                        self.ledgers[node.id.index()].heard.0.clear();
-                    }
+                    self.ledgers[node.id.index()].heard.follow(&participant.doubt);
                     self.observe_disk(&node, &participant.account, judge);
                 }
                 (Role::Coordinator(_), Some(Disk::Coordinator(log))) => {

@@ -18,10 +18,9 @@ impl Checks {
         answer: Answer,
         judge: &mut Judge<'_, '_>,
     ) {
-        let Some(index) = self.unhindered.iter().position(|id| *id == transaction.id) else {
+        if self.undisturbed.remove(&transaction.id) != Some(true) {
             return;
-        };
-        self.unhindered.remove(index);
+        }
         if matches!(answer, Answer::Transfer(Outcome::Committed) | Answer::Balance(_)) {
             judge.report.reach(Check::CommitsUnhindered);
         } else if judge.is_synchronous() {
@@ -32,7 +31,7 @@ impl Checks {
     /// Checks that nothing is left open once the run has been free of faults for long enough.
     pub(super) fn check_progress(&mut self, judge: &mut Judge<'_, '_>) {
         if !judge.is_synchronous() {
-            self.unhindered.clear();
+            self.undisturbed.clear();
         }
         let world = judge.world;
         let is_in_doubt =
@@ -41,7 +40,7 @@ impl Checks {
         if in_doubt.is_empty() && self.latest.is_some() {
             judge.report.reach(Check::Resolved);
         }
-        let is_done = in_doubt.is_empty() && self.logged.is_empty() && self.unhindered.is_empty();
+        let is_done = in_doubt.is_empty() && self.logged.is_empty() && self.undisturbed.is_empty();
         // The coordinator may wait twice. Each participant may then need an attempt of its own,
         // with backoff, and three-phase commit takes three steps.
         let attempts = u64::from(self.setup.participants.len()) + 3;
@@ -60,7 +59,7 @@ impl Checks {
             let is_stuck = up.contains(self.setup.coordinator) && record.all_but(up).is_empty();
             judge.require(!is_stuck, Check::Resolved, self.setup.coordinator);
         }
-        for record in self.unhindered.iter().filter_map(|id| self.records.get(id)) {
+        for record in self.undisturbed.keys().filter_map(|id| self.records.get(id)) {
             judge.blame(Check::CommitsUnhindered, NodeSet::of(record.transaction.payer));
         }
     }

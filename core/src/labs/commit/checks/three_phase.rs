@@ -8,22 +8,48 @@ use std::collections::BTreeMap;
 use super::{Checks, Judge, Ledger};
 use crate::labs::commit::Check;
 use crate::labs::commit::protocol::participant::Lock;
+use crate::labs::commit::protocol::termination::{Doubt, Step};
 use crate::labs::commit::protocol::{Body, Outcome, Standing};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// The states that have reached a participant in doubt since it last asked.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Heard(pub(super) BTreeMap<NodeId, Standing>);
+pub(super) struct Heard {
+    states: BTreeMap<NodeId, Standing>,
+    /// Whether the participant has acted on them, so that later ones do not count.
+    is_closed: bool,
+}
 
 impl Heard {
+    /// Records a message about the transaction that holds the lock.
+    pub(super) fn hear(&mut self, from: NodeId, body: Body) {
+        if let Body::Unsure(state) = body
+            && !self.is_closed
+        {
+            self.states.insert(from, state);
+        } else if body == Body::PreCommitted
+            && let Some(Standing::Prepared { is_precommitted, .. }) = self.states.get_mut(&from)
+        {
+            *is_precommitted = true;
+        }
+    }
+
+    /// Follows the participant's rounds of questions. It starts one by dropping the old answers.
+    pub(super) fn follow(&mut self, doubt: &Doubt) {
+        self.is_closed = matches!(doubt.step, Step::PreCommitting(_));
+        if doubt.unsure.is_empty() {
+            self.states.clear();
+        }
+    }
+
     /// Returns the peers whose state satisfies `test(is_precommitted, has_restarted)`.
     fn peers(&self, test: impl Fn(bool, bool) -> bool) -> NodeSet {
         let fits = |standing: &Standing| {
             matches!(*standing, Standing::Prepared { is_precommitted, has_restarted }
                 if test(is_precommitted, has_restarted))
         };
-        self.0.iter().filter(|(_, it)| fits(it)).map(|(peer, _)| *peer).collect()
+        self.states.iter().filter(|(_, it)| fits(it)).map(|(peer, _)| *peer).collect()
     }
 }
 
@@ -35,7 +61,7 @@ impl Checks {
         let equals = heard.peers(|_, has_restarted| has_restarted == *has_crashed);
         let has_turn = equals.iter().all(|peer| peer > node)
             && (!has_crashed || equals.with(node) == lock.transaction.participants())
-            && heard.0.get(&self.setup.coordinator) != Some(&Standing::Deciding);
+            && heard.states.get(&self.setup.coordinator) != Some(&Standing::Deciding);
         let precommitted = heard.peers(|is_precommitted, _| is_precommitted).intersection(equals);
         let must_commit = lock.is_precommitted || !precommitted.is_empty();
         has_turn && must_commit == (outcome == Outcome::Committed)
@@ -61,12 +87,12 @@ impl Checks {
         if !is_commit {
             return self.may_lead(node, lock, outcome);
         }
-        // A peer that has just reported that it is merely prepared must be pre-committed first.
+        // A peer that is merely prepared must be pre-committed first, or fail to answer in time.
         let Ledger { heard, has_crashed, .. } = &self.ledgers[node.index()];
-        let is_reply = self.delivery.is_some_and(|it| matches!(it.message.body, Body::Unsure(_)));
+        let is_timeout = heard.is_closed && self.delivery.is_none();
         let behind = heard.peers(|is_precommitted, has_restarted| {
             !is_precommitted && has_restarted == *has_crashed
         });
-        lock.is_precommitted && (!is_reply || behind.is_empty())
+        lock.is_precommitted && (is_timeout || behind.is_empty())
     }
 }
