@@ -11,4 +11,5 @@ pub const REFERENCE: &str = concat!(
     include_str!("../../docs/labs/detectors.md"),
     include_str!("../../docs/labs/system.md"),
     include_str!("../../docs/labs/paxos.md"),
+    include_str!("../../docs/labs/commit.md"),
 );
