@@ -57,6 +57,8 @@ pub struct Checks {
     pub ballots_begun: u64,
     watches: Vec<Watch>,
     progress: Progress,
+    /// Whether the message of the current step can tell its receiver what is chosen.
+    is_told: bool,
     /// The violations of the current step.
     violations: Vec<(Check, NodeSet)>,
 }
@@ -93,20 +95,42 @@ impl Checks {
         self.require(is_durable && is_complete, Check::PromiseKept, from);
     }
 
-    /// Checks a proposal, seen in an `Accept` or in a vote. Returns `true` if it is new.
-    fn check_proposal(&mut self, slot: Slot, proposal: &Vote<Command>) -> bool {
+    /// Checks a proposal, seen in an `Accept` or in a vote.
+    fn check_proposal(&mut self, slot: Slot, proposal: &Vote<Command>) {
         let Vote { ballot, ref value } = *proposal;
         let known = self.ledger.proposals.get(&(slot, ballot));
         if known.is_some_and(|known| known.value == *value) {
-            return false;
+            return;
         }
         let is_safe = known.is_none() && self.ledger.allows(slot, proposal, self.cluster.quorums);
         self.require(is_safe, Check::ProposalSafe, ballot.server);
-        let proposal = Proposal { value: value.clone(), voters: NodeSet::EMPTY };
+        let proposal =
+            Proposal { value: value.clone(), voters: NodeSet::EMPTY, heard: NodeSet::EMPTY };
         self.ledger.proposals.insert((slot, ballot), proposal);
         let record = self.ledger.ballot_mut(ballot);
         record.last = record.last.max(slot);
-        true
+    }
+
+    /// Checks the slot of a proposal that its leader has just made.
+    fn check_order(&mut self, slot: Slot, proposal: &Vote<Command>, window: u64) {
+        let (ledger, ballot, prefix) = (&self.ledger, proposal.ballot, self.oracle.prefix);
+        let last = ledger.ballots.get(&ballot).map_or(0, |record| record.last);
+        let skips = (last.max(prefix) + 1..slot).any(|open| ledger.chosen(open).is_empty());
+        // The window limits only new commands, not what a new leader has to finish.
+        let is_too_far = slot > prefix + window
+            && proposal.value != Command::NoOp
+            && !ledger.is_contested(slot, ballot);
+        self.require(!skips && !is_too_far, Check::ProposedInOrder, ballot.server);
+    }
+
+    /// Checks a value that a server has just learned. Unless another server has told it, it must
+    /// have heard a quorum of votes in its own last ballot: being right by chance is not enough.
+    fn check_learned(&mut self, id: NodeId, slot: Slot, value: &Command) {
+        let own = self.watches[id.index()].used;
+        let own = || own.and_then(|ballot| self.ledger.proposals.get(&(slot, ballot)));
+        let has_proof =
+            self.is_told || own().is_some_and(|own| own.heard.len() >= self.cluster.quorums.phase2);
+        self.require(has_proof && self.ledger.is_chosen(slot, value), Check::LearnedWasChosen, id);
     }
 
     /// Starts over where a crash has discarded a server's memory, or its disk.
@@ -141,6 +165,9 @@ impl Checks {
                 Record::Voted(slot, vote) => {
                     floor = floor.max(Some(vote.ballot));
                     self.count_vote(*slot, id, vote);
+                    if vote.ballot.server == id {
+                        self.ledger.hear_vote(*slot, id, vote.ballot);
+                    }
                 }
                 Record::Learned(..) => {}
             }
@@ -192,16 +219,14 @@ impl Checks {
             let ballot = match record {
                 Record::Promised(ballot) => *ballot,
                 Record::Voted(slot, vote) => {
-                    // A value for an untouched slot is new, unless it is a no-op for a gap.
-                    let is_new = self.check_proposal(*slot, vote) && vote.value != Command::NoOp;
-                    if is_new && *slot > self.oracle.prefix + server.window {
-                        let is_adopted = self.ledger.is_contested(*slot, vote.ballot);
-                        self.require(is_adopted, Check::ProposalSafe, id);
+                    if vote.ballot.server == id {
+                        self.check_order(*slot, vote, server.window);
                     }
+                    self.check_proposal(*slot, vote);
                     vote.ballot
                 }
                 Record::Learned(slot, value) => {
-                    self.require(self.ledger.is_chosen(*slot, value), Check::LearnedWasChosen, id);
+                    self.check_learned(id, *slot, value);
                     continue;
                 }
             };
@@ -238,6 +263,7 @@ impl Checker<Server> for Checks {
             ballots_begun: 0,
             watches: vec![Watch::default(); names.servers.into()],
             progress: Progress::default(),
+            is_told: false,
             violations: Vec::new(),
         }
     }
@@ -250,10 +276,12 @@ impl Checker<Server> for Checks {
             }
             Message::Promise { ballot, ref votes } => self.check_promise(from, ballot, votes),
             Message::Accept { ballot, slot, ref value, .. } => {
+                self.is_told = true;
                 self.check_proposal(slot, &Vote { ballot, value: value.clone() });
             }
             Message::Accepted { ballot, slot } => {
-                self.require(self.ledger.has_voted(slot, from, ballot), Check::PromiseKept, from);
+                let is_durable = self.ledger.hear_vote(slot, from, ballot);
+                self.require(is_durable, Check::PromiseKept, from);
             }
             Message::Client(Exchange::Request { request, ref operation, .. }) => {
                 self.oracle.add_request(from, request, operation);
@@ -266,10 +294,8 @@ impl Checker<Server> for Checks {
                 }
                 self.progress.on_reply(from, to, request, reply);
             }
-            Message::Nack { .. }
-            | Message::Chosen { .. }
-            | Message::Heartbeat { .. }
-            | Message::Fetch { .. } => {}
+            Message::Chosen { .. } | Message::Heartbeat { .. } => self.is_told = true,
+            Message::Nack { .. } | Message::Fetch { .. } => {}
         }
     }
 
@@ -287,6 +313,7 @@ impl Checker<Server> for Checks {
             self.read_written(&node, server);
             self.read_applied(node.id, server);
         }
+        self.is_told = false;
         // Quorums that need not intersect excuse a second value, and the answers that follow it.
         let is_forked = self.ledger.most_values > 1 && !self.cluster.quorums_intersect();
         for (check, nodes) in self.violations.drain(..) {
