@@ -1,6 +1,6 @@
 //! The data for the lab's picture. It shows what is true, which may be more than any server knows.
 
-use super::checks::{BallotRecord, Checks, leader};
+use super::checks::{BallotRecord, Checks, Ledger, leader};
 use super::protocol::synod::{Ballot, Vote};
 use super::protocol::{Command, Letter, Quorums, Server, Slot};
 use crate::lab::declared::Observed;
@@ -32,6 +32,26 @@ pub struct Decree {
     pub chosen: Vec<BallotRow>,
     /// The value that each server has learned.
     pub learned: Vec<Option<Command>>,
+    /// The moments at which the decree was settled.
+    pub milestones: Milestones,
+}
+
+/// The two moments that settle a single decree, each as a time in microseconds and a server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Milestones {
+    /// The vote that first made a value chosen.
+    pub chosen: Option<(u64, NodeId)>,
+    /// The first step in which a server learned a value.
+    pub learned: Option<(u64, NodeId)>,
+}
+
+impl Milestones {
+    /// Records the milestones that the step of server `id` has reached.
+    pub(super) fn observe(&mut self, now_us: u64, id: NodeId, server: &Server, ledger: &Ledger) {
+        let here = |is_reached: bool| is_reached.then_some((now_us, id));
+        self.chosen = self.chosen.or_else(|| here(ledger.most_values > 0));
+        self.learned = self.learned.or_else(|| here(server.learner.applied() > 0));
+    }
 }
 
 /// One ballot of a single decree.
@@ -140,6 +160,7 @@ fn decree(checks: &Checks, world: &Observed<'_, Server>) -> Decree {
     Decree {
         quorums: checks.cluster.quorums,
         ballots,
+        milestones: checks.milestones,
         chosen: ledger.chosen(1).iter().filter_map(|vote| row(&vote.ballot)).collect(),
         learned: world.nodes().map(|node| node.process().learner.get(1).cloned()).collect(),
     }

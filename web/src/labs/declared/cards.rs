@@ -20,9 +20,9 @@ const LETTER: f64 = 6.4;
 const INSET: f64 = 10.0;
 /// The most nodes that the summary names for one state. More are counted.
 const MAX_NAMED: usize = 3;
-/// The most kinds of message that the legend lists. More would push the picture aside, and are left
-/// to the labels on the messages.
-const MAX_KINDS: usize = 12;
+/// The most items in a legend that lists the kinds of message. More would push the picture aside,
+/// so the kinds are then left to the labels on the messages.
+const MAX_ITEMS: usize = 14;
 
 /// Returns the look and the label of a node's state.
 pub(crate) fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static str) {
@@ -151,7 +151,8 @@ pub(super) fn legend(
 ) -> Html {
     let term = |name| words(manifest.lab).term(page.language, name);
     let states = manifest.states.iter().map(|it| (state_icon(it.look.lane_state()), term(it.name)));
-    let kinds = if manifest.messages.len() <= MAX_KINDS { manifest.messages } else { &[] };
+    let items = manifest.states.len() + manifest.messages.len() + own.len();
+    let kinds = if items <= MAX_ITEMS { manifest.messages } else { &[] };
     let kinds = kinds.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
     let item = |(index, (icon, label)): (usize, (Html, &'static str))| {
         html! { <li key={index}>{ icon }{ label }</li> }

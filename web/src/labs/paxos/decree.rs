@@ -79,7 +79,7 @@ impl Scene<'_> {
         }
         let pitch = pitch(&rows).min(ROW_HEIGHTS.1 + caption);
         let area = |index: u8| {
-            let top = pitch.mul_add(f64::from(index), all.top + caption);
+            let top = all.top + caption + pitch * f64::from(index);
             Area { top, height: pitch - caption, ..all }
         };
         rows.into_iter().zip((0..).map(area)).collect()
@@ -91,7 +91,7 @@ impl Scene<'_> {
         inset(column, (0.14 * column.width - 2.0).max(3.0), 0.17 * row.height)
     }
 
-    /// Outlines a set of servers in a row. A line joins the parts that are not adjacent.
+    /// Outlines a set of servers in a row, with one outline for each group of neighbours.
     fn outline(self, class: &'static str, row: Area, set: NodeSet, radius: f64) -> Html {
         let column = |server: NodeId| row.column(server.0, self.grid.columns);
         let margin = (0.14 * column(NodeId(0)).width - 8.0).clamp(0.0, 8.0);
@@ -105,14 +105,8 @@ impl Scene<'_> {
                 _ => parts.push(area),
             }
         }
-        // The line passes below the servers in between, which are not part of the set.
-        let bridge = |pair: &[Area]| {
-            let [from, y, to] = [pair[0].middle(), row.bottom(), pair[1].middle()].map(tenths);
-            format!("M{from} {y}H{to}")
-        };
-        let bridges: String = parts.windows(2).map(bridge).collect();
         let part = |area: &Area| rounded(class, *area, radius.min(area.width / 2.0));
-        html! { <g><path {class} d={bridges} /><g>{ for parts.iter().map(part) }</g></g> }
+        html! { <g>{ for parts.iter().map(part) }</g> }
     }
 
     /// Outlines the quorum that chose the value, and the quorum that answered a later proposer.
@@ -129,7 +123,7 @@ impl Scene<'_> {
             };
             let (y, size) = if self.is_wide() { (centre(row).y, 15.0) } else { (17.0, 13.0) };
             let line = |words, down: f64| {
-                text("strong", Point::new(x, down.mul_add(size, y)), words, size, room)
+                text("strong", Point::new(x, y + down * size), words, size, room)
             };
             html! {
                 <g class={classes!(class, note.class)}>
@@ -162,7 +156,8 @@ impl Scene<'_> {
     fn notes(self, row: Area, name: &Note, note: &Note) -> Html {
         if !self.is_wide() {
             let at = Point::new(4.0, row.top - CAPTION / 2.0 + 2.0);
-            let line = format!("{} · {}", name.title, note.title);
+            let dot = if name.title.ends_with('?') { "" } else { " ·" };
+            let line = format!("{}{dot} {}", name.title, note.title);
             let line = text("strong", at, &line, 13.0, row.width);
             return html! { <g class={classes!("start", note.class)}>{ line }</g> };
         }
@@ -219,11 +214,12 @@ impl Scene<'_> {
             true => outline("quorum voters", row.voted),
             false => Html::default(),
         };
+        let note = notes::ballot(language, decree, row);
         html! {
             <g key={row.ballot.to_string()} data-ballot={row.ballot.to_string()}>
                 { quorum }
                 <g>{ for (0..self.grid.columns).map(NodeId).map(cell) }</g>
-                { self.notes(area, &notes::name(language, row), &notes::ballot(language, decree, row)) }
+                { self.notes(area, &notes::name(language, row), &note) }
             </g>
         }
     }
@@ -235,23 +231,11 @@ impl Scene<'_> {
         let (reporter, ballot) = row.forced_by()?;
         let (_, earlier) = rows.iter().find(|(row, _)| row.ballot == ballot)?;
         let (from, to) = (self.cell(*earlier, reporter), self.cell(*area, row.ballot.server));
-        let side = if to.left < from.left { -0.5 } else { 0.5 };
-        let start = Point::new(from.width.mul_add(side, from.middle()), centre(from).y);
-        let is_below = reporter == row.ballot.server;
-        let end = match is_below {
-            true => Point::new(start.x, centre(to).y),
-            false => Point::new(to.width.mul_add(-0.8 * side, to.middle()), to.top),
-        };
-        let via = match is_below {
-            true => Point::new(start.x + 26.0, f64::midpoint(start.y, end.y)),
-            false => {
-                Point::new(f64::midpoint(start.x, end.x), 0.2f64.mul_add(end.y - start.y, start.y))
-            }
-        };
-        let (line, head) = arrow([start, via, end], (9.0, 4.5));
-        Some(
-            html! { <g><path class="adoption" d={line} /><path class="adoption-head" d={head} /></g> },
-        )
+        let side = (to.left - from.left).clamp(-0.3 * to.width, 0.3 * to.width);
+        let start = Point::new(from.middle() + side, from.bottom());
+        let end = Point::new(to.middle() - side, to.top);
+        let (line, head) = arrow([start, start.towards(end, 0.5), end], (8.0, 4.5));
+        Some(html! { <g class="adoption"><path d={line} /><path class="head" d={head} /></g> })
     }
 
     /// Draws which servers have learned a value.
@@ -274,10 +258,11 @@ impl Scene<'_> {
                 }
             };
             let is_wrong = learned.as_ref().is_some_and(|value| !decree.has_chosen(value));
-            let words = if area.width > 78.0 { long } else { short };
+            let words = if area.width > 86.0 { long } else { short };
             html! {
                 <g key={server} class={classes!(class, is_wrong.then_some("wrong"))}>
-                    { rounded("cell", area, area.height / 2.0) }{ centred(style, area, &words, 15.0) }
+                    { rounded("cell", area, area.height / 2.0) }
+                    { centred(style, inset(area, 2.0, 0.0), &words, 15.0) }
                 </g>
             }
         };

@@ -56,16 +56,16 @@ pub(super) fn decree(names: Names, room: Room) -> Layout {
     let count = f64::from(names.servers);
     let is_wide = room.form == Form::Wide;
     let (width, height) =
-        if is_wide { room.filled(380.0 + 46.0 * count, LOWEST) } else { (366.0, 420.0) };
+        if is_wide { room.filled(380.0 + 46.0 * count, LOWEST) } else { (366.0, 424.0) };
     // A wide picture has its explanations on both sides, and a narrow one between the rows.
     let (left, free) = if is_wide { (0.18 * width, 0.52 * width) } else { (2.0, width - 4.0) };
     let row_width = free.min(160.0 * count);
     let row = |top, height| Area::new(left + (free - row_width) / 2.0, top, row_width, height);
     let band = (0.24 * height).min(row_width / count + 4.0).min(if is_wide { 88.0 } else { 76.0 });
-    let servers = row(if is_wide { 0.125 * height } else { 66.0 }, band);
+    let servers = row(if is_wide { 0.14 * height } else { 70.0 }, band);
     let learners_height = if is_wide { (0.13 * height).min(48.0) } else { 50.0 };
     let learners = row(height - learners_height, learners_height);
-    let ballots = row(servers.bottom() + 3.0, learners.top - servers.bottom() - 3.0);
+    let ballots = row(servers.bottom() + 5.0, learners.top - servers.bottom() - 5.0);
     let disc = |index| {
         let middle =
             Point::new(servers.column(index, names.servers).middle(), servers.top + band / 2.0);
@@ -82,7 +82,7 @@ pub(super) fn log(names: Names, room: Room) -> Layout {
     let (lines, clients) = (f64::from(names.servers) + 1.0, f64::from(names.clients));
     let is_wide = room.form == Form::Wide;
     let below = if is_wide { 0.0 } else { (CLIENT_HEIGHT + 6.0) * (clients / 2.0).ceil() + 20.0 };
-    let least_height = SLOT_NUMBERS + 26.0 * lines + below;
+    let least_height = SLOT_NUMBERS + 22.5 * lines + below;
     let (width, height) = match room.form {
         Form::Wide => room.filled(560.0, least_height.max(LOWEST)),
         Form::Narrow => (366.0, least_height.max(380.0)),
@@ -120,11 +120,16 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     let reach = |room: f64, along: fn(Point) -> f64| {
         let span = |one, other| (along(layout.place(one)) - along(layout.place(other))).abs();
         let share = span(from, to) / span(0, servers - 1).max(1.0);
-        2.0 * ((room - 14.0) * share.mul_add(0.85, 0.15) + 3.0 * way)
+        2.0 * ((room - 14.0) * (0.15 + 0.85 * share) + 3.0 * way)
     };
     if layout.own.as_ref()?.get::<Grid>().is_some() {
         let [from, to] = ends.map(|card| Point::new(card.middle(), card.top));
-        let via = Point::new(f64::midpoint(from.x, to.x), from.y - reach(from.y - 2.0, |it| it.x));
+        // On a phone the names of the quorums stand above the arcs.
+        let top_room = if layout.form == Form::Wide { 70.0 } else { 46.0 };
+        let via = Point::new(
+            f64::midpoint(from.x, to.x),
+            from.y - reach(from.y.min(top_room), |it| it.x),
+        );
         return Some(Lane { from, to, via: Some(via) });
     }
     let left_edge = |card: Area| Point::new(card.left, card.top + card.height / 2.0 + 4.0 * way);

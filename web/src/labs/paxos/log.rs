@@ -18,7 +18,7 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
     let first = shown.first().map_or(1, |column| column.slot);
     let card = layout.card(0);
     let pitch = rows.height / real(u64::from(servers) + 1);
-    let line = |index: u8| Area { top: pitch.mul_add(index.into(), card.top), ..card };
+    let line = |index: u8| Area { top: card.top + pitch * f64::from(index), ..card };
     let header = Area { top: card.top - SLOT_NUMBERS, height: SLOT_NUMBERS, ..card };
     let column = |index: u8| {
         let Area { left, width, .. } = inset(rows.column(index, slots), 2.0, 0.0);
@@ -45,7 +45,7 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
     };
     let rule = Area::new(card.left, rows.bottom() - pitch, rows.left + rows.width - card.left, 1.0);
     html! {
-        <g class="paxos logs">
+        <g class="paxos">
             { centred("quiet", header, "slot", SMALL) }
             { rounded("rule", rule, 0.0) }
             <g class="good">

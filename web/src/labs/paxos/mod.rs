@@ -13,21 +13,26 @@ mod tests;
 use lockstep_core::lab::declared::{NodeView, Value};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
-use lockstep_core::labs::paxos::picture::Board;
+use lockstep_core::labs::paxos::picture::{Board, Decree};
 use lockstep_core::labs::paxos::{MessageKind, State};
 use yew::prelude::*;
 
 pub use crate::labs::paxos::dictionary::WORDS;
 
 use crate::branches::figures::Figure;
-use crate::geometry::{Area, Form, Lane, Layout, Room};
+use crate::geometry::{Area, Lane, Layout, Room};
 use crate::labs::declared::{Drawing, selectable, state};
 use crate::labs::paxos::shapes::{rounded, two_lines};
 use crate::labs::{Action, Shown};
+use crate::stage::links::line;
+use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::ui::kinds::is_routine;
 use crate::words::{Language, choose, say, words};
+
+/// The most messages in flight that carry a label.
+const MAX_LABELS: usize = 2;
 
 /// The picture of the Paxos lab.
 #[derive(Debug)]
@@ -64,7 +69,12 @@ impl Drawing for PaxosDrawing {
                 Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
             })
         };
-        draw().unwrap_or_default()
+        // The shared links would also join every client to every server, across the logs.
+        let servers = shown.run.scene.view.declared_nodes().len();
+        let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
+        let arcs =
+            pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
+        html! { <>{ draw().unwrap_or_default() }<g class="paxos">{ for arcs }</g></> }
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
@@ -72,15 +82,19 @@ impl Drawing for PaxosDrawing {
         html! { <>{ for nodes.map(|node| selectable(shown, page, node, server(shown, node))) }</> }
     }
 
-    /// Labels the first message of each kind, with the value that it carries in a single decree.
+    /// Labels one message of each kind, with the value that it carries in a single decree. The arcs
+    /// lie close together, so only the first few kinds get a label.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let run = shown.run;
-        let mut alike = run.scene.view.messages.iter().filter(|other| other.kind == message.kind);
-        let has_room = run.scene.layout.form == Form::Wide && alike.clone().count() <= 2;
-        let is_labelled = has_room || alike.next()?.id == message.id;
-        if is_routine(message.kind) || !is_labelled {
-            return None;
+        let mut labelled: Vec<&MessageView> = Vec::new();
+        for next in run.scene.view.messages.iter().filter(|it| !is_routine(it.kind)) {
+            match labelled.iter_mut().find(|other| other.kind == next.kind) {
+                Some(other) if other.breaks_us.is_some() => *other = next,
+                Some(_) => {}
+                None => labelled.push(next),
+            }
         }
+        labelled.iter().take(MAX_LABELS).find(|other| other.id == message.id)?;
         let kind = shown.language.message_kind_in(Lab::Paxos, message.kind);
         let is_decree = run.scene.view.clients.is_empty();
         let fields = is_decree.then(|| run.session.message_fields(message.id)).flatten();
@@ -115,6 +129,20 @@ impl Drawing for PaxosDrawing {
             "Ballot 2.3: round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
             "Ballot 2.3: ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
         )
+    }
+
+    fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
+        let Some(Board::Decree(Decree { milestones, .. })) = view.picture() else {
+            return Vec::new();
+        };
+        let moments = [
+            (milestones.chosen, choose!(language, "chosen", "terpilih")),
+            (milestones.learned, choose!(language, "learned", "diketahui")),
+        ];
+        let moment = |(place, label): (Option<_>, &str)| {
+            place.map(|(time_us, node)| KeyMoment { time_us, node, label: label.to_owned() })
+        };
+        moments.into_iter().filter_map(moment).collect()
     }
 
     /// Lists the facts of the run.

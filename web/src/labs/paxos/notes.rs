@@ -88,12 +88,16 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
             "{proposer} must propose {value}, not {wanted}",
             "{proposer} wajib usul {value}, bukan {wanted}",
         );
-        let reporter = server(reporter);
-        let detail = say!(
-            language,
-            "{reporter} reported a vote for {value}.",
-            "{reporter} melaporkan suara untuk {value}.",
-        );
+        let detail = match server(reporter) {
+            reporter if reporter == proposer => {
+                say!(language, "Its own vote was for {value}.", "Suaranya sendiri untuk {value}.")
+            }
+            reporter => say!(
+                language,
+                "{reporter} reported a vote for {value}.",
+                "{reporter} melaporkan suara untuk {value}.",
+            ),
+        };
         return Note::new("forced", title, detail);
     }
     if row.is_chosen {
@@ -115,7 +119,7 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
                 "{proposer} has {promises} of {needed} promises",
                 "{proposer}: {promises} dari {needed} janji",
             ),
-            false => say!(language, "{promises} have promised", "{promises} sudah berjanji"),
+            false => say!(language, "{promises} servers promised", "{promises} server berjanji"),
         }
     };
     Note::new("", title, stage(language, row).to_owned())
@@ -161,7 +165,7 @@ pub(super) fn learners(language: Language, decree: &Decree) -> Note {
         _ if count == all => say!(language, "All have learned it", "Semua sudah tahu"),
         ..=MAX_NAMED => {
             let names = language.listed(&names);
-            say!(language, "Only {names} learned it", "Hanya {names} yang tahu")
+            say!(language, "Known only to {names}", "Hanya {names} yang tahu")
         }
         _ => say!(language, "{count} of {all} have learned it", "{count} dari {all} sudah tahu"),
     };

@@ -8,13 +8,16 @@ use crate::words::number::tenths;
 
 /// The smallest font size on the stage.
 pub(super) const SMALL: f64 = 12.0;
+/// The factor by which bold text can be wider than [`width`] estimates.
+const BOLD: f64 = 1.12;
 
 /// Draws a text whose vertical middle is `at`. It has font size `size`, or less if its `room` is
 /// too narrow for that.
 pub(super) fn text(class: &'static str, at: Point, text: &str, size: f64, room: f64) -> Html {
-    let size = size.min(SMALL * room / width(text).max(1.0)).max(SMALL);
-    let base = Point::new(at.x, size.mul_add(0.35, at.y));
-    html! { <g font-size={tenths(size)}>{ fitted(class, base, text, room * SMALL / size + 0.1) }</g> }
+    let size = size.min(SMALL * room / (BOLD * width(text)).max(1.0)).max(SMALL);
+    let base = Point::new(at.x, at.y + 0.35 * size);
+    let text = fitted(class, base, text, room * SMALL / size);
+    html! { <g font-size={tenths(size)}>{ text }</g> }
 }
 
 /// Draws a text in the middle of an area.
@@ -41,7 +44,7 @@ pub(super) fn inset(area: Area, x: f64, y: f64) -> Area {
 /// Draws a title in an area. A second line, with its class, stands below it if there is room.
 pub(super) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Html {
     let size = (0.33 * area.height).clamp(13.0, 18.0);
-    if below.is_empty() || area.height < 30.0 || width(below) > 1.25 * area.width {
+    if below.is_empty() || area.height < 30.0 || width(below) > 1.05 * area.width {
         return centred("strong", area, title, size);
     }
     let line = |down: f64| Area { top: area.top + down, ..area };

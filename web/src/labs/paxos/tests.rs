@@ -1,1 +1,103 @@
-//! Tests.
+//! Tests of the Paxos lab's layouts, explanations and forms.
+
+use lockstep_core::lab::{Lab, LabView, Names};
+use lockstep_core::labs::paxos::picture::Board;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+
+use crate::app::features::interventions::deed;
+use crate::app::model::Model;
+use crate::app::update::tests::{open_file, page, seek};
+use crate::geometry::area::assert_apart;
+use crate::geometry::{Layout, Room};
+use crate::interventions::{Command, Deed, Tool};
+use crate::labs;
+use crate::labs::declared::RequestForm;
+use crate::labs::paxos::geometry::{self, Grid, Table};
+use crate::labs::paxos::notes;
+use crate::words::Language::English;
+
+fn at(story: &str, time_ms: u64) -> Model {
+    let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+    let mut model = page();
+    open_file(&mut model, story.json());
+    seek(&mut model, time_ms * 1_000);
+    model
+}
+
+fn head(story: &str, time_ms: u64) -> String {
+    let (headline, remark) =
+        labs::page(Lab::Paxos).head(English, &at(story, time_ms).run.scene.view);
+    format!("{headline}. {remark}")
+}
+
+fn ballot_notes(view: &LabView) -> Vec<String> {
+    let Some(Board::Decree(decree)) = view.picture() else { panic!("it is no single decree") };
+    decree.ballots.iter().map(|row| notes::ballot(English, decree, row).title).collect()
+}
+
+#[test]
+fn the_headline_tells_chosen_from_learned() {
+    let said = |time_ms| head("paxos-chosen", time_ms);
+    assert_eq!(said(130), "No value is chosen yet. Ballot 1.1: X has 1 of 2 votes.");
+    assert_eq!(said(220), "X is chosen. Nobody has learned it.");
+    assert_eq!(said(564), "X is chosen. Known only to n3.");
+    assert_eq!(head("paxos-disjoint-quorums", 580), "X and Y are chosen. The servers disagree.");
+    let gap = "n1 leads in ballot 1.1. Slot 3 is a gap: later commands must wait.";
+    assert_eq!(head("paxos-gap", 520), gap);
+    assert_eq!(head("paxos-gap", 760), "n2 leads in ballot 2.2. Slots 1 to 4 are chosen.");
+}
+
+#[test]
+fn each_ballot_is_explained_by_its_own_votes() {
+    let model = at("paxos-different-ballots", 880);
+    let expected =
+        ["X has 1 of 2 votes", "Y has 1 of 2 votes", "n3 must propose X, not Z", "Y is chosen"];
+    assert_eq!(ballot_notes(&model.run.scene.view), expected);
+}
+
+#[test]
+fn quorums_overlap_unless_they_are_too_small() {
+    let overlap = |story, time_ms| match at(story, time_ms).run.scene.view.picture() {
+        Some(Board::Decree(decree)) => decree.overlap().iter().collect::<Vec<_>>(),
+        _ => panic!("it is no single decree"),
+    };
+    assert_eq!(overlap("paxos-chosen", 482), [NodeId(1)]);
+    assert_eq!(overlap("paxos-disjoint-quorums", 580), []);
+}
+
+#[test]
+fn the_timeline_marks_the_deciding_vote_and_the_first_learner() {
+    let view = at("paxos-chosen", 700).run.scene.view;
+    let moments = labs::page(Lab::Paxos).key_moments(English, &view);
+    let places: Vec<_> = moments.iter().map(|it| (it.time_us, it.node)).collect();
+    assert_eq!(places, [(143_000, NodeId(1)), (543_000, NodeId(2))]);
+}
+
+#[test]
+fn a_request_goes_to_a_server_or_to_a_client_of_the_store() {
+    let tool = |story| match deed(&at(story, 0), Command::Operate) {
+        Ok(Deed::Ask(tool)) => tool,
+        other => panic!("no bar opens: {other:?}"),
+    };
+    assert!(tool("paxos-chosen").own::<RequestForm>().is_some());
+    assert!(matches!(tool("paxos-gap"), Tool::Operate(_)));
+}
+
+#[test]
+fn nothing_overlaps_and_nothing_leaves_the_stage() {
+    let parts = |layout: &Layout| {
+        let own = layout.own.as_ref().expect("the layout has parts");
+        let grid = own.get::<Grid>().map(|grid| vec![grid.ballots, grid.learners]);
+        grid.or_else(|| Some(vec![own.get::<Table>()?.rows])).expect("it is a grid or a table")
+    };
+    for (servers, clients) in (1..=9).flat_map(|one| (0..=4).map(move |other| (one, other))) {
+        for room in Room::samples() {
+            let lay_out = if clients == 0 { geometry::decree } else { geometry::log };
+            let layout = lay_out(Names { servers, clients, ..Names::default() }, room);
+            let areas = [layout.drawn(), parts(&layout)].concat();
+            let what = format!("{servers} + {clients}, {room:?}");
+            assert_apart(&areas, (layout.width, layout.height), &what);
+        }
+    }
+}

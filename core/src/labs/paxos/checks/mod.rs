@@ -10,6 +10,7 @@ mod progress;
 pub use ledger::{BallotRecord, Ledger, Proposal};
 pub use oracle::Oracle;
 
+use super::picture::Milestones;
 use super::protocol::synod::{Ballot, Vote};
 use super::protocol::{Cluster, Command, Letter, Message, Record, Role, Server, Slot};
 use super::{Check, cluster};
@@ -55,6 +56,8 @@ pub struct Checks {
     pub oracle: Oracle,
     /// The number of ballots that have been begun.
     pub ballots_begun: u64,
+    /// The moments that the timeline marks.
+    pub milestones: Milestones,
     watches: Vec<Watch>,
     progress: Progress,
     /// Whether the message of the current step can tell its receiver what is chosen.
@@ -261,6 +264,7 @@ impl Checker<Server> for Checks {
             ledger: Ledger::default(),
             oracle: Oracle::default(),
             ballots_begun: 0,
+            milestones: Milestones::default(),
             watches: vec![Watch::default(); names.servers.into()],
             progress: Progress::default(),
             is_told: false,
@@ -312,6 +316,7 @@ impl Checker<Server> for Checks {
             self.read_ballot(node.id, server);
             self.read_written(&node, server);
             self.read_applied(node.id, server);
+            self.milestones.observe(world.now_us(), node.id, server, &self.ledger);
         }
         self.is_told = false;
         // Quorums that need not intersect excuse a second value, and the answers that follow it.

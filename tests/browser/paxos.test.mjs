@@ -1,0 +1,53 @@
+// The Paxos lab as people use it: propose a value, crash a server, and switch to Multi-Paxos.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
+
+const load = async (page, scenario) => {
+  await open(page);
+  const text = JSON.stringify({ lockstep: 1, lab: "paxos", until: "2s", ...scenario });
+  await page.evaluate((file) => globalThis.lockstep.open(file), text);
+  await page.waitForSelector(".stage .paxos");
+};
+
+const headline = (page) => page.locator("#headline").innerText();
+
+test("a value that a user proposes is chosen without the crashed server", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await load(page, {});
+    await page.locator(".stage [data-node=n3]").click();
+    await page.keyboard.press("c");
+    await page.locator(".stage [data-node=n2]").click();
+    await page.getByRole("button", { name: "Operation" }).click();
+    await page.locator(".asking").getByLabel("value").selectOption({ label: "Z" });
+    await page.locator(".asking [type=submit]").click();
+    await seek(page, 0.5);
+    assert.equal(await headline(page), "Z is chosen");
+    assert.equal(await page.locator('[data-ballot="1.2"] .chosen').count(), 2);
+    assert.equal(await page.locator(".stage .learned").count(), 2);
+    await assertAccessible(page);
+    await shoot(page, "paxos-decree");
+  }));
+
+test("switching to Multi-Paxos adds a client, whose write is chosen and linearizable", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await load(page, {});
+    await page.getByRole("button", { name: "New run" }).click();
+    const clients = page.locator("[name=clients]");
+    assert.equal(await clients.count(), 0);
+    await page.locator("[name=log]").check();
+    assert.equal(await clients.inputValue(), "1");
+    await page.locator(".new-run-form [type=submit]").click();
+    await seek(page, 1);
+    await page.getByRole("button", { name: "Operation" }).click();
+    await page.locator(".asking [type=submit]").click();
+    await seek(page, 1.5);
+    assert.match(await headline(page), /^n\d leads in ballot/);
+    assert.equal(await page.locator('[data-slot="1"] .learned').count(), 3);
+    assert.equal((await state(page)).state.facts.log_length, 1);
+    await page.getByRole("tab", { name: "Clients" }).click();
+    await page.locator(".finding", { hasText: "Linearizable" }).waitFor();
+    await assertAccessible(page);
+    await shoot(page, "paxos-log");
+  }));
