@@ -70,7 +70,9 @@ declare! {
         BallotFresh = Property::always("ballot_fresh"),
         /// Each proposal follows from a quorum of promises for its ballot.
         ProposalSafe = Property::always("proposal_safe"),
-        /// A value that a server takes for chosen is chosen.
+        /// A leader skips no open slot, and runs at most a window ahead of the chosen slots.
+        ProposedInOrder = Property::always("proposed_in_order"),
+        /// A value that a server takes for chosen is chosen, and the server has proof of it.
         LearnedWasChosen = Property::always("learned_was_chosen"),
         /// Each answer results from applying the chosen commands in order, without a gap.
         AppliedInOrder = Property::always("applied_in_order"),

@@ -20,6 +20,9 @@ impl Checks {
             if !ledger.watched.contains(&id) {
                 ledger.watched.push(id);
             }
+            if ledger.lock.is_some_and(|lock| lock.transaction.id == id) {
+                ledger.heard.hear(from, body);
+            }
             if matches!(body, Body::Begin | Body::Prepare) {
                 self.meet_account(transaction, to);
             }
@@ -28,7 +31,7 @@ impl Checks {
             if self.highest.get(&transaction.client).is_none_or(|highest| *highest <= id) {
                 self.highest.insert(transaction.client, id);
             } else if body == Body::Prepared && from == transaction.payer {
-                self.unhindered.retain(|other| *other != id);
+                self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
             }
         } else if self.setup.acceptors.contains(to) && !self.voting.contains(&(to, id)) {
             self.voting.push((to, id));
@@ -52,7 +55,7 @@ impl Checks {
         let sum: i64 = transaction.participants().iter().map(|it| transaction.change(it)).sum();
         judge.require(sum == 0, Check::MoneyConserved, transaction.payer);
         if judge.is_synchronous() && judge.world.nodes().all(|node| node.up) {
-            self.unhindered.push(transaction.id);
+            self.undisturbed.insert(transaction.id, true);
         }
     }
 
@@ -62,7 +65,7 @@ impl Checks {
         let holder = ledger.lock.map(|lock| lock.transaction.id).filter(|holder| *holder != id);
         let is_covered = ledger.balance.checked_add_signed(transaction.change(node)).is_some();
         if holder.is_some() || !is_covered {
-            self.unhindered.retain(|other| *other != id);
+            self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
         }
         // The balance is stale if a client knows that the lock's holder has committed.
         let told = holder.and_then(|holder| self.records.get(&holder)?.told);
