@@ -6,6 +6,7 @@ use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::MoveKind;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::bounds::Bounds;
 
 const REPLICATED: &str = "{ lockstep: 1, lab: 'commit', until: '1s',
@@ -64,7 +65,7 @@ fn mode(config: &LabConfig) -> Vec<u64> {
 fn each_bug_of_a_quiz_can_be_found_and_its_configuration_does_not_name_it() {
     for manifest in Lab::manifests() {
         let modes = |bug| [0, 1].map(|seed| mode(&manifest.quiz_config(bug, seed)));
-        for bug in manifest.all_bugs() {
+        for (bug, story) in manifest.all_bugs().zip(manifest.stories.bugs) {
             let config = manifest.quiz_config(bug, 0);
             assert_eq!(Scenario { config, ..Scenario::default() }.check(), Ok(()), "{bug:?}");
             let mut missing = modes(bug).to_vec();
@@ -72,14 +73,23 @@ fn each_bug_of_a_quiz_can_be_found_and_its_configuration_does_not_name_it() {
                 let alike = manifest.all_bugs().filter(|other| modes(*other).contains(own));
                 assert!(alike.count() >= manifest.bugs.len().min(4), "{}", bug.name());
             }
-            let is_found = (0..MAX_SEEDS).any(|seed| {
+            // The bug's story shows it with its own parameters. Random runs must with any others.
+            let story = Story::ALL.into_iter().find(|it| it.name() == *story).unwrap().scenario();
+            missing.retain(|own| *own != mode(&story.config));
+            for seed in 0..MAX_SEEDS {
+                if missing.is_empty() {
+                    break;
+                }
                 let drawn = draw(seed, Demand::of(bug));
                 if drawn.violation().is_some() {
                     missing.retain(|own| *own != mode(&drawn.trial.config));
                 }
-                missing.is_empty()
-            });
-            assert!(is_found, "{} does not show with the parameters {missing:?}", bug.name());
+            }
+            assert!(
+                missing.is_empty(),
+                "{} does not show with the parameters {missing:?}",
+                bug.name()
+            );
         }
     }
 }
