@@ -66,7 +66,8 @@ fn an_exercise_of_a_declared_lab_varies_the_servers_in_its_requests() {
     let solved = scenario(
         "{ lockstep: 1, lab: 'commit', until: '300ms', choices: [
             { at: '10ms', client: 'c1', pay: { from: 'n1', to: 'n2', amount: 10 } },
-            { at: '100ms', client: 'c1', pay: { from: 'n2', to: 'n1', amount: 999 }, by_hand: true }] }",
+            { at: '100ms', client: 'c1', pay: { from: 'n2', to: 'n1', amount: 999 },
+                by_hand: true }] }",
     );
     let Trial { assignment, .. } = trial(&solved, &["told 2 is aborted"]).unwrap();
     assert_eq!(assignment.exercise().vary.roles, [[NodeId(0), NodeId(1), NodeId(2)]]);
