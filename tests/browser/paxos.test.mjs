@@ -17,7 +17,7 @@ test("a value that a user proposes is chosen without the crashed server", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page, {});
     await page.locator(".stage [data-node=n3]").click();
-    await page.keyboard.press("c");
+    await page.keyboard.press("k");
     await page.locator(".stage [data-node=n2]").click();
     await page.getByRole("button", { name: "Operation" }).click();
     await page.locator(".asking").getByLabel("value").selectOption({ label: "Z" });

@@ -43,13 +43,19 @@ pub struct Milestones {
     pub chosen: Option<(u64, NodeId)>,
     /// The first step in which a server learned a value.
     pub learned: Option<(u64, NodeId)>,
+    /// The servers whose votes made the first value chosen.
+    voters: NodeSet,
 }
 
 impl Milestones {
     /// Records the milestones that the step of server `id` has reached.
     pub(super) fn observe(&mut self, now_us: u64, id: NodeId, server: &Server, ledger: &Ledger) {
         let here = |is_reached: bool| is_reached.then_some((now_us, id));
-        self.chosen = self.chosen.or_else(|| here(ledger.most_values > 0));
+        if self.chosen.is_none() && ledger.most_values > 0 {
+            self.chosen = here(true);
+            let first = ledger.chosen(1).first();
+            self.voters = first.map_or(NodeSet::EMPTY, |vote| ledger.voters(1, vote.ballot));
+        }
         self.learned = self.learned.or_else(|| here(server.learner.applied() > 0));
     }
 }
@@ -157,11 +163,17 @@ fn decree(checks: &Checks, world: &Observed<'_, Server>) -> Decree {
     let highest = ledger.ballots.keys().rev().take(MAX_BALLOTS);
     let mut ballots: Vec<BallotRow> = highest.filter_map(row).collect();
     ballots.reverse();
+    // A bug can reuse a ballot for another value, which then replaces the chosen one in the ledger.
+    let chosen_row = |vote: &Vote<Command>| {
+        let (row, proposed) = (row(&vote.ballot)?, Some(vote.value.clone()));
+        let voted = if row.proposed == proposed { row.voted } else { checks.milestones.voters };
+        Some(BallotRow { proposed, voted, is_chosen: true, ..row })
+    };
     Decree {
         quorums: checks.cluster.quorums,
         ballots,
         milestones: checks.milestones,
-        chosen: ledger.chosen(1).iter().filter_map(|vote| row(&vote.ballot)).collect(),
+        chosen: ledger.chosen(1).iter().filter_map(chosen_row).collect(),
         learned: world.nodes().map(|node| node.process().learner.get(1).cloned()).collect(),
     }
 }

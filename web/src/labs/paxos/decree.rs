@@ -216,7 +216,7 @@ impl Scene<'_> {
         };
         let note = notes::ballot(language, decree, row);
         html! {
-            <g key={row.ballot.to_string()} data-ballot={row.ballot.to_string()}>
+            <g key={format!("{} {value}", row.ballot)} data-ballot={row.ballot.to_string()}>
                 { quorum }
                 <g>{ for (0..self.grid.columns).map(NodeId).map(cell) }</g>
                 { self.notes(area, &notes::name(language, row), &note) }
@@ -229,7 +229,9 @@ impl Scene<'_> {
         let (row, area) =
             rows.iter().rfind(|(row, _)| row.forced_by().is_some()).filter(|_| self.is_wide())?;
         let (reporter, ballot) = row.forced_by()?;
-        let (_, earlier) = rows.iter().find(|(row, _)| row.ballot == ballot)?;
+        // An arrow across other rows would seem to start in one of them.
+        let above = rows.iter().rfind(|(other, _)| other.ballot < row.ballot);
+        let (_, earlier) = above.filter(|(other, _)| other.ballot == ballot)?;
         let (from, to) = (self.cell(*earlier, reporter), self.cell(*area, row.ballot.server));
         let side = (to.left - from.left).clamp(-0.3 * to.width, 0.3 * to.width);
         let start = Point::new(from.middle() + side, from.bottom());

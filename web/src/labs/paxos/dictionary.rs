@@ -101,6 +101,10 @@ pub const WORDS: Dictionary = Dictionary {
             "Usulan didahului janji dari kuorum, dan memakai nilai dari suara tertinggi \
              mereka.",
         ),
+        entry("proposed_in_order", "Slots are filled in order", "Slot diisi berurutan").about(
+            "A leader skips no open slot, and stays within its window.",
+            "Leader tidak melewatkan slot yang terbuka, dan tetap di dalam jendelanya.",
+        ),
         entry("learned_was_chosen", "Learned values are chosen", "Yang diketahui memang terpilih")
             .about(
                 "A value that a server takes for chosen has a quorum of votes in one ballot.",

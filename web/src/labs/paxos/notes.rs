@@ -72,7 +72,7 @@ pub(super) fn name(language: Language, row: &BallotRow) -> Note {
 pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let (proposer, value) = (server(row.ballot.server), proposed(row));
     let (votes, needed) = (row.voted.len(), decree.quorums.phase2);
-    if let Some(index) = decree.chosen.iter().position(|chosen| chosen.ballot == row.ballot) {
+    if let Some(index) = decree.chosen.iter().position(|chosen| chosen == row) {
         if index > 0 {
             let title = say!(language, "{value} is chosen too", "{value} juga terpilih");
             let detail = say!(language, "Agreement is broken.", "Kesepakatan dilanggar.");

@@ -57,6 +57,12 @@ fn each_ballot_is_explained_by_its_own_votes() {
 }
 
 #[test]
+fn a_chosen_value_stays_when_a_bug_reuses_its_ballot() {
+    let said = head("paxos-bug-ballot-reused", 5_000);
+    assert!(said.starts_with("Y and X are chosen."), "{said}");
+}
+
+#[test]
 fn quorums_overlap_unless_they_are_too_small() {
     let overlap = |story, time_ms| match at(story, time_ms).run.scene.view.picture() {
         Some(Board::Decree(decree)) => decree.overlap().iter().collect::<Vec<_>>(),
