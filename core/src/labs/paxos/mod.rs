@@ -121,8 +121,29 @@ declare! {
 }
 
 stories! {
-    questions: ["paxos-chosen"],
-    bugs: [],
+    questions: [
+        "paxos-chosen",
+        "paxos-late-vote",
+        "paxos-different-ballots",
+        "paxos-duel",
+        "paxos-gap",
+        "paxos-shortest-log",
+        "paxos-flexible-quorums",
+        "paxos-disjoint-quorums",
+    ],
+    bugs: [
+        "paxos-bug-vote-keeps-promise",
+        "paxos-bug-old-promise-counts",
+        "paxos-bug-empty-disk-votes",
+        "paxos-bug-gaps-left",
+        "paxos-bug-answered-beyond-gap",
+        "paxos-bug-stale-vote-learned",
+        "paxos-bug-ballot-reused",
+        "paxos-bug-prefix-ignores-ballot",
+        "paxos-bug-promise-forgotten",
+        "paxos-bug-first-vote-adopted",
+        "paxos-bug-votes-counted-by-value",
+    ],
 }
 
 /// The answer that there is no such value.
