@@ -193,7 +193,8 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
     let timer = |(timer, Countdown { set_us, due_us }): (Timer, Countdown)| {
         let left = page.language.duration(due_us.saturating_sub(now_us));
         let whole = page.language.duration(due_us.saturating_sub(set_us));
-        let name = page.language.running_timer(timer);
+        let own = crate::words::words(run.scene.lab).timer(page.language, timer);
+        let name = own.unwrap_or_else(|| page.language.running_timer(timer));
         let whose = page.language.layer(timer.split().0);
         let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));
         let fire = page.language.fire();

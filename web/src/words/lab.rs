@@ -5,6 +5,7 @@ use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::raft::participant::Timer;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
@@ -32,6 +33,11 @@ pub trait LabWords: Sync {
     /// Returns the name of the state that a lane's colour stands for.
     fn lane_state(&self, language: Language, state: LaneState) -> &'static str {
         language.lane_state(state)
+    }
+
+    /// Returns the lab's own name for a timer, if it has one.
+    fn timer(&self, _: Language, _: Timer) -> Option<&'static str> {
+        None
     }
 
     /// A check: its name, and what it says of a run.

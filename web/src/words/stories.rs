@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use crate::words::{Language, choose, say, words};
 
 /// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 47] = [
+const BRANCHES: [(&str, &str); 48] = [
     ("1 copy", "1 salinan"),
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
@@ -24,6 +24,7 @@ const BRANCHES: [(&str, &str); 47] = [
     ("Extension", "Perpanjangan"),
     ("Hearsay", "Kata node lain"),
     ("Helpers", "Dengan helper"),
+    ("Later crash", "Crash belakangan"),
     ("Lock kept", "Lock dipegang"),
     ("Longer timeouts", "Timeout lebih lama"),
     ("No PreVote", "Tanpa PreVote"),

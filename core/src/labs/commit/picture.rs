@@ -12,6 +12,7 @@ use super::protocol::{
 use super::{BALANCES, State};
 use crate::lab::declared::{Observed, ObservedNode};
 use crate::sim::node_set::NodeSet;
+use crate::sim::order::arrange;
 use crate::sim::process::NodeId;
 
 /// Everything that the picture shows. A node that is down shows the state that it would recover.
@@ -31,6 +32,8 @@ pub struct Scene {
     pub clients: Vec<ClientView>,
     /// The money in all accounts.
     pub money: Money,
+    /// The commit points of the transfer in focus and of the last answered ones, oldest first.
+    pub commit_points: Vec<CommitPoint>,
 }
 
 /// The transfer that the picture is about.
@@ -46,8 +49,17 @@ pub struct Focus {
     pub aborted: NodeSet,
     /// The decision, which perhaps no running node knows. If it is replicated: the chosen value.
     pub decision: Option<Outcome>,
-    /// The true time of the commit point, in microseconds, and the node at which it was passed.
-    pub commit_point: Option<(u64, NodeId)>,
+}
+
+/// The moment from which no crash can undo a commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct CommitPoint {
+    /// The transfer.
+    pub id: TransactionId,
+    /// The true time, in microseconds.
+    pub time_us: u64,
+    /// The node whose disk made the commit durable.
+    pub node: NodeId,
 }
 
 /// A participant.
@@ -200,6 +212,17 @@ impl CoordinatorView {
     }
 }
 
+fn commit_points(checks: &Checks, focus: Option<TransactionId>) -> Vec<CommitPoint> {
+    let point = |id| {
+        let record = checks.records.get(&id)?;
+        Some(CommitPoint { id, time_us: record.commit_point_us?, node: record.commit_point_node? })
+    };
+    let answered = checks.answered.last.iter().copied().filter(|id| Some(*id) != focus);
+    let mut points: Vec<_> = answered.chain(focus).filter_map(point).collect();
+    arrange(&mut points, |point| (point.time_us, 0));
+    points
+}
+
 impl Scene {
     pub(super) fn new(checks: &Checks, world: &Observed<'_, Node>) -> Self {
         let holders =
@@ -211,7 +234,6 @@ impl Scene {
             committed: record.committed,
             aborted: record.aborted,
             decision: record.decision,
-            commit_point: record.commit_point_us.zip(record.commit_point_node),
         });
         let acceptor = |node| match (world.node(node).disk(), id) {
             (Some(Disk::Acceptor(disk)), Some(id)) => {
@@ -238,6 +260,7 @@ impl Scene {
             acceptors: checks.setup.acceptors.iter().map(acceptor).collect(),
             clients: world.nodes().filter_map(client).collect(),
             money: Money::new(world),
+            commit_points: commit_points(checks, id),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Draws what lies between the nodes: the coordinator's links, explanations, and the money.
+//! Draws the backdrop: the coordinator's links, explanations, and the money.
 
 use yew::prelude::*;
 
@@ -21,23 +21,25 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
     let spokes = nodes.filter(|node| is_whole(node.name)).map(|node| {
         line(class, layout.link(coordinator.node.index(), node.node.index()), node.name.to_string())
     });
-    let notes = situation.explanations().into_iter().zip(&places.notes).map(explanation);
-    let centred = |class, area: Area, text: &str| {
-        fitted(class, Point::new(area.middle(), area.bottom() - 4.0), text, area.width)
-    };
-    let choice = places.choice.map(|area| match situation.choice() {
-        (true, text) => centred("small strong middle", area, &text),
-        (false, text) => centred("small quiet middle", area, &text),
+    let first = situation.node(scene.participants.first()?.node).name;
+    let is_aside = !is_whole(first) && !places.notes_aside.is_empty();
+    let areas = if is_aside { &places.notes_aside } else { &places.notes };
+    let notes = situation.explanations().into_iter().zip(areas).map(explanation);
+    let choice = places.choice.map(|area| {
+        let (is_chosen, text) = situation.choice();
+        let class = if is_chosen { "small strong" } else { "small quiet" };
+        word(class, Point::new(area.left + 4.0, area.top + 11.0), &text)
     });
     let money = if scene.money.adds_up() { "small middle" } else { "small strong bad middle" };
     let corner = Point::new(places.money.left, places.money.bottom() - 4.0);
+    let middle = Point::new(places.money.middle(), corner.y);
     let has_room = layout.form == Form::Wide && layout.told && scene.participants.len() <= 3;
     Some(html! {
         <g class="accounts">
             <g>{ for spokes }</g>
             <g class="explanations">{ for notes }</g>
             <g>{ for choice }</g>
-            <g class="money">{ centred(money, places.money, &situation.money()) }</g>
+            <g class="money">{ fitted(money, middle, &situation.money(), places.money.width) }</g>
             <g>{ for has_room.then(|| word("small quiet", corner, situation.protocol())) }</g>
         </g>
     })
@@ -45,7 +47,7 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
 
 fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Html {
     let at = |row: u8| Point::new(area.middle(), area.top + 16.0 + LINE * f64::from(row));
-    let lines = wrapped(&answer, letters(area.width * 1.1));
+    let lines = wrapped(&answer, letters(area.width * 1.12));
     let text = |(text, row): (&String, u8)| word("small quiet middle", at(row), text);
     html! {
         <g key={question.clone()}>

@@ -15,7 +15,7 @@ use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{decision, participant, term};
 use crate::labs::declared::selectable;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::{fitted, word};
+use crate::stage::drawn::{fitted, width, word};
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::tenths;
@@ -24,7 +24,7 @@ use crate::words::{Language, choose, say};
 /// The distance from a card's edge to its text.
 pub(super) const INSET: f64 = 7.0;
 /// The distance between the lines of a card.
-const LINE: f64 = 15.0;
+const LINE: f64 = 14.5;
 /// The least width of a card in the upper row that has its long texts.
 const WORDY_CARD: f64 = 90.0;
 
@@ -60,6 +60,11 @@ pub(super) fn frame(state: Option<State>, area: Area, content: Html) -> Html {
     }
 }
 
+/// Draws a small text, and presses it into its room only if it is clearly too wide.
+pub(super) fn snug(class: &'static str, at: Point, text: &str, room: f64) -> Html {
+    if width(text) * 0.9 <= room { word(class, at, text) } else { fitted(class, at, text, room) }
+}
+
 /// Returns a node's name, with a sign if it is down or paused.
 fn title(node: &NodeView) -> String {
     let sign = match (node.up, node.paused) {
@@ -74,7 +79,7 @@ fn title(node: &NodeView) -> String {
 fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) -> Html {
     let is_wordy = area.width >= WORDY_CARD;
     let line = |id, (class, sign, text): (&'static str, &str, &str)| {
-        (id, class, format!("{id} {sign} {}", if is_wordy { text } else { "" }))
+        (id, class, format!("{id} {}", if is_wordy { text } else { sign }))
     };
     let open = view.waiting.iter().map(|id| line(*id, ("small", "…", term(language, "waiting"))));
     let answered = view.answers.iter().rev().map(|(transaction, answer)| {
@@ -86,12 +91,12 @@ fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) ->
             Answer::Balance(balance) => (id, "small", format!("{id} = {balance}")),
         }
     });
-    let rows = (1..).map(|row| 13.0 + f64::from(row) * (LINE - 0.5));
+    let rows = (1..).map(|row| 13.0 + f64::from(row) * LINE);
     let rows: Vec<f64> = rows.take_while(|y| *y < area.height).collect();
     let mut lines: Vec<_> = open.chain(answered).take(rows.len()).collect();
     arrange(&mut lines, |(id, ..)| (id.0.into(), 0));
     let texts = lines.iter().zip(rows).map(|((_, class, text), y)| {
-        fitted(class, Point::new(INSET, y), text.trim_end(), area.width - INSET - 2.0)
+        snug(class, Point::new(INSET, y), text, area.width - INSET - 2.0)
     });
     let role = if is_wordy { choose!(language, " · client", " · klien") } else { "" };
     let content = html! {
@@ -113,7 +118,7 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
         (Some(outcome), _) => (Some(outcome.into()), decision(outcome)),
         (_, Some((Phase::PreCommitting, _))) => (Some(State::Waiting), "pre-commit"),
         (_, Some((Phase::Proposing, _))) => {
-            (Some(State::Waiting), choose!(language, "proposing", "usul commit"))
+            (Some(State::Waiting), choose!(language, "proposing", "usulan"))
         }
         (_, Some(_)) => (Some(State::Waiting), "voting"),
         (None, None) => (Some(State::Idle), term(language, State::Idle.name())),
@@ -131,15 +136,15 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
     let disk = match (scene.variant, view.is_logged) {
         (Variant::Replicated, _) => choose!(language, "disk: unused", "disk: tak dipakai"),
         (_, true) => "disk: commit",
-        (_, false) => choose!(language, "disk: no record", "disk: tanpa catatan"),
+        (_, false) => choose!(language, "disk: no record", "disk: kosong"),
     };
     let (at, room) = (|y| Point::new(area.width / 2.0, y), area.width - 8.0);
     let content = html! {
         <>
             { word("small strong middle", at(13.5), &node.name.to_string()) }
             { word(if node.up { "large tone middle" } else { "large bad middle" }, at(30.5), status) }
-            { fitted("small middle", at(45.0), &replies.unwrap_or_default(), room) }
-            { fitted("small quiet middle", at(59.0), disk, room) }
+            { snug("small middle", at(45.0), &replies.unwrap_or_default(), room) }
+            { snug("small quiet middle", at(59.0), disk, room) }
         </>
     };
     frame(state, area, content)
@@ -154,13 +159,13 @@ fn acceptor(language: Language, node: &NodeView, view: &AcceptorView, area: Area
         format!("{kind} {}", ballot_text(ballot))
     });
     let value = vote.map_or(choose!(language, "no vote", "kosong"), |vote| decision(vote.value));
-    let at = |row: f64| Point::new(area.width / 2.0, 13.5 + row * LINE);
-    let role = if area.width >= WORDY_CARD { " · acceptor" } else { "" };
+    let at = |row: f64| Point::new(area.width / 2.0, 13.0 + row * LINE);
+    let role = if area.width >= WORDY_CARD + 10.0 { " · acceptor" } else { "" };
     let content = html! {
         <>
-            { fitted("small strong middle", at(0.0), &(title(node) + role), area.width - 4.0) }
+            { snug("small strong middle", at(0.0), &(title(node) + role), area.width - 4.0) }
             { word("medium tone middle", at(1.05), value) }
-            { fitted("small quiet middle", at(2.0), &ballot.unwrap_or_default(), area.width - 4.0) }
+            { snug("small quiet middle", at(2.0), &ballot.unwrap_or_default(), area.width - 4.0) }
         </>
     };
     frame(node.up.then(|| vote.map_or(State::Idle, |vote| vote.value.into())), area, content)

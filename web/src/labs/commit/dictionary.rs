@@ -8,7 +8,7 @@ pub const WORDS: Dictionary = Dictionary {
     subject: ["Atomic commit", "Commit atomik"],
     entries: &[
         // States and outcomes
-        entry("idle", "idle", "menganggur"),
+        entry("idle", "idle", "siaga"),
         entry("waiting", "waiting", "menunggu"),
         entry("prepared", "prepared", "prepared"),
         entry("precommitted", "pre-committed", "pre-committed"),
@@ -58,6 +58,9 @@ pub const WORDS: Dictionary = Dictionary {
         entry("refusals", "refusals at locks", "penolakan karena lock"),
         entry("total", "total money", "total uang"),
         entry("adds_up", "money adds up", "jumlah uang cocok"),
+        // Timers
+        entry("request_timeout timer", "vote timeout", "timeout suara"),
+        entry("silence timer", "decision timeout", "timeout keputusan"),
         // Parameters and settings
         entry("two_phase", "Two-phase commit", "Two-phase commit"),
         entry("three_phase", "Three-phase commit", "Three-phase commit"),
@@ -231,10 +234,7 @@ pub const WORDS: Dictionary = Dictionary {
         ),
         // Stories
         entry("commit-transfer", "A transfer commits", "Sebuah transfer di-commit")
-            .about(
-                "How do three machines commit all together or not at all?",
-                "Bagaimana tiga mesin commit bersama-sama atau tidak sama sekali?",
-            )
+            .about("How do three machines commit as one?", "Bagaimana tiga mesin commit serempak?")
             .guide(
                 "Transfer more than n1 has, or crash a node in the middle of a transfer.",
                 "Transfer melebihi saldo n1, atau matikan sebuah node di tengah transfer.",
@@ -295,10 +295,7 @@ pub const WORDS: Dictionary = Dictionary {
             "Pulihkan partisi sebelum timeout habis.",
         ),
         entry("commit-replicated", "Paxos keeps the decision", "Paxos menyimpan keputusan")
-            .about(
-                "Why does a decision that Paxos replicates not block?",
-                "Mengapa keputusan yang direplikasi Paxos tidak membuat terhenti?",
-            )
+            .about("Why does Paxos not block?", "Mengapa Paxos tidak terhenti?")
             .guide(
                 "Crash the coordinator before it proposes. Then crash two acceptors.",
                 "Matikan koordinator sebelum ia mengusulkan. Lalu matikan dua acceptor.",
@@ -372,7 +369,22 @@ pub const WORDS: Dictionary = Dictionary {
         question("adds_up", "Does the money add up?", "Apakah jumlah uangnya cocok?"),
         statement("adds_up yes", "the money adds up", "jumlah uangnya cocok"),
         statement("adds_up no", "the money does not add up", "jumlah uangnya tidak cocok"),
-        // Trace events
+        // Requests and trace events
+        event(
+            "spread",
+            "{node} is asked to move {amount} from {from} to all other accounts.",
+            "{node} diminta memindahkan {amount} dari {from} ke semua rekening lain.",
+        ),
+        event(
+            "pay",
+            "{node} is asked to move {amount} from {from} to {to}.",
+            "{node} diminta memindahkan {amount} dari {from} ke {to}.",
+        ),
+        event(
+            "read",
+            "{node} is asked to read the balance of {account}.",
+            "{node} diminta membaca saldo {account}.",
+        ),
         event(
             "voted_yes",
             "{node} locks its account and votes yes on {transaction}.",

@@ -14,16 +14,21 @@ pub(super) const CARD_HEIGHT: f64 = 102.0;
 /// The height of the row of refused transactions below a participant.
 pub(super) const REFUSED_HEIGHT: f64 = 23.0;
 /// The least width of a card that has its long texts.
-pub(super) const WIDE_CARD: f64 = 200.0;
+pub(super) const WIDE_CARD: f64 = 208.0;
 const LEAST_CARD_WIDTH: f64 = 116.0;
 const TOP_HEIGHT: f64 = 65.0;
-/// The height of the line above the acceptors, and of the line with the money.
+/// The height of the line with the money, and of the one above the acceptors.
 const LINE: f64 = 16.0;
+const CHOICE_HEIGHT: f64 = 18.0;
+/// The least width of an explanation.
+const LEAST_NOTE_WIDTH: f64 = 150.0;
 /// The space around the drawing, which a partition's fence needs.
 const MARGIN: f64 = 3.0;
 /// The height of the lowest wide drawing, and of one that has room to spare.
 const LOWEST: f64 = 260.0;
 const AMPLE: f64 = 300.0;
+/// The least height of a room, in pixels, in which the ample drawing has large text.
+const HIGH_ROOM_PX: u32 = 380;
 /// The most participants in a row on a phone.
 const MAX_IN_NARROW_ROW: u8 = 3;
 
@@ -34,6 +39,9 @@ pub(super) struct Places {
     band: f64,
     /// The areas for explanations.
     pub(super) notes: Vec<Area>,
+    /// Both of them right of the coordinator, out of the way of a partition on its left. Empty if
+    /// there is no room.
+    pub(super) notes_aside: Vec<Area>,
     /// The line above the acceptors, if there are any.
     pub(super) choice: Option<Area>,
     /// The line for the money.
@@ -50,7 +58,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let frame = Layout::frame(names.servers, room.form);
     let is_wide = room.form == Form::Wide;
     let (width, card_height, band) = if is_wide {
-        let is_low = room.size_px.is_some_and(|[_, height]| f64::from(height) < AMPLE);
+        let is_low = room.size_px.is_some_and(|[_, height]| height < HIGH_ROOM_PX);
         let (least_height, card_height) =
             if is_low { (LOWEST, CARD_HEIGHT) } else { (AMPLE, 114.0) };
         let least_width = (f64::from(names.servers) * (LEAST_CARD_WIDTH + 8.0)).max(540.0);
@@ -58,7 +66,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         let band = height - MARGIN - TOP_HEIGHT - card_height - REFUSED_HEIGHT - LINE;
         (width, card_height, band.min(130.0))
     } else {
-        (frame.width, CARD_HEIGHT, if names.servers > MAX_IN_NARROW_ROW { 70.0 } else { 100.0 })
+        (frame.width, CARD_HEIGHT, 72.0)
     };
     let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, TOP_HEIGHT);
     let first_row = Area { top: top.bottom() + band, height: card_height, ..top };
@@ -74,16 +82,20 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let notes = if is_wide {
         beside_coordinator(names, top, &upper)
     } else {
-        let (below, count) = (money.bottom() + 6.0, if choice.is_some() { 1 } else { 2 });
-        (0..count).map(|index| Area { top: below, ..top }.column(index, count)).collect()
+        let (count, height) = if choice.is_some() { (1, 35.0) } else { (2, 50.0) };
+        let row = Area { top: money.bottom() + 2.0, height, ..top };
+        (0..count).map(|index| row.column(index, count)).collect()
     };
+    let left = upper.iter().map(|card| card.left + card.width).fold(0.0, f64::max) + 6.0;
+    let aside = [0, 1].map(|index| Area { left, width: width - left, ..top }.column(index, 2));
+    let notes_aside = aside.into_iter().filter(|area| area.width >= LEAST_NOTE_WIDTH).collect();
     cards.extend(upper);
     Layout {
         width,
         height: notes.iter().map(|note| note.bottom()).fold(money.bottom(), f64::max),
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.count().into()),
-        own: Some(Own::new(Places { band, notes, choice, money })),
+        own: Some(Own::new(Places { band, notes, notes_aside, choice, money })),
         ..frame
     }
 }
@@ -91,7 +103,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
 /// Places the participants in centred rows.
 fn participants(count: u8, in_row: u8, row: Area) -> Vec<Area> {
     let columns = f64::from(in_row);
-    let gap = (row.width / columns - WIDE_CARD - 20.0).clamp(6.0, 40.0);
+    let gap = (row.width / columns - WIDE_CARD - 12.0).clamp(6.0, 40.0);
     let width = ((row.width + gap) / columns - gap).min(260.0);
     let card = |index: u8| {
         let (line, column) = (index / in_row, index % in_row);
@@ -106,8 +118,8 @@ fn participants(count: u8, in_row: u8, row: Area) -> Vec<Area> {
 /// Places the clients, the coordinator and the acceptors, and the line above the acceptors.
 fn upper_row(names: Names, row: Area, is_wide: bool) -> (Vec<Area>, Option<Area>) {
     let (client_width, coordinator_width, acceptor_width, gap) = match (is_wide, names.acceptors) {
-        (true, _) => (112.0, (row.width / 4.5).min(160.0), (row.width / 7.5).min(96.0), 10.0),
-        (false, 0) => (100.0, 132.0, 0.0, 0.0),
+        (true, _) => (112.0, (row.width / 4.5).min(160.0), (row.width / 7.5).min(104.0), 10.0),
+        (false, 0) => (106.0, 132.0, 0.0, 0.0),
         (false, _) => (48.0, 102.0, 66.0, 3.0),
     };
     let height = (row.height + 3.0) / f64::from(names.clients) - 3.0;
@@ -115,10 +127,10 @@ fn upper_row(names: Names, row: Area, is_wide: bool) -> (Vec<Area>, Option<Area>
         Area::new(row.left, row.top + f64::from(index) * (height + 3.0), client_width, height)
     };
     let span = f64::from(names.acceptors) * (acceptor_width + gap) - gap;
-    let choice = Area::new(row.left + row.width - span, row.top, span, LINE);
+    let choice = Area::new(row.left + row.width - span, row.top, span, CHOICE_HEIGHT);
     let acceptor = |index: u8| {
         let left = choice.left + f64::from(index) * (acceptor_width + gap);
-        Area::new(left, choice.bottom(), acceptor_width, row.height - LINE)
+        Area::new(left, choice.bottom(), acceptor_width, row.height - CHOICE_HEIGHT)
     };
     let left = (row.middle() - coordinator_width / 2.0).min(choice.left - gap - coordinator_width);
     let coordinator = Area { left, width: coordinator_width, ..row };
@@ -134,7 +146,7 @@ fn beside_coordinator(names: Names, row: Area, upper: &[Area]) -> Vec<Area> {
     let lefts = [coordinator.left - 10.0 - width, coordinator.left + coordinator.width + 10.0];
     let count = if names.acceptors > 0 { 1 } else { 2 };
     let areas = lefts.into_iter().take(count).map(|left| Area { left, width, ..row });
-    areas.filter(|area| area.width >= 150.0).collect()
+    areas.filter(|area| area.width >= LEAST_NOTE_WIDTH).collect()
 }
 
 /// Returns the line between two nodes, through the band. Returns `None` for participants in

@@ -17,8 +17,8 @@ mod tests;
 
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, Session};
-use lockstep_core::labs::commit::picture::Scene;
+use lockstep_core::lab::{Lab, LabView, NodeName, Session};
+use lockstep_core::labs::commit::picture::{CommitPoint, Scene};
 use lockstep_core::labs::commit::protocol::Outcome;
 use lockstep_core::labs::commit::{MessageKind, State};
 use lockstep_core::registry::messages::OwnMessageView;
@@ -83,6 +83,14 @@ impl Drawing for Accounts {
     /// Adds what a message says to its kind, where that decides what its receiver does.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let (language, kind) = (shown.language, Cards.label(shown, message)?);
+        // The acceptors stand too close together for a label on each of their messages.
+        let is_acceptor = |name| matches!(name, NodeName::Acceptor(_));
+        let mut all = shown.run.scene.view.messages.iter();
+        if (is_acceptor(message.from) || is_acceptor(message.to))
+            && all.find(|other| other.kind == message.kind)?.id != message.id
+        {
+            return None;
+        }
         let Some(OwnMessageView::Fields(fields)) = &message.own else { return Some(kind) };
         let text = |name| match fields.get(name) {
             Some(Value::Text(text)) => Some(text.as_str()),
@@ -117,8 +125,8 @@ impl Drawing for Accounts {
     fn signs(&self, language: Language) -> &'static str {
         choose!(
             language,
-            "T1, T2, … are transactions. A red one was refused at a lock.",
-            "T1, T2, … adalah transaksi. Yang merah ditolak karena lock.",
+            "T1, T2, … are transactions. A clock shows the time in doubt.",
+            "T1, T2, … adalah transaksi. Jam menunjukkan lama ragu.",
         )
     }
 
@@ -132,13 +140,11 @@ impl Drawing for Accounts {
     }
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
-        let moment = |scene: &Scene| {
-            let focus = scene.focus?;
-            let (id, (time_us, node)) = (focus.transaction.id, focus.commit_point?);
+        let moment = |&CommitPoint { id, time_us, node }| {
             let label = say!(language, "commit point of {id}", "titik commit {id}");
-            Some(KeyMoment { time_us, node, label })
+            KeyMoment { time_us, node, label }
         };
-        view.picture().and_then(moment).into_iter().collect()
+        view.picture::<Scene>().iter().flat_map(|scene| &scene.commit_points).map(moment).collect()
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

@@ -7,7 +7,7 @@ use lockstep_core::labs::commit::{State, ballot_text};
 use yew::prelude::*;
 
 use crate::geometry::{Area, Point};
-use crate::labs::commit::cards::{INSET, frame};
+use crate::labs::commit::cards::{INSET, frame, snug};
 use crate::labs::commit::geometry::{CARD_HEIGHT, WIDE_CARD};
 use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{decision, term};
@@ -32,6 +32,12 @@ pub(super) fn padlock(is_locked: bool) -> Html {
             <path class="keyhole" d="M0 3v4" />
         </g>
     }
+}
+
+/// Draws the face of a clock.
+fn dial(middle: Point) -> Html {
+    let path = "M0-6.5a6.5 6.5 0 1 0 .01 0M0-3.5V0l2.5 2";
+    html! { <path class="dial" d={path} transform={translate(middle)} /> }
 }
 
 /// Draws the contents of a participant's card.
@@ -59,23 +65,24 @@ pub(super) fn card(
         let step = doubt.map(|doubt| step(situation, doubt)).unwrap_or_default();
         vec![
             word("large", at(INSET, 18.5), &node.name.to_string()),
-            word("large tone", at(INSET + 26.0, 18.5), state),
+            word("large tone", at(INSET + 29.0, 18.5), state),
             word("large tone end", at(right, 18.5), &clock),
+            doubt.map(|_| dial(at(right - width(&clock) * 1.25 - 11.0, 13.0))).unwrap_or_default(),
             word("large", at(54.0, 45.0), &balance),
-            fitted("small", at(54.0, 60.0), &change, right - 54.0),
-            fitted("small tone", at(54.0, 74.0), &step, right - 54.0),
-            fitted("small quiet", at(INSET, 95.5), &memory, room * 0.54),
-            fitted("small quiet end", at(right, 95.5), &disk, room * 0.44),
+            snug("small", at(54.0, 60.0), &change, right - 54.0),
+            snug("small tone", at(54.0, 74.0), &step, right - 54.0),
+            fitted("small quiet", at(INSET, 95.5), &memory, room * 0.53),
+            fitted("small quiet end", at(right, 95.5), &disk, room * 0.43),
         ]
     } else {
         vec![
             word("medium", at(INSET, 18.0), &node.name.to_string()),
-            word("medium tone", at(INSET + 21.0, 18.0), state),
-            word("medium", at(INSET + 19.0, 44.0), &balance),
+            word("medium tone", at(INSET + 22.0, 18.0), state),
+            word("small strong", at(INSET + 19.0, 44.0), &balance),
             word("small", at(INSET, 61.0), &change),
             word("small strong tone end", at(right, 61.0), &clock),
-            fitted("small quiet", at(INSET, 81.0), &memory, room),
-            fitted("small quiet", at(INSET, 95.5), &disk, room),
+            snug("small quiet", at(INSET, 81.0), &memory, room),
+            snug("small quiet", at(INSET, 95.5), &disk, room),
         ]
     };
     let (lock, scale, rule) =
@@ -131,7 +138,7 @@ fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
         }
         Step::Asking => {
             let asked = situation.names(doubt.unsure.iter().map(|(node, _)| *node).collect());
-            say!(language, "asked {asked}: no idea", "tanya {asked}: tak tahu")
+            say!(language, "asked {asked} in vain", "{asked} juga tak tahu")
         }
         Step::PreCommitting(_) => say!(language, "sends pre-commit", "mengirim pre-commit"),
         Step::Claiming(ballot, _) => {
@@ -150,7 +157,7 @@ fn refused(language: Language, doubt: &DoubtView, card: Area) -> Html {
     let (all, y) = (&doubt.refused, card.height + 16.5);
     let Some(last) = all.last.back() else { return Html::default() };
     let label =
-        if card.width >= WIDE_CARD { choose!(language, "refused ", "ditolak ") } else { "" };
+        if card.width >= WIDE_CARD { choose!(language, "refused: ", "ditolak: ") } else { "" };
     let chip_letters = last.to_string().len() + CHIP_LETTERS;
     let fitting = letters(card.width - width(label) - width("+99")) / chip_letters;
     let shown = all.last.len().min(fitting);

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::{LabView, Names};
+use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{DoubtView, Focus, Money, Scene};
 use lockstep_core::labs::commit::protocol::termination::Step;
 use lockstep_core::labs::commit::protocol::{Outcome, Variant};
@@ -11,6 +12,9 @@ use lockstep_core::sim::process::NodeId;
 use crate::branches::figures::Figure;
 use crate::labs::commit::{decision, term};
 use crate::words::{Language, choose, say};
+
+/// The number of nodes from which a sentence counts them instead of naming them.
+const MANY: u32 = 4;
 
 /// A moment of a run, and the language in which to describe it.
 #[derive(Clone, Copy, Debug)]
@@ -38,8 +42,11 @@ impl<'a> Situation<'a> {
         &self.view.declared_nodes()[id.index()]
     }
 
-    /// Lists the names of some nodes.
+    /// Lists the names of some nodes, or counts them if they are many.
     pub(super) fn names(self, nodes: NodeSet) -> String {
+        if let count @ MANY.. = nodes.len() {
+            return say!(self.language, "{count} nodes", "{count} node");
+        }
         nodes.iter().map(|id| self.node(id).name.to_string()).collect::<Vec<_>>().join(", ")
     }
 
@@ -161,24 +168,25 @@ impl<'a> Situation<'a> {
             Outcome::Aborted => (Outcome::Committed, focus.committed),
         };
         let (wish, fear) = (decision(outcome), decision(other));
+        let state = term(language, State::from(other).name());
         let answer = match ended.iter().next().map(|id| self.node(id).name) {
             Some(name) => say!(
                 language,
-                "{name} has already carried out {fear}, and they have not heard of it.",
-                "{name} sudah melakukan {fear}, dan mereka belum mendengarnya.",
+                "Unknown to them, {name} has {state}.",
+                "Tanpa mereka tahu, {name} sudah {fear}.",
             ),
             None if focus.decision == Some(other) => say!(
                 language,
-                "The coordinator did decide to {fear}, and they have not heard of it.",
-                "Koordinator memang memutuskan {fear}, dan mereka belum mendengarnya.",
+                "Unknown to them, the decision was {fear}.",
+                "Tanpa mereka tahu, keputusannya {fear}.",
             ),
             None => say!(
                 language,
-                "For all they know, the coordinator decided to {fear}.",
-                "Bisa saja koordinator sudah memutuskan {fear}.",
+                "For all they know, the decision was {fear}.",
+                "Bisa saja keputusannya adalah {fear}.",
             ),
         };
-        Explanation { question: say!(language, "Why not {wish}?", "Mengapa tidak {wish}?"), answer }
+        Explanation { question: say!(language, "Why not {wish}?", "Kenapa tidak {wish}?"), answer }
     }
 
     /// States the rules by which the participants of three-phase commit decide alone.
@@ -188,16 +196,16 @@ impl<'a> Situation<'a> {
             question: say!(language, "When do they commit?", "Kapan mereka commit?"),
             answer: say!(
                 language,
-                "If any participant within reach has pre-commit.",
-                "Jika ada partisipan terjangkau yang sudah pre-commit.",
+                "If any of them within reach has pre-commit.",
+                "Jika ada yang terjangkau dan sudah pre-commit.",
             ),
         };
         let abort = Explanation {
             question: say!(language, "When do they abort?", "Kapan mereka abort?"),
             answer: say!(
                 language,
-                "If all within reach are only prepared. Silence counts as a crash.",
-                "Jika semua yang terjangkau baru prepared. Diam dianggap crash.",
+                "If all within reach are only prepared.",
+                "Jika semua yang terjangkau baru prepared.",
             ),
         };
         [commit, abort]
@@ -206,11 +214,17 @@ impl<'a> Situation<'a> {
     /// Tells whether the acceptors have chosen a decision, and says which.
     pub(super) fn choice(self) -> (bool, String) {
         let language = self.language;
-        match self.scene.focus.and_then(|focus| focus.decision).map(decision) {
-            Some(value) => {
-                (true, say!(language, "the decision is {value}", "keputusannya {value}"))
+        let mut votes = self.scene.acceptors.iter().filter_map(|acceptor| acceptor.disk.vote);
+        match self.scene.focus.and_then(|focus| focus.decision) {
+            None => (false, say!(language, "nothing is chosen", "belum terpilih")),
+            // After a no vote, the coordinator aborts without asking the acceptors.
+            Some(Outcome::Aborted) if votes.next().is_none() => {
+                (false, say!(language, "abort without Paxos", "abort tanpa Paxos"))
             }
-            None => (false, say!(language, "no decision is chosen", "belum ada yang terpilih")),
+            Some(outcome) => {
+                let value = decision(outcome);
+                (true, say!(language, "{value} is chosen", "{value} terpilih"))
+            }
         }
     }
 

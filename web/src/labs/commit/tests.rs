@@ -48,11 +48,8 @@ fn nothing_overlaps_and_nothing_leaves_the_stage() {
 #[test]
 fn explanations_appear_after_a_timeout_and_follow_the_run() {
     assert_eq!(answers("commit-blocks", 700), [""; 0]);
-    assert_eq!(
-        answers("commit-blocks", 1_100)[1],
-        "For all they know, the coordinator decided to commit."
-    );
-    assert!(answers("commit-lost-disk", 1_100)[1].starts_with("n1 has already"));
+    assert_eq!(answers("commit-blocks", 1_100)[1], "For all they know, the decision was commit.");
+    assert!(answers("commit-lost-disk", 1_100)[1].ends_with("n1 has committed."));
     assert_eq!(
         answers("commit-replicated", 1_300),
         ["It needs promises from 2 acceptors, and has 1."]

@@ -64,7 +64,8 @@ pub const fn statement(
     Entry { kind: Kind::Statement, ..entry(name, english, indonesian) }
 }
 
-/// Creates the sentence for a trace event. It can use `{node}`, and each field's name in braces.
+/// Creates the sentence for a trace event or a request. It can use `{node}`, and the name of each
+/// field or argument in braces.
 #[must_use]
 pub const fn event(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
     Entry { kind: Kind::Event, ..entry(name, english, indonesian) }

@@ -2,11 +2,12 @@
 
 use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::declared::Number;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::time::MILLISECOND_US;
@@ -91,6 +92,21 @@ impl LabWords for DeclaredUi {
     fn lane_state(&self, language: Language, state: LaneState) -> &'static str {
         let label = manifest(self.lab).states.iter().find(|it| it.look.lane_state() == state);
         label.map_or_else(|| language.lane_state(state), |label| self.term(language, label.name))
+    }
+
+    fn timer(&self, language: Language, timer: Timer) -> Option<&'static str> {
+        let [label, ..] = self.dictionary.find(language, &format!("{} timer", timer.name()))?;
+        Some(label)
+    }
+
+    fn asked(&self, language: Language, node: NodeName, ask: &Ask) -> Option<String> {
+        let Ask::Declared(request) = ask else { return None };
+        let row = request.row()?;
+        let arguments = row.arguments.iter().zip(&request.arguments);
+        let texts = arguments.map(|(argument, value)| (argument.name, argument.text(*value)));
+        let texts: Vec<_> = texts.chain([("node", node.to_string())]).collect();
+        let values: Vec<_> = texts.iter().map(|(name, text)| (*name, text.as_str())).collect();
+        self.dictionary.filled(language, (Kind::Event, row.name), &values)
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
