@@ -11,12 +11,12 @@ impl Language {
             ClockStory::Lamport => choose!(
                 self,
                 ["Lamport clocks", "What does a Lamport clock say about the order of events?"],
-                ["Jam Lamport", "Apa yang ditunjukkan jam Lamport tentang urutan event?"],
+                ["Jam Lamport", "Apa yang ditunjukkan jam Lamport tentang urutan peristiwa?"],
             ),
             ClockStory::Vector => choose!(
                 self,
                 ["Vector clocks", "How do vector clocks show that two events are concurrent?"],
-                ["Jam vektor", "Bagaimana jam vektor menunjukkan bahwa dua event konkuren?"],
+                ["Jam vektor", "Bagaimana jam vektor mengenali peristiwa yang konkuren?"],
             ),
         };
         let guide = choose!(
@@ -24,9 +24,9 @@ impl Language {
             "The story's messages are those of two caches and their directory. Select an event and \
              ask “Why?” to see its clocks. They are higher than in the story, because they count \
              every event, not only sends and receipts.",
-            "Pesan dalam cerita ini berasal dari dua cache dan direktorinya. Pilih sebuah event \
-             dan tanyakan “Mengapa?” untuk melihat jamnya. Angkanya lebih besar daripada di \
-             cerita, karena semua event dihitung, bukan hanya kirim dan terima.",
+            "Pesan dalam cerita ini berasal dari dua cache dan direktorinya. Pilih sebuah \
+             peristiwa dan tanyakan “Mengapa?” untuk melihat jamnya. Angkanya lebih besar daripada \
+             di cerita, karena semua peristiwa dihitung, bukan hanya kirim dan terima.",
         );
         [title, question, guide]
     }
@@ -36,7 +36,7 @@ impl Language {
         choose!(
             self,
             "Dot: an event, with the clock after it. Arrow: a message.",
-            "Titik: event, dengan jam sesudahnya. Panah: pesan.",
+            "Titik: peristiwa dan nilai jamnya. Panah: pesan.",
         )
     }
 
@@ -51,12 +51,12 @@ impl Language {
             Some(send) => say!(
                 self,
                 "Event {event}: {node} receives the message from event {send}. Clock: {clock}",
-                "Event {event}: {node} menerima pesan dari event {send}. Jam: {clock}",
+                "Peristiwa {event}: {node} menerima pesan dari peristiwa {send}. Jam: {clock}",
             ),
             None => say!(
                 self,
                 "Event {event}: {node} sends a message. Clock: {clock}",
-                "Event {event}: {node} mengirim pesan. Jam: {clock}",
+                "Peristiwa {event}: {node} mengirim pesan. Jam: {clock}",
             ),
         }
     }

@@ -521,7 +521,7 @@ pub(super) static CLOCKS: Topic = Topic {
     name: ["Logical clocks", "Jam logis"],
     terms: [
         "logical time, happened before, happens before, causality, order of events",
-        "waktu logis, jam logika, happened before, kausalitas, urutan event",
+        "waktu logis, jam logika, happened before, kausalitas, urutan peristiwa",
     ],
     stories: &[
         (
