@@ -2,6 +2,7 @@
 //! none. `docs/labs/commit.md` describes it, with the source of each bug.
 
 pub mod checks;
+mod faults;
 mod fields;
 pub mod picture;
 pub mod protocol;
@@ -83,7 +84,7 @@ declare! {
         TakeoverSafe = Property::always("takeover_safe"),
         /// Once faults stop, no participant stays in doubt.
         Resolved = Property::within("doubt_resolved"),
-        /// A transaction that meets no fault, lock or lack of funds succeeds.
+        /// Without faults, a transaction is answered. It fails only at a lock or a low balance.
         CommitsUnhindered = Property::within("commits_unhindered"),
     }
     /// A timer.
@@ -160,7 +161,19 @@ stories! {
         "commit-three-phase-split",
         "commit-replicated",
     ],
-    bugs: [],
+    bugs: [
+        "commit-bug-prepared-aborts-alone",
+        "commit-bug-prepared-lost-in-restart",
+        "commit-bug-decision-not-logged",
+        "commit-bug-abort-presumed-early",
+        "commit-bug-decision-dropped-early",
+        "commit-bug-prepared-never-resolved",
+        "commit-bug-read-passes-prepared",
+        "commit-bug-commit-without-votes",
+        "commit-bug-commit-applied-twice",
+        "commit-bug-vote-deadline-truncated",
+        "commit-bug-takeover-ignores-votes",
+    ],
 }
 
 /// The initial balance of each participant.
@@ -211,6 +224,7 @@ pub static MANIFEST: Manifest = Manifest {
         (Metric::level("commit_unanswered", "A client's open requests.").by_node(), "unanswered"),
     ],
     stories: STORIES,
+    bias: faults::bias,
     ..Manifest::of(Lab::Commit)
 };
 

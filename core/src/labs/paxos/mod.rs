@@ -72,7 +72,7 @@ declare! {
         ProposalSafe = Property::always("proposal_safe"),
         /// A leader skips no open slot, and runs at most a window ahead of the chosen slots.
         ProposedInOrder = Property::always("proposed_in_order"),
-        /// A value that a server takes for chosen is chosen.
+        /// A value that a server takes for chosen is chosen, and the server has proof of it.
         LearnedWasChosen = Property::always("learned_was_chosen"),
         /// Each answer results from applying the chosen commands in order, without a gap.
         AppliedInOrder = Property::always("applied_in_order"),
@@ -131,7 +131,19 @@ stories! {
         "paxos-flexible-quorums",
         "paxos-disjoint-quorums",
     ],
-    bugs: [],
+    bugs: [
+        "paxos-bug-vote-keeps-promise",
+        "paxos-bug-old-promise-counts",
+        "paxos-bug-empty-disk-votes",
+        "paxos-bug-gaps-left",
+        "paxos-bug-answered-beyond-gap",
+        "paxos-bug-stale-vote-learned",
+        "paxos-bug-ballot-reused",
+        "paxos-bug-prefix-ignores-ballot",
+        "paxos-bug-promise-forgotten",
+        "paxos-bug-first-vote-adopted",
+        "paxos-bug-votes-counted-by-value",
+    ],
 }
 
 /// The answer that there is no such value.
