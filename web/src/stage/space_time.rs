@@ -231,15 +231,13 @@ mod tests {
 
     use super::*;
     use crate::app::action::{Action, Open};
-    use crate::app::update::tests::{act, page, settle};
+    use crate::app::update::tests::{act, page, seek, settle};
     use crate::story;
 
     fn shown(story: Story, is_told: bool) -> Option<(Clock, usize, usize)> {
         let mut model = page();
         act(&mut model, [Action::Open(Open::Story(story))]);
-        model.run.window.reduced_motion = true;
-        act(&mut model, [Action::Story(story::Action::To(0))]);
-        settle(&mut model);
+        seek(&mut model, 40_000);
         act(&mut model, [Action::Story(story::Action::Tell(is_told))]);
         settle(&mut model);
         Diagram::of(&model.run).map(|it| (it.clock, it.past().len(), it.ticks.len()))
@@ -248,8 +246,8 @@ mod tests {
     #[test]
     fn only_a_story_that_queries_clocks_has_a_diagram_and_it_hides_later_events() {
         let [lamport, vector] = ClockStory::ALL.map(Story::Clocks);
-        assert_eq!(shown(lamport, true), Some((Clock::Lamport, 1, 8)));
-        assert_eq!(shown(vector, true), Some((Clock::Vector, 1, 10)));
+        assert_eq!(shown(lamport, true), Some((Clock::Lamport, 3, 8)));
+        assert_eq!(shown(vector, true), Some((Clock::Vector, 3, 10)));
         assert_eq!(shown(vector, false), None);
         assert_eq!(shown(Story::SplitVote, true), None);
     }
