@@ -118,17 +118,23 @@ impl Judge<'_, '_> {
     fn is_backed(&mut self, record: &mut Record, outcome: Outcome) -> bool {
         if outcome == Outcome::Committed {
             self.blame(Check::AllPrepared, record.all_but(record.prepared));
-            return record.decision == Some(outcome);
         }
         // Without the acceptors, only a no vote justifies an abort.
         if self.setup.variant == Variant::Replicated {
-            return record.has(outcome);
+            return record.decision == Some(outcome)
+                || outcome == Outcome::Aborted && !record.aborted.is_empty();
         }
         // A late question may get a presumed abort when all have committed. Nobody obeys it.
-        if record.all_but(record.committed) != NodeSet::EMPTY {
+        if outcome == Outcome::Aborted && !record.all_but(record.committed).is_empty() {
             self.decide(record, outcome);
         }
+        let is_final = match outcome {
+            Outcome::Committed => record.decision == Some(outcome),
+            // A pre-committed participant may commit without the coordinator.
+            Outcome::Aborted => record.precommitted.is_empty(),
+        };
         let disk = self.world.node(self.setup.coordinator).disk();
-        matches!(disk, Some(Disk::Coordinator(log)) if log.is_closed(&record.transaction))
+        is_final
+            && matches!(disk, Some(Disk::Coordinator(log)) if log.is_closed(&record.transaction))
     }
 }
