@@ -69,15 +69,24 @@ impl<'a, P: Protocol> Observed<'a, P> {
 
     /// Lists the nodes that run the protocol, in order. The store's clients are not among them.
     pub fn nodes(&self) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
-        let nodes = self.world.nodes().iter().zip(0..);
-        let own = nodes.filter(|(node, _)| node.process.client().is_none());
-        own.map(|(node, id)| ObservedNode::new(NodeId(id), node))
+        self.nodes_from(0, usize::MAX)
     }
 
     /// Lists the nodes whose process or disk the last step can have changed: usually one.
     pub fn changed(&self) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
-        let stepped = self.stepped;
-        self.nodes().filter(move |node| stepped.is_none_or(|id| id == node.id))
+        let (first, count) = self.stepped.map_or((0, usize::MAX), |id| (id.0, 1));
+        self.nodes_from(first, count)
+    }
+
+    /// Lists those of `count` nodes, from number `first` on, that run the protocol.
+    fn nodes_from(
+        &self,
+        first: u8,
+        count: usize,
+    ) -> impl Iterator<Item = ObservedNode<'a, P>> + use<'a, P> {
+        let nodes = self.world.nodes()[first.into()..].iter().take(count).zip(first..);
+        let own = nodes.filter(|(node, _)| node.process.client().is_none());
+        own.map(|(node, id)| ObservedNode::new(NodeId(id), node))
     }
 
     /// Lists the store's clients that are up.
