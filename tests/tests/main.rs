@@ -50,6 +50,7 @@ mod paper_5_3;
 mod paper_5_3_consistency;
 mod paper_5_4;
 mod paxos;
+mod paxos_search;
 mod published;
 mod queries;
 mod queue_cases;

@@ -108,7 +108,7 @@ impl Progress {
             self.waiting.clear();
         }
         let next_us = self.probed_us.map(|at_us| at_us + PROBE_TIMEOUTS * cluster.timeout_us);
-        if !report.is_due(settling_us) || next_us.is_some_and(|next_us| world.now_us() < next_us) {
+        if next_us.is_some_and(|next_us| world.now_us() < next_us) || !report.is_due(settling_us) {
             return;
         }
         self.probed_us = Some(world.now_us());

@@ -59,13 +59,13 @@ struct State {
 
 /// The constants of a search.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Model {
-    pub(super) acceptors: u8,
-    pub(super) ballots: u8,
-    pub(super) quorums: Quorums,
-    pub(super) bug: Option<Bug>,
+struct Model {
+    acceptors: u8,
+    ballots: u8,
+    quorums: Quorums,
+    bug: Option<Bug>,
     /// Whether states that differ only in the acceptors' names count as one.
-    pub(super) is_symmetric: bool,
+    is_symmetric: bool,
 }
 
 /// The servers' answers so far. They depend on so little that each is asked for only once.
@@ -94,7 +94,7 @@ fn cast(vote: &Vote<Command>) -> Cast {
 
 impl Model {
     /// Counts the reachable states. Returns `None` if two values are chosen in one of them.
-    pub(super) fn safe_states(self) -> Option<usize> {
+    fn safe_states(self) -> Option<usize> {
         let acceptors = vec![Acceptor::default(); self.acceptors.into()];
         let mut open = vec![State { acceptors, ..State::default() }];
         let (mut seen, mut answers) = (BTreeSet::from_iter(open.clone()), Answers::new());
@@ -213,4 +213,39 @@ impl Model {
             reply,
         )
     }
+}
+
+/// The model `MCPaxosTiny` of the TLA+ examples: three acceptors, two values, two ballots.
+const TINY: Model = Model {
+    acceptors: 3,
+    ballots: 2,
+    quorums: Quorums { phase1: 2, phase2: 2 },
+    bug: None,
+    is_symmetric: false,
+};
+
+#[test]
+fn the_protocol_has_the_3921_states_of_the_specification() {
+    assert_eq!(TINY.safe_states(), Some(3_921));
+}
+
+#[test]
+fn a_vote_that_keeps_the_promise_takes_three_ballots_to_choose_two_values() {
+    let is_safe =
+        |ballots, bug| Model { ballots, bug, is_symmetric: true, ..TINY }.safe_states().is_some();
+    assert!(is_safe(2, Some(Bug::VoteKeepsPromise)));
+    assert!(!is_safe(3, Some(Bug::VoteKeepsPromise)));
+    assert!(is_safe(3, None));
+}
+
+#[test]
+fn ten_of_the_sixteen_pairs_of_quorums_of_four_acceptors_are_safe() {
+    let pairs = (1..=4).flat_map(|phase1| (1..=4).map(move |phase2| (phase1, phase2)));
+    let is_safe = |&(phase1, phase2): &(u32, u32)| {
+        let quorums = Quorums { phase1, phase2 };
+        Model { acceptors: 4, quorums, is_symmetric: true, ..TINY }.safe_states().is_some()
+    };
+    let safe: Vec<_> = pairs.filter(is_safe).collect();
+    assert_eq!(safe.len(), 10);
+    assert!(safe.iter().all(|(phase1, phase2)| phase1 + phase2 > 4), "{safe:?}");
 }

@@ -1,28 +1,17 @@
 //! The Paxos lab against results from outside, and the rules that no check covers.
 //!
-//! The schedule of question 2 of the Paxos quiz is `cases/paxos-quiz-2.json`.
-
-mod search;
+//! The exhaustive searches are in `paxos_search`, and question 2 of the Paxos quiz is the file
+//! `cases/paxos-quiz-2.json`.
 
 use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, Note, Session, What};
-use lockstep_core::labs::paxos::protocol::Quorums;
 use lockstep_core::labs::paxos::{Bug, STORIES, STORY_FILES};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use search::Model;
 
-/// The model `MCPaxosTiny` of the TLA+ examples: three acceptors, two values, two ballots.
-const TINY: Model = Model {
-    acceptors: 3,
-    ballots: 2,
-    quorums: Quorums { phase1: 2, phase2: 2 },
-    bug: None,
-    is_symmetric: false,
-};
 /// The delay of every message in the runs of [`run`].
 const DELAY_US: u64 = 10_000;
 
@@ -55,7 +44,10 @@ fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
 }
 
 fn first_trace_event(session: &Session, name: &str) -> Event {
-    let is_named = |event: &Event| matches!(&event.what, What::Noted(Note::Own(Own::Declared(it))) if it.name == name);
+    let is_named = |event: &Event| match &event.what {
+        What::Noted(Note::Own(Own::Declared(traced))) => traced.name == name,
+        _ => false,
+    };
     events(session).into_iter().find(is_named).expect("the event happens")
 }
 
@@ -64,32 +56,6 @@ fn verdict(session: &Session, check: &str) -> &'static str {
     let reports = session.verdicts(100_000);
     let verdict = &reports.iter().find(|it| it.check.name() == check).expect("a check").verdict;
     verdict.assumption().map_or(verdict.name(), |assumption| assumption.name())
-}
-
-#[test]
-fn the_protocol_has_the_3921_states_of_the_specification() {
-    assert_eq!(TINY.safe_states(), Some(3_921));
-}
-
-#[test]
-fn a_vote_that_keeps_the_promise_takes_three_ballots_to_choose_two_values() {
-    let is_safe =
-        |ballots, bug| Model { ballots, bug, is_symmetric: true, ..TINY }.safe_states().is_some();
-    assert!(is_safe(2, Some(Bug::VoteKeepsPromise)));
-    assert!(!is_safe(3, Some(Bug::VoteKeepsPromise)));
-    assert!(is_safe(3, None));
-}
-
-#[test]
-fn ten_of_the_sixteen_pairs_of_quorums_of_four_acceptors_are_safe() {
-    let pairs = (1..=4).flat_map(|phase1| (1..=4).map(move |phase2| (phase1, phase2)));
-    let is_safe = |&(phase1, phase2): &(u32, u32)| {
-        let quorums = Quorums { phase1, phase2 };
-        Model { acceptors: 4, quorums, is_symmetric: true, ..TINY }.safe_states().is_some()
-    };
-    let safe: Vec<_> = pairs.filter(is_safe).collect();
-    assert_eq!(safe.len(), 10);
-    assert!(safe.iter().all(|(phase1, phase2)| phase1 + phase2 > 4), "{safe:?}");
 }
 
 #[test]
