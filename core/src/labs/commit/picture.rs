@@ -84,7 +84,7 @@ pub struct ParticipantView {
 pub struct DoubtView {
     /// The true time of its yes vote.
     pub since_us: u64,
-    /// The transactions that have met the lock.
+    /// The transactions that the lock has refused.
     pub refused: Recent<TransactionId>,
     /// Its current step towards a decision.
     pub step: Step,
@@ -169,6 +169,15 @@ impl Money {
     }
 }
 
+/// Removes the reads that met a lock and still returned a balance, as they do with a planted bug.
+fn refused(checks: &Checks, mut met: Recent<TransactionId>) -> Recent<TransactionId> {
+    let before = met.last.len();
+    let told = |id: &TransactionId| checks.records.get(id)?.told;
+    met.last.retain(|id| !matches!(told(id), Some(Answer::Balance(_))));
+    met.count -= (before - met.last.len()) as u64;
+    met
+}
+
 impl ParticipantView {
     fn new(node: &ObservedNode<'_, Node>, participant: &Participant, checks: &Checks) -> Self {
         let (Participant { account, doubt }, ledger) =
@@ -185,7 +194,7 @@ impl ParticipantView {
             transfer: transfer.map(|transfer| (transfer.id, transfer.change(node.id))),
             doubt: account.lock.map(|_| DoubtView {
                 since_us: ledger.in_doubt_since_us,
-                refused: ledger.refused.clone(),
+                refused: refused(checks, ledger.refused.clone()),
                 step: doubt.step,
                 unsure: doubt.unsure.iter().map(|(peer, standing)| (*peer, *standing)).collect(),
             }),

@@ -214,12 +214,20 @@ impl<'a> Situation<'a> {
     /// Tells whether the acceptors have chosen a decision, and says which.
     pub(super) fn choice(self) -> (bool, String) {
         let language = self.language;
-        let mut votes = self.scene.acceptors.iter().filter_map(|acceptor| acceptor.disk.vote);
+        let votes = self.scene.acceptors.iter().filter_map(|acceptor| acceptor.disk.vote);
+        let has_majority =
+            |vote| 2 * votes.clone().filter(|it| *it == vote).count() > self.scene.acceptors.len();
         match self.scene.focus.and_then(|focus| focus.decision) {
             None => (false, say!(language, "nothing is chosen", "belum terpilih")),
             // After a no vote, the coordinator aborts without asking the acceptors.
-            Some(Outcome::Aborted) if votes.next().is_none() => {
+            Some(Outcome::Aborted) if votes.clone().next().is_none() => {
                 (false, say!(language, "abort without Paxos", "abort tanpa Paxos"))
+            }
+            // Only a planted bug or a destroyed disk lets a majority accept the other value.
+            Some(outcome)
+                if votes.clone().any(|vote| vote.value != outcome && has_majority(vote)) =>
+            {
+                (true, say!(language, "both are chosen", "keduanya terpilih"))
             }
             Some(outcome) => {
                 let value = decision(outcome);

@@ -65,6 +65,18 @@ fn the_money_counts_changes_behind_locks_and_shows_a_loss() {
 }
 
 #[test]
+fn planted_bugs_are_drawn_as_they_behave() {
+    let view = at("commit-bug-read-passes-prepared", 620);
+    let scene = english(&view).scene;
+    assert_eq!(scene.clients[0].answers.len(), 2, "the read is answered");
+    assert_eq!(scene.participants[2].doubt.as_ref().map(|doubt| doubt.refused.count), Some(0));
+    assert_eq!(
+        english(&at("commit-bug-takeover-ignores-votes", 2_000)).choice().1,
+        "both are chosen"
+    );
+}
+
+#[test]
 fn the_headline_follows_the_transfer() {
     for (time_ms, headline) in [
         (0, "No transfer has begun"),
