@@ -33,7 +33,9 @@ pub(crate) fn marks(moments: &[KeyMoment], frame: &Frame) -> Html {
             <g key={index} class="key-moment" transform={place}>
                 <title>{ moment.label.clone() }</title>
                 <circle r="4.5" />
-                <text x={LABEL_GAP.to_string()} y="4">{ for fits.then(|| moment.label.clone()) }</text>
+                <text x={LABEL_GAP.to_string()} y="4">
+                    { for fits.then(|| moment.label.clone()) }
+                </text>
             </g>
         }
     };

@@ -138,11 +138,12 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
         (_, true) => "disk: commit",
         (_, false) => choose!(language, "disk: no record", "disk: kosong"),
     };
+    let class = if node.up { "large tone middle" } else { "large bad middle" };
     let (at, room) = (|y| Point::new(area.width / 2.0, y), area.width - 8.0);
     let content = html! {
         <>
             { word("small strong middle", at(13.5), &node.name.to_string()) }
-            { word(if node.up { "large tone middle" } else { "large bad middle" }, at(30.5), status) }
+            { word(class, at(30.5), status) }
             { snug("small middle", at(45.0), &replies.unwrap_or_default(), room) }
             { snug("small quiet middle", at(59.0), disk, room) }
         </>

@@ -1,4 +1,4 @@
-//! Draws a participant: its state, its account and lock, and the transactions that the lock refused.
+//! Draws a participant: its state, its account and lock, and the refused transactions.
 
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::labs::commit::picture::{DoubtView, ParticipantView};
