@@ -5,7 +5,6 @@ use crate::labs::commit::Check;
 use crate::labs::commit::protocol::{
     Answer, Body, Disk, Message, Outcome, Standing, Transaction, Variant,
 };
-use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 impl Checks {
