@@ -3,7 +3,7 @@
 //! The search drives the lab's own nodes. After each action it projects them onto the
 //! specification's variables, and it goes on from one representative of each projected state.
 
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use lockstep_core::lab::declared::Protocol;
@@ -19,7 +19,7 @@ use lockstep_core::sim::process::{Context, Kernel, NodeId, NodeLuck, Output, Pro
 use lockstep_core::sim::random::Luck;
 
 /// The variables of the specification.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Variables {
     rm_state: [State; 6],
     /// The decision that the coordinator has sent. It stands for `tmState`, and for `Commit` and
@@ -141,7 +141,7 @@ impl System {
 /// Counts the reachable states, and checks the invariant `TCConsistent` in each.
 fn count_states(participants: u8) -> usize {
     let initial = System::new(participants);
-    let mut seen = HashSet::from([initial.variables]);
+    let mut seen = BTreeSet::from([initial.variables]);
     let mut open = vec![initial];
     while let Some(system) = open.pop() {
         let has = |state| system.variables.rm_state.contains(&state);

@@ -86,6 +86,8 @@ mod tests {
         producers: 0,
         keeper: false,
         ledger: false,
+        coordinator: false,
+        acceptors: 0,
     };
 
     fn line(what: What) -> Option<String> {

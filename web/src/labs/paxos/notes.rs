@@ -163,7 +163,7 @@ pub(super) fn learners(language: Language, decree: &Decree) -> Note {
             return Note::new("", title, detail);
         }
         _ if count == all => say!(language, "All have learned it", "Semua sudah tahu"),
-        ..=MAX_NAMED => {
+        1..=MAX_NAMED => {
             let names = language.listed(&names);
             say!(language, "Known only to {names}", "Hanya {names} yang tahu")
         }

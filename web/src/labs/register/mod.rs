@@ -33,7 +33,7 @@ use crate::search;
 use crate::words as catalogue;
 use crate::words::{LabWords, Language, choose};
 
-/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab has the default picture,
+/// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab is drawn as cards,
 /// unless it has a line here.
 #[macro_export]
 macro_rules! page_of {

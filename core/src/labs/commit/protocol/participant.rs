@@ -93,7 +93,8 @@ impl Participant {
             // The payer prepares unasked, and its vote starts the protocol (3.1). If it refuses,
             // no other node has heard of the transaction.
             (Body::Begin, None, None) => {
-                if self.prepare(transaction, setup, context) {
+                let is_prepared = self.prepare(transaction, setup, context);
+                if is_prepared {
                     transaction.send(setup.coordinator, Body::Prepared, context);
                 }
             }
