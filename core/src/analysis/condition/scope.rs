@@ -281,7 +281,7 @@ impl<'a> Scope<'a> {
             Subject::Check => one_of(name, watched(self.config.lab()).map(Check::name)),
             Subject::Request if name.parse::<u64>().is_ok_and(|request| request > 0) => Ok(()),
             Subject::Request => Err(["1", "2", "3", "…"].map(str::to_owned).into()),
-            Subject::Name if owner.has_store() && (self.is_closed || name.is_empty()) => {
+            Subject::Name if owner.has_store_clients() && (self.is_closed || name.is_empty()) => {
                 one_of(name, self.texts.keys())
             }
             Subject::Name => Ok(()),

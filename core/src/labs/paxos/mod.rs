@@ -154,7 +154,6 @@ pub const SEVERAL: &str = "several";
 
 const SERVER: &[Subject] = &[Subject::Server];
 const LETTER: Answers = Answers::OneOf(&["X", "Y", "Z", NONE]);
-const TEXT: Values = Values::Text(&[]);
 
 const QUERIES: &[Topic] = &[
     Topic::new("chosen", &[], Answers::OneOf(&["X", "Y", "Z", NONE, SEVERAL])).optional(),
@@ -163,17 +162,17 @@ const QUERIES: &[Topic] = &[
     Topic::new("voted", SERVER, LETTER).optional(),
     Topic::new("proposed", SERVER, LETTER).optional(),
     Topic::new("informed", &[], Answers::Open).optional(),
-    Topic::open("promised", SERVER, TEXT).optional(),
-    Topic::open("voted_in", SERVER, TEXT).optional(),
+    Topic::open("promised", SERVER, Values::Name).optional(),
+    Topic::open("voted_in", SERVER, Values::Name).optional(),
     Topic::new("state", SERVER, Answers::OneOf(State::NAMES)).optional(),
     Topic::new("leader", &[], Answers::Server),
     Topic::new("ballots", &[], Answers::Open),
-    Topic::open("slot", &[Subject::Request], Values::Text(&[NONE, SEVERAL])),
+    Topic::open("slot", &[Subject::Request], Values::Name),
     Topic::new("slot_kind", &[Subject::Request], Answers::OneOf(&["command", "no-op", NONE])),
     Topic::new("log_length", &[], Answers::Open).optional(),
     Topic::new("entries", SERVER, Answers::Open).optional(),
     Topic::new("applied", SERVER, Answers::Open).optional(),
-    Topic::open("value", &[Subject::Name], TEXT).optional(),
+    Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
 ];
 
 const GAUGES: &[(Metric, &str)] = &[
