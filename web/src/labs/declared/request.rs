@@ -51,7 +51,7 @@ impl RequestForm {
 
 /// Lists the nodes that take requests: the clients, or the servers if there are no clients.
 fn receivers(names: Names) -> impl Iterator<Item = NodeId> {
-    (if names.clients == 0 { 0 } else { names.servers }..names.count()).map(NodeId)
+    (if names.clients == 0 { 0 } else { names.servers }..names.servers + names.clients).map(NodeId)
 }
 
 /// Opens the bar for the selected node, or else for the first receiver that is up.
