@@ -45,7 +45,7 @@ pub trait Drawing: Debug + Sync {
         Html::default()
     }
 
-    /// Draws the nodes, each inside a [`selectable`](super::selectable).
+    /// Draws the nodes, each inside a `selectable`.
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         let nodes = shown.run.scene.view.declared_nodes().iter();
         html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
