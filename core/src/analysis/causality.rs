@@ -38,6 +38,9 @@ pub const fn process_of(event: &Event) -> Option<NodeId> {
             | Choice::Fire { .. }
             | Choice::ClockRate { .. }
             | Choice::ClockJump { .. }
+            | Choice::Twin { .. }
+            | Choice::Tamper { .. }
+            | Choice::StopLying(_)
             | Choice::Operate { .. } => Some(event.node),
             _ => None,
         },

@@ -119,6 +119,8 @@ pub const fn is_fault(event: &Event) -> bool {
         | Choice::Link { .. }
         | Choice::ClockRate { .. }
         | Choice::ClockJump { .. }
+        | Choice::Twin { .. }
+        | Choice::Tamper { .. }
         | Choice::Plant { planted: true, .. } => true,
         Choice::Restart(_)
         | Choice::Resume(_)
@@ -130,6 +132,7 @@ pub const fn is_fault(event: &Event) -> bool {
         | Choice::Plant { planted: false, .. }
         | Choice::Set { .. }
         | Choice::Instruct { .. }
+        | Choice::StopLying(_)
         | Choice::Luck(_) => false,
     }
 }

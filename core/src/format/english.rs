@@ -43,6 +43,7 @@ impl Kind {
             Self::TimeRange => "two times such as [\"5ms\", \"15ms\"]",
             Self::Node => "the name of a node, such as \"n1\" or \"c1\"",
             Self::Message => "the name of a message, such as \"n1>n3#17\"",
+            Self::Sides => "two lists of nodes such as [[\"n2\", \"c1\"], [\"n3\"]]",
             Self::Link => "two nodes such as [\"n1\", \"n3\"]",
             Self::Choice => "exactly one action",
             Self::Operation => "one of put, get, append, cas, with its string arguments",

@@ -193,6 +193,8 @@ pub enum Kind {
     Line,
     /// A word of a line.
     Address,
+    /// The peers of the two copies of a liar.
+    Sides,
 }
 
 impl Problem {

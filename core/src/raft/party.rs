@@ -10,6 +10,7 @@ use super::message::Message;
 use super::participant::Timer;
 use super::server::ServerContext;
 use super::state_machine::StateMachine;
+use crate::sim::liar::Edit;
 use crate::sim::process::NodeId;
 #[cfg(doc)]
 use crate::sim::process::Process;
@@ -72,6 +73,9 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
 
     /// Settings have changed; as [`Process::adjust`].
     fn adjust(&mut self, _slept: bool, _context: &mut ServerContext<'_, S>) {}
+
+    /// Alters a message that the party sends as a liar; as [`Process::tamper`].
+    fn tamper(&self, _edit: Edit, _message: &mut Message<S>) {}
 
     /// Plants or removes a bug. Bugs are numbered like settings.
     fn plant(&mut self, _bug: u16, _planted: bool) {}

@@ -55,6 +55,18 @@ impl Lab {
         matches!(self, Self::Raft)
     }
 
+    /// Tells whether the lab's servers can be made to [lie](crate::sim::liar).
+    #[must_use]
+    pub fn can_lie(self) -> bool {
+        matches!(self, Self::Raft) || self.manifest().is_some_and(|manifest| manifest.can_lie)
+    }
+
+    /// Returns the ways in which a liar of this lab can alter its messages.
+    #[must_use]
+    pub fn edits(self) -> &'static [crate::sim::liar::Edit] {
+        self.manifest().map_or(&[], |manifest| manifest.edits)
+    }
+
     /// Returns the other labs whose protocols run in this one, besides Raft. Their parts must be
     /// loaded with it.
     #[must_use]

@@ -95,6 +95,11 @@ impl<D> Disk<D> {
         true
     }
 
+    /// Returns the newest write, if it is not yet durable.
+    pub(super) fn unsynced(&self) -> Option<&D> {
+        self.waiting.as_ref().or(self.running.as_ref()).map(|write| &write.durable)
+    }
+
     /// Returns the number of the write being synced.
     #[must_use]
     pub fn running(&self) -> Option<u64> {

@@ -24,6 +24,7 @@ pub(super) const CHOOSE: u64 = 6;
 pub(super) const CONNECT: u64 = 7;
 pub(super) const DISCONNECT: u64 = 8;
 pub(super) const UNANSWERED: u64 = 9;
+const TWIN_TIME_OUT: u64 = 10;
 
 /// A copy of a message that is about to be sent. See [`Flight`] for the fields.
 pub(super) struct Departure<M> {
@@ -43,6 +44,11 @@ impl<P: Process> World<P> {
     pub(super) fn time_out(&mut self, time_us: u64) -> Stepped {
         self.begin_step(time_us);
         let (node, timer, cause) = self.timers.take_next();
+        if let Some(node) = self.timers.twin_owner(node) {
+            self.record(TWIN_TIME_OUT, node, u64::from(timer));
+            self.ring_twin(node, timer, cause);
+            return Stepped { node: Some(node), meddled: false };
+        }
         self.record(TIME_OUT, node, u64::from(timer));
         self.ring(node, timer, cause);
         Stepped { node: Some(node), meddled: false }
@@ -73,6 +79,9 @@ impl<P: Process> World<P> {
             sent_us,
             message: message.clone(),
         });
+        if self.node(id.to).lies() && !self.deliver_to_twin((id.from, id.to), &message, event) {
+            return;
+        }
         self.call(id.to, event, |process, _, context| process.receive(id.from, message, context));
     }
 
@@ -138,6 +147,9 @@ impl<P: Process> World<P> {
             Kernel::new(node, now, event, luck, outputs, narrates).by(self.surroundings.rules);
         handle(process, disk.synced(), &mut context);
         if !self.outputs.is_empty() {
+            if self.node(node).lies() {
+                self.censor_outputs(node);
+            }
             let mut outputs = std::mem::take(&mut self.outputs);
             for output in outputs.drain(..) {
                 self.carry_out(node, event, output);
@@ -170,16 +182,31 @@ impl<P: Process> World<P> {
                     self.begin_sync(node);
                 }
             }
-            Output::Note { note, mut causes } => {
-                causes.insert(0, event);
-                let id = EventId::new(self.steps, self.note_ordinal);
-                self.note_ordinal += 1;
-                self.keep(id, node, &causes, || What::Noted(note));
-            }
+            Output::Note { note, causes } => self.keep_note(node, event, note, causes),
         }
     }
 
-    fn send(&mut self, from: NodeId, to: NodeId, message: P::Message, causes: &[EventId]) {
+    /// Records a trace event that a node emitted while it handled `event`.
+    pub(super) fn keep_note(
+        &mut self,
+        node: NodeId,
+        event: EventId,
+        note: P::Note,
+        mut causes: Vec<EventId>,
+    ) {
+        causes.insert(0, event);
+        let id = EventId::new(self.steps, self.note_ordinal);
+        self.note_ordinal += 1;
+        self.keep(id, node, &causes, || What::Noted(note));
+    }
+
+    pub(super) fn send(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        message: P::Message,
+        causes: &[EventId],
+    ) {
         if self.has_streams() {
             return self.stream((from, to), message, causes);
         }
@@ -269,6 +296,7 @@ impl<P: Process> World<P> {
 
     /// Crashes a node, which loses everything except the synced state on its disk.
     pub(super) fn crash(&mut self, at: NodeId, event: EventId) {
+        self.stop_lying(at);
         let node = &mut self.nodes[at.index()];
         node.up = false;
         (node.paused, node.is_set_anew) = (false, false);

@@ -14,7 +14,7 @@
 //! Protocols can add reliable delivery on top of datagrams ([`reliable`]) or of streams that break
 //! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
 //! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
-//! rules they were recorded with ([`rules`]).
+//! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]).
 //!
 //! The [`history`] is a tree of branches in which any moment can be reached. A [`reader`]
 //! regenerates the events of any range of steps, [`density`] indexes step counts over time, and
@@ -33,6 +33,7 @@ pub mod event;
 mod handling;
 pub mod history;
 mod intervening;
+pub mod liar;
 pub mod monitor;
 pub mod network;
 pub mod node_set;

@@ -236,6 +236,7 @@ impl<P: Process> World<P> {
                 self.record(DISCONNECT, node, u64::from(epoch) << 8 | u64::from(peer.0));
                 let event = self.emit(node, &[cause], || What::Disconnected { peer, epoch });
                 self.call(node, event, |process, _, context| process.disconnected(peer, context));
+                self.call_twin(node, event, &mut |twin, context| twin.disconnected(peer, context));
             }
             SignalKind::Unanswered => {
                 self.record(UNANSWERED, node, u64::from(peer.0));
@@ -264,6 +265,7 @@ impl<P: Process> World<P> {
             self.announce(Signal { node: peer, peer: node, kind, cause: event }, after_us);
         }
         self.call(node, event, |process, _, context| process.connected(peer, context));
+        self.call_twin(node, event, &mut |twin, context| twin.connected(peer, context));
     }
 
     /// Moves the messages and signals that are due for `node` now, with a sequence number below

@@ -65,11 +65,13 @@ struct Next {
 
 const NONE: Next = Next { key: NEVER, timer: 0 };
 
-/// The table of all nodes' timers.
+/// The table of all nodes' timers. Once a node has been [split](super::liar), a second set of rows
+/// follows, for the nodes' second copies.
 #[derive(Clone, Debug)]
 pub struct Timers {
     slots: Vec<Slot>,
     per_node: usize,
+    nodes: u8,
     /// A bit mask per node. A timer's bit is set from when the timer is set until it is stopped.
     running: Vec<u64>,
     /// The next timer to expire, per node.
@@ -82,12 +84,35 @@ impl Timers {
     /// Creates a table for `nodes` nodes with `per_node` timers each, all stopped.
     ///
     /// # Panics
-    /// If a node has more than 64 timers.
+    /// If a node has more than 64 timers, or there are more than 255 nodes.
     #[must_use]
     pub fn new(nodes: usize, per_node: usize) -> Self {
         assert!(per_node <= 64, "each timer of a node has a bit");
         let (slots, running) = (vec![EMPTY; nodes * per_node], vec![0; nodes]);
-        Self { slots, per_node, running, next_of: vec![NONE; nodes], next: NodeId(0) }
+        let (next_of, nodes) = (vec![NONE; nodes], u8::try_from(nodes).expect("few nodes"));
+        Self { slots, per_node, nodes, running, next_of, next: NodeId(0) }
+    }
+
+    /// Returns the row of a node's second copy.
+    pub(super) const fn twin_of(&self, node: NodeId) -> NodeId {
+        NodeId(node.0 + self.nodes)
+    }
+
+    /// Returns the node to whose second copy `row` belongs, or `None` for a node's own row.
+    pub(super) fn twin_owner(&self, row: NodeId) -> Option<NodeId> {
+        row.0.checked_sub(self.nodes).map(NodeId)
+    }
+
+    /// Gives a node's second copy the timers that the first has now.
+    pub(super) fn copy_to_twin(&mut self, node: NodeId) {
+        let (rows, twin) = (2 * usize::from(self.nodes), self.twin_of(node));
+        self.slots.resize(rows * self.per_node, EMPTY);
+        self.running.resize(rows, 0);
+        self.next_of.resize(rows, NONE);
+        let (from, to) = (self.place(node, 0), self.place(twin, 0));
+        self.slots.copy_within(from..from + self.per_node, to);
+        self.running[twin.index()] = self.running[node.index()];
+        self.search(twin);
     }
 
     const fn place(&self, node: NodeId, timer: u8) -> usize {
@@ -165,10 +190,15 @@ impl Timers {
         });
     }
 
-    fn change_all(&mut self, node: NodeId, change: impl FnMut(&mut Slot)) {
-        let first = node.index() * self.per_node;
-        self.slots[first..first + self.per_node].iter_mut().for_each(change);
-        self.search(node);
+    /// Changes all timers of a node, including those of its second copy.
+    fn change_all(&mut self, node: NodeId, mut change: impl FnMut(&mut Slot)) {
+        for row in [node, self.twin_of(node)] {
+            if row.index() < self.running.len() {
+                let first = self.place(row, 0);
+                self.slots[first..first + self.per_node].iter_mut().for_each(&mut change);
+                self.search(row);
+            }
+        }
     }
 
     /// Recomputes which timer of `node` expires next.

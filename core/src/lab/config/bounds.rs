@@ -86,7 +86,12 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         | Choice::Duplicate(message)
         | Choice::Hold(message)
         | Choice::Deliver(message) => apart("message", message.from, message.to),
+        Choice::Twin { node, sides } => {
+            sides.iter().try_for_each(|side| check_peers("sides", *node, side))
+        }
+        Choice::Tamper { node, towards, .. } => check_peers("towards", *node, towards),
         Choice::Crash(_)
+        | Choice::StopLying(_)
         | Choice::DestroyDisk(_)
         | Choice::Restart(_)
         | Choice::Pause(_)
@@ -99,6 +104,12 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
 /// Checks that the two nodes differ: no node has a link to itself.
 fn apart(field: &'static str, from: NodeId, to: NodeId) -> Result<(), ConfigProblem> {
     if from == to { Err(ConfigProblem { field, must: Must::NameTwoNodes }) } else { Ok(()) }
+}
+
+/// Checks that a liar's peers are distinct, and do not include the liar.
+fn check_peers(field: &'static str, liar: NodeId, peers: &[NodeId]) -> Result<(), ConfigProblem> {
+    let group = [&[liar], peers].concat();
+    check_groups(&[group]).map_err(|problem| ConfigProblem { field, ..problem })
 }
 
 /// Checks that no group is empty and that each node is in at most one, which bounds the number and

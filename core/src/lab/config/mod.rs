@@ -289,11 +289,16 @@ impl LabConfig {
     }
 
     /// Tells whether everything that a choice names exists in this lab. An instruction must name
-    /// only servers.
+    /// only servers, and only a server can lie.
     #[must_use]
     pub fn allows(&self, choice: &Choice) -> bool {
         let nodes = self.names().count();
         let exist = choice.nodes().iter().all(|node| node.0 < nodes) && self.has(choice);
+        if let Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) =
+            choice
+        {
+            return exist && node.0 < self.servers;
+        }
         let Choice::Instruct { node, instruction, operand } = *choice else { return exist };
         let names = Instruction::from_numbers(instruction, operand).map(Instruction::names);
         let servers = NodeSet::first(self.servers);

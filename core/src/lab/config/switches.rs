@@ -12,7 +12,7 @@ impl LabConfig {
         lab.setup().usual()
     }
 
-    /// Tells whether this lab has the operation, bug, setting or instruction that a choice uses.
+    /// Tells whether this lab has the operation, bug, setting, instruction or lie that a choice uses.
     #[must_use]
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();
@@ -23,6 +23,8 @@ impl LabConfig {
                 AnySetting::numbered(*setting).is_none_or(|setting| setting.is_of(lab))
             }
             Choice::Instruct { .. } => lab.has_raft(),
+            Choice::Twin { .. } | Choice::StopLying(_) => lab.can_lie(),
+            Choice::Tamper { edit, .. } => lab.edits().contains(edit),
             _ => true,
         }
     }

@@ -19,6 +19,7 @@ use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
 use crate::registry::messages::OwnMessageView;
+use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, TimerKind};
 
 /// The runtime part of the lab whose protocol is `P`.
@@ -81,6 +82,15 @@ impl<P: Protocol> ProtocolAdapter for P {
     fn operation(ask: Ask) -> Option<P::Operation> {
         let Ask::Declared(request) = ask else { return None };
         <P as Protocol>::operation(request.kind.into(), &request.arguments)
+    }
+
+    fn edit(&self, edit: Edit, message: &mut Message<Machine>) {
+        if !P::MANIFEST.edits.is_empty()
+            && let Some(mut own) = Self::unwrap(message.clone())
+        {
+            Protocol::tamper(self, edit, &mut own);
+            *message = Self::wrap(own);
+        }
     }
 
     fn feature(&self, setting: u16) -> Option<u64> {

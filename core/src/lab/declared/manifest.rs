@@ -17,6 +17,7 @@ use crate::raft::participant::Timer;
 use crate::registry::numbered::{AnyBug, AnySetting};
 use crate::registry::numbering::Listed;
 use crate::sim::bounds::Bounds;
+use crate::sim::liar::Edit;
 use crate::sim::time::MILLISECOND_US;
 
 /// Everything that is known of a lab without running it.
@@ -38,6 +39,11 @@ pub struct Manifest {
     pub has_store: bool,
     /// Whether nodes write to disk.
     pub has_disks: bool,
+    /// Whether servers can be made to [lie](crate::sim::liar). The checks must then judge only the
+    /// honest servers, and no assertion may rely on a peer's honesty.
+    pub can_lie: bool,
+    /// The edits that [`Protocol::tamper`](super::Protocol::tamper) makes for a liar.
+    pub edits: &'static [Edit],
     /// The default range of message delays, in microseconds.
     pub delay_us: Bounds,
     /// Numbers that are fixed for a run: the fields of a scenario file's `config`.
@@ -85,6 +91,8 @@ impl Manifest {
             narrow: |_, _, _| None,
             has_store: false,
             has_disks: false,
+            can_lie: false,
+            edits: &[],
             delay_us: Bounds::new(5 * MILLISECOND_US, 15 * MILLISECOND_US),
             parameters: &[],
             settings: &[],

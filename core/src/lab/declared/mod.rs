@@ -38,6 +38,7 @@ pub use super::metrics::Metric;
 pub use super::query::{Answers, Subject, Topic, Values};
 pub use super::{Lab, Names};
 pub use crate::check::Assumption;
+pub use crate::sim::liar::Edit;
 
 use crate::raft::exchange::Exchange;
 use crate::sim::process::{NodeId, Process};
@@ -92,6 +93,10 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
     fn as_exchange(_message: &Self::Message) -> Option<&Exchange> {
         None
     }
+
+    /// Alters a message that this node sends as a liar. `edit` is one of [`Manifest::edits`]; if it
+    /// does not apply to the message, leave the message unchanged.
+    fn tamper(&self, _edit: Edit, _message: &mut Self::Message) {}
 
     /// Returns facts about the whole run that perhaps no node knows, such as the chosen value.
     /// Results show them, and each answers the query of its name.

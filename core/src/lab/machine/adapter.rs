@@ -11,6 +11,7 @@ use crate::raft::Participant;
 use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::participant::{Stored, Timer};
+use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Output, OutputOf, Process, TimerKind};
 
 /// A process that runs as a party, with the mapping of its types to the shared ones.
@@ -50,6 +51,9 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     fn operation(_ask: Ask) -> Option<Self::Operation> {
         None
     }
+
+    /// See [`Process::tamper`].
+    fn edit(&self, _edit: Edit, _message: &mut Message<Machine>) {}
 
     /// Returns the value of one of its settings, which are numbered from 0.
     fn feature(&self, setting: u16) -> Option<u64>;
@@ -168,6 +172,10 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         if let Some(bug) = bug.checked_sub(G::FIRST) {
             Process::plant(self, bug, planted);
         }
+    }
+
+    fn tamper(&self, edit: Edit, message: &mut Message<Machine>) {
+        self.edit(edit, message);
     }
 
     fn begun(&self) -> u64 {

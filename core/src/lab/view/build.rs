@@ -1,5 +1,6 @@
 //! Construction of the view of a run.
 
+use super::liar::liar_view;
 use super::messages::message_view;
 use super::{ClientView, operation_view};
 use crate::lab::LabView;
@@ -81,6 +82,7 @@ pub(super) fn view_of_servers(
         clogged,
         broken,
         opening,
+        liars: nodes().filter_map(|named| liar_view(names, named)).collect(),
         own: None,
     };
     view.own = monitor.own().and_then(|own| own.view(world, names, &view));

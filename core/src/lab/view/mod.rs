@@ -5,11 +5,13 @@
 
 pub(crate) mod build;
 pub mod kind;
+mod liar;
 pub mod messages;
 mod outline;
 
 use serde::Serialize;
 
+pub use self::liar::LiarView;
 pub use super::cluster::answers::stored_by;
 pub use super::cluster::leader::{ReadView, SessionView, SnapshotView};
 pub use super::cluster::members::{EntryContent, MembersView, Standing, members_view};
@@ -57,6 +59,9 @@ pub struct LabView {
     /// The pairs of running nodes whose connection is being reopened, as (from, to).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub opening: Vec<(NodeName, NodeName)>,
+    /// The servers that lie now.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub liars: Vec<LiarView>,
     /// The lab-specific view, if any.
     #[serde(flatten)]
     pub own: Option<OwnView>,

@@ -187,6 +187,7 @@ pub static MANIFEST: Manifest = Manifest {
     clients: Count::new(0, 0, 4),
     narrow,
     has_store: true,
+    can_lie: true,
     has_disks: true,
     parameters: Parameter::ROWS,
     settings: Setting::ROWS,
