@@ -434,6 +434,11 @@ impl Language {
                 "The coordinator is down, and no other node knows its decision.",
                 "Koordinator mati, dan tidak ada node lain yang tahu keputusannya.",
             ),
+            Assumption::TooManyLiars => choose!(
+                self,
+                "The protocol does not allow for so many lying servers.",
+                "Protokol ini tidak dirancang untuk server pembohong sebanyak itu.",
+            ),
             Assumption::OffRing => choose!(
                 self,
                 "Only brokers that were off the ring knew about the message.",

@@ -10,6 +10,7 @@ use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
+use crate::words::liars::named;
 use crate::words::{Language, choose, say, words};
 
 impl Language {
@@ -156,6 +157,16 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node}'s clock is changed.", "Jam {node} diubah.")
             }
+            Choice::Twin { node, sides } => {
+                self.twin(name(node), &sides.each_ref().map(|side| named(names, side)))
+            }
+            Choice::Tamper { node, edit, towards } => {
+                self.tamper(name(node), *edit, &named(names, towards))
+            }
+            Choice::StopLying(node) => {
+                let node = name(node);
+                say!(self, "{node} stops lying.", "{node} berhenti berbohong.")
+            }
             _ => self.network_choice(names, choice),
         }
     }
@@ -294,6 +305,9 @@ impl Language {
                 let first = operation.split(';').next().unwrap_or_default();
                 format!("{} {first}", names.name(*node))
             }
+            Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) => {
+                format!("{} {}", names.name(*node), self.choice_icon(choice))
+            }
             _ => self.choice_icon(choice).to_owned(),
         }
     }
@@ -322,6 +336,9 @@ impl Language {
             Choice::ClockRate { .. } | Choice::ClockJump { .. } => choose!(self, "clock", "jam"),
             Choice::Operate { .. } => choose!(self, "operation", "operasi"),
             Choice::Plant { .. } => choose!(self, "bug", "bug"),
+            Choice::Twin { .. } => choose!(self, "lies", "berbohong"),
+            Choice::Tamper { .. } => choose!(self, "alters", "mengubah"),
+            Choice::StopLying(_) => choose!(self, "stops lying", "jujur lagi"),
             Choice::Set { setting, .. } => {
                 AnySetting::numbered(*setting).map_or("", |setting| self.setting(setting))
             }
@@ -394,6 +411,9 @@ impl Language {
                     "not allowed, at least for now",
                     "tidak diizinkan, setidaknya saat ini"
                 )
+            }
+            Refusal::Honest => {
+                choose!(self, "the node is not lying", "node tidak sedang berbohong")
             }
             Refusal::OnStream => {
                 choose!(

@@ -170,6 +170,11 @@ impl Language {
             Kind::Link => {
                 choose!(self, "two nodes such as [“n1”, “n3”]", "dua node seperti [“n1”, “n3”]")
             }
+            Kind::Sides => choose!(
+                self,
+                "two lists of nodes such as [[“n2”], [“n3”, “c1”]]",
+                "dua daftar node seperti [[“n2”], [“n3”, “c1”]]",
+            ),
             Kind::Choice => choose!(self, "exactly one action", "tepat satu tindakan"),
             Kind::Operation => choose!(
                 self,

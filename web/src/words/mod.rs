@@ -20,6 +20,7 @@ pub(crate) mod fixed;
 pub(crate) mod incidents;
 pub(crate) mod lab;
 pub(crate) mod lessons;
+pub(crate) mod liars;
 pub(crate) mod messages;
 pub(crate) mod notes;
 pub mod number;
