@@ -47,6 +47,12 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
         self.node.process.own().expect("all nodes of a declared lab have one type")
     }
 
+    /// Returns the process of the node's second copy, if it is [split](crate::sim::liar).
+    #[must_use]
+    pub fn twin(&self) -> Option<&'a P> {
+        self.node.twin()?.process.own()
+    }
+
     /// Returns the state that has reached the node's disk, if any has.
     #[must_use]
     pub fn disk(&self) -> Option<&'a P::Durable> {

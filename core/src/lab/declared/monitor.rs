@@ -117,13 +117,14 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
 
     fn view(&self, world: &World<Node>, names: Names, _: &LabView) -> Option<OwnView> {
         let world = self.observed(world);
-        let view = |node: ObservedNode<'_, P>| {
-            let (ObservedNode { id, up, paused, .. }, process) = (&node, node.process());
+        let view = |node: &ObservedNode<'_, P>, process: &P| {
+            let ObservedNode { id, up, paused, .. } = node;
             let (state, fields) = (process.state(), process.fields().named(names));
             NodeView { node: *id, name: names.name(*id), up: *up, paused: *paused, state, fields }
         };
         Some(OwnView::Declared(View {
-            nodes: world.nodes().map(view).collect(),
+            nodes: world.nodes().map(|node| view(&node, node.process())).collect(),
+            twins: world.nodes().filter_map(|node| Some(view(&node, node.twin()?))).collect(),
             facts: P::facts(&self.checker, &world).named(names),
             picture: P::picture(&self.checker, &world),
         }))

@@ -17,6 +17,9 @@ use crate::sim::process::NodeId;
 pub struct View {
     /// The nodes that run the lab's protocol. The store's clients are in [`LabView::clients`].
     pub nodes: Vec<NodeView>,
+    /// The second copy of each node that is [split](crate::sim::liar).
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub twins: Vec<NodeView>,
     /// The facts about the whole run: see [`Protocol::facts`](super::Protocol::facts).
     #[serde(skip_serializing_if = "Fields::is_empty")]
     pub facts: Fields,

@@ -1,9 +1,11 @@
-//! Details of a run that are read only on demand: timers, clocks and the network.
+//! Details of a run that are read only on demand: timers, clocks, the network and twins.
 
 use super::Session;
+use crate::lab::cluster::server::server_view;
 use crate::lab::machine::Party;
-use crate::lab::view::{Countdown, countdown};
+use crate::lab::view::{Countdown, ServerView, countdown};
 use crate::raft::configuration::Configuration;
+use crate::raft::log::Index;
 use crate::raft::participant::Timer;
 use crate::sim::network::LinkSettings;
 use crate::sim::process::{NodeId, TimerKind};
@@ -47,5 +49,16 @@ impl Session {
     pub fn configuration(&self, node: NodeId) -> Configuration {
         let server = self.history.run().world.node(node).process.server();
         server.map(|server| *server.configuration()).unwrap_or_default()
+    }
+
+    /// Returns the second copy of a Raft server that is [split](crate::sim::liar), with its log
+    /// from `first_index` on. The view has no timers.
+    #[must_use]
+    pub fn twin_server(&self, id: NodeId, first_index: Index) -> Option<ServerView> {
+        let (world, names) = (&self.history.run().world, self.names());
+        let node = world.node(id);
+        let server = node.twin()?.process.server()?;
+        let view = server_view(world, names, (id, names.name(id), node), server, first_index);
+        Some(ServerView { election: None, heartbeat: None, syncing: false, ..view })
     }
 }
