@@ -23,7 +23,7 @@ use crate::app::{features, update, view};
 use crate::author;
 use crate::futures::words::FutureWord;
 use crate::interventions;
-use crate::interventions::node_menu;
+use crate::interventions::{lie, node_menu};
 use crate::labs::Shown;
 use crate::new_run;
 use crate::run::embed::{Control, shows};
@@ -266,8 +266,17 @@ impl LazyUi for WholeLazyUi {
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
         // A space-time diagram is a timeline itself.
         let without_timeline = |_| Instead { course: Some(Html::default()), ..Instead::default() };
-        view::story_futures::instead(model, model.story.as_ref()?, page)
-            .or_else(|| Diagram::of(&model.run).map(without_timeline))
+        let (run, telling, language) = (&model.run, model.story.as_ref()?, page.language);
+        // Where the story has nothing to say, a lie matters more than what else is going on.
+        let about_lies = || {
+            let harm = language.first_harm_by_liars(&run.scene.checks, run.session.names());
+            let sentence = Some(harm.or_else(|| lie::view::remark(run, language))?);
+            let is_silent = telling.sentence(run, language).is_none();
+            is_silent.then(|| Instead { sentence, ..Instead::default() })
+        };
+        view::story_futures::instead(model, telling, page)
+            .or_else(|| Diagram::of(run).map(without_timeline))
+            .or_else(about_lies)
     }
 
     fn shares(&self, model: &Model) -> Option<Html> {
@@ -331,7 +340,8 @@ impl LazyUi for WholeLazyUi {
             &model.run,
             page.language,
         );
-        html! { <>{ of_tour.or(result).unwrap_or_default() }{ row }</> }
+        let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
+        html! { <>{ of_tour.or(result).unwrap_or_default() }{ row }{ write.unwrap_or_default() }</> }
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -46,6 +46,9 @@ struct Told {
     headline: String,
     servers: Vec<(NodeName, LaneState)>,
     cuts: usize,
+    /// The sentences about the servers that lie, and about the harm that liars have done.
+    lies: String,
+    harm: Option<String>,
     /// The checks that fail, each with what is said of it.
     failing: Vec<(Check, String)>,
 }
@@ -63,6 +66,8 @@ impl Told {
             headline: page(scene.lab).head(language, &scene.view).0,
             servers: scene.view.servers.iter().map(|server| (server.name, state(server))).collect(),
             cuts: scene.view.cuts.len(),
+            lies: language.lies(&scene.view.liars),
+            harm: language.first_harm_by_liars(&scene.checks, names),
             failing: failing.collect(),
         }
     }
@@ -141,7 +146,14 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
             let cuts = now.cuts;
             said.push(say!(language, "Cut links: {cuts}.", "Jalur putus: {cuts}."));
         }
+        if told.lies != now.lies {
+            said.push(match now.lies.as_str() {
+                "" => say!(language, "No server lies.", "Tidak ada server yang berbohong."),
+                lies => lies.to_owned(),
+            });
+        }
     }
+    said.extend(now.harm.clone().filter(|_| told.harm.is_none()));
     for (check, text) in &now.failing {
         if !told.failing.iter().any(|(other, _)| other == check) {
             said.push(format!("{text}."));
@@ -220,6 +232,20 @@ mod tests {
         session.go(Goal::Moment(Moment::after(Story::OldTermCounted.scenario().until_us)));
         let said = look(&mut speech, &session, Pace::Still);
         assert!(said.contains("” fails: "), "{said}");
+    }
+
+    #[test]
+    fn a_lie_its_harm_and_its_end_are_told() {
+        let mut session = Story::LyingLeader.scenario().open();
+        let mut speech = Speech::default();
+        look(&mut speech, &session, Pace::Still);
+        session.go(Goal::Moment(Moment::after(900_000)));
+        let said = look(&mut speech, &session, Pace::Still);
+        assert!(said.contains("n1a talks to n2 and c1, and n1b to n3 and c2."), "{said}");
+        assert!(said.contains("Honest servers disagreed at "), "{said}");
+        session.act(Choice::StopLying(NodeId(0)));
+        let said = look(&mut speech, &session, Pace::Played(0.0));
+        assert!(said.contains("No server lies.") && !said.contains("disagreed"), "{said}");
     }
 
     #[test]

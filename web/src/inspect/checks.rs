@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use lockstep_core::analysis::futures::Outcome;
+use lockstep_core::check::Verdict;
 use lockstep_core::check::linearizability::Verdict as Linearizability;
-use lockstep_core::check::{Check, Failure, Verdict};
 use lockstep_core::lab::Names;
 use lockstep_core::lab::session::CheckReport;
 use yew::prelude::*;
@@ -17,13 +17,17 @@ use crate::run::{Play, Run};
 use crate::search::Search;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
+use crate::words::liars::failure_by_liars;
 use crate::words::{Language, Word, words};
 
 /// The class of a check that fails.
 const FAILS: &str = "fails";
+/// The class of a check that too many liars have broken. It is void, but listed with the failures.
+const BROKEN_BY_LIARS: &str = "void by-liars";
 
-const fn verdict_class(verdict: &Verdict) -> &'static str {
+fn verdict_class(verdict: &Verdict) -> &'static str {
     match verdict {
+        _ if failure_by_liars(verdict).is_some() => BROKEN_BY_LIARS,
         Verdict::Holds => "holds",
         Verdict::Fails(_) => FAILS,
         Verdict::NotReached => "not-reached",
@@ -77,9 +81,10 @@ fn entries(
 ) -> Entries {
     let all = reports.iter().map(|report| (verdict_class(&report.verdict), entry(report)));
     let all: Vec<_> = all.chain(history).collect();
-    let count = |class| all.iter().filter(|(other, _)| *other == class).count();
+    let count = |class| all.iter().filter(|(other, _)| other.starts_with(class)).count();
     let tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
-    let (failed, others) = all.into_iter().partition(|(class, _)| *class == FAILS);
+    let (failed, others) =
+        all.into_iter().partition(|(class, _)| [FAILS, BROKEN_BY_LIARS].contains(class));
     let drawn = |entries: Vec<(&str, Html)>| entries.into_iter().map(|(_, it)| it).collect();
     Entries { failed: drawn(failed), others: drawn(others), tally }
 }
@@ -186,8 +191,7 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
 pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
     let (reports, names) = (&run.scene.checks, run.session.names());
     let report = |report: &CheckReport| {
-        let failure = report.verdict.failure();
-        let failure = failure.map(|failure| failure_line(page, names, report.check, failure));
+        let failure = failure_line(page, names, report);
         let missing = report.verdict.assumption().map(|assumption| {
             html! { <p class="meaning">{ page.language.assumption(assumption) }</p> }
         });
@@ -224,18 +228,23 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
     }
 }
 
-fn failure_line(page: &Page<Action>, names: Names, check: Check, failure: &Failure) -> Html {
+fn failure_line(page: &Page<Action>, names: Names, report: &CheckReport) -> Option<Html> {
+    let (check, failure) = (report.check, report.verdict.failure()?);
     let time = page.language.seconds(failure.moment.time_us);
     let concerned = page.language.concerned(check, failure, names);
     let shown = page.language.shown(check, failure, names);
     let shown = shown.map_or_else(String::new, |shown| format!(" · {shown}"));
     let show = run::Action::Play(Play::Seek(failure.moment.time_us));
-    html! {
+    let text = match failure_by_liars(&report.verdict) {
+        Some(_) => format!("{}{shown}", page.language.harm_by_liars(check, failure, names)),
+        None => format!("{time} s: {concerned}{shown}"),
+    };
+    Some(html! {
         <p key="failure" class="failure">
-            { format!("{time} s: {concerned}{shown}") }
+            { text }
             <button class="button" onclick={page.act::<MouseEvent>(show)}>
                 { page.word(Word::ShowFailure) }
             </button>
         </p>
-    }
+    })
 }

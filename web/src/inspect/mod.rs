@@ -1,6 +1,7 @@
 //! The side panel's pages: why things are as they are.
 //!
 //! - `view`: what is selected, inside out;
+//! - `liar`: the two copies of a selected server that lies;
 //! - `logs`: all logs, side by side;
 //! - `rules`: the rules of the protocol, and where each fires next;
 //! - `checks`: what the checks say of the run;
@@ -11,6 +12,7 @@
 
 pub(crate) mod checks;
 pub(crate) mod clients;
+pub(crate) mod liar;
 pub(crate) mod logs;
 pub(crate) mod rules;
 pub(crate) mod view;

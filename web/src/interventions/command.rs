@@ -41,17 +41,20 @@ pub enum Command {
     Members,
     /// A setting is changed, or the run compared with one in which it is changed.
     Settings,
+    /// The selected server starts to lie, or stops.
+    Lie,
 }
 
 impl Command {
     /// Every intervention.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 20] = [
         Self::Crash,
         Self::Restart,
         Self::Pause,
         Self::TimeOut,
         Self::CutLink,
         Self::Clock,
+        Self::Lie,
         Self::Lose,
         Self::Duplicate,
         Self::Delay,
@@ -90,6 +93,7 @@ impl Command {
             Self::Settings => "E",
             Self::Transfer => ";",
             Self::Members => "'",
+            Self::Lie => "#",
         }
     }
 
@@ -98,8 +102,15 @@ impl Command {
         [Self::Lose, Self::Duplicate, Self::Delay, Self::Hold, Self::Deliver];
 
     /// The interventions in a node's menu.
-    pub(crate) const OF_NODES: [Self; 6] =
-        [Self::Crash, Self::Restart, Self::Pause, Self::TimeOut, Self::CutLink, Self::Clock];
+    pub(crate) const OF_NODES: [Self; 7] = [
+        Self::Crash,
+        Self::Restart,
+        Self::Pause,
+        Self::TimeOut,
+        Self::CutLink,
+        Self::Clock,
+        Self::Lie,
+    ];
 
     /// The interventions that a leader's menu has besides.
     pub(crate) const OF_LEADERS: [Self; 2] = [Self::Members, Self::Transfer];

@@ -10,7 +10,7 @@ use lockstep_core::lab::view::{OwnView, RoleView, ServerView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use crate::interventions::{Command, OperationForm, OperationKind, Tool};
+use crate::interventions::{Command, OperationForm, OperationKind, Tool, lie};
 use crate::run::{Reason, Run, Selection};
 use crate::ui::form::NumberForm;
 
@@ -66,6 +66,7 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
             Ok(Deed::Ask(Tool::Numbers(NumberForm::clock(node, rate_ppm))))
         }
         Command::Operate => operate(run),
+        Command::Lie => lie::toggle(run, selected_node(run)?).map(Deed::Make),
         Command::Settings => Ok(Deed::ShowSettings),
         Command::Transfer | Command::Members if view.servers.len() < 2 => Err(Reason::NobodyElse),
         Command::Transfer => Ok(Deed::Ask(Tool::Transfer { from: leader(run)? })),

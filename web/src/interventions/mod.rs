@@ -6,6 +6,7 @@
 //! - `command`: the interventions that have buttons and keys;
 //! - `deed`: what one of them comes to now, or why it makes no sense;
 //! - `drag`: what a line or a message that is dragged on the stage comes to;
+//! - `lie`: the choices that make a server lie;
 //! - `update`: what an action does, and what the page is asked for;
 //! - `view`, `node_menu`, `asking`, `numbers`, `settings`: what is drawn;
 //! - `words`: what is said, in every language.
@@ -14,6 +15,7 @@ pub(crate) mod asking;
 pub mod command;
 pub mod deed;
 pub mod drag;
+pub(crate) mod lie;
 pub(crate) mod node_menu;
 pub(crate) mod numbers;
 pub(crate) mod settings;
@@ -195,6 +197,10 @@ pub enum Action {
     },
     /// Cuts all links between a node and its peers.
     Isolate(NodeId, Way),
+    /// Changes the sides or the edit of a liar, or stops its lie.
+    Lie(Choice),
+    /// Sends a write to one copy of a liar: 0 for the first, 1 for the second.
+    WriteTo(NodeId, usize),
     /// The menu of a message opens.
     Menu(MessageId),
     /// A pointer is pressed on the stage.
@@ -212,6 +218,8 @@ pub enum Action {
 pub enum Request {
     /// Make this choice where the cursor is.
     Make(Choice),
+    /// Make this choice too, unless the user's choices are moves of an exercise or a story's script.
+    Add(Choice),
     /// Say why something cannot be done.
     Say(Reason),
     /// Select this.

@@ -38,8 +38,9 @@ pub(crate) fn menu(
     if offers.is_empty() {
         return None;
     }
-    // The label of a transfer takes two cells.
-    let cells = offers.iter().map(|offer| 1 + u64::from(offer.command == Command::Transfer)).sum();
+    // A long label takes two cells.
+    let is_long = |offer: &Offer| matches!(offer.command, Command::Transfer | Command::Lie);
+    let cells = offers.iter().map(|offer| 1 + u64::from(is_long(offer))).sum();
     let area = place(layout, node.index(), size(layout.form, cells));
     let resumes = condition(view, node) == (true, true);
     Some(html! {
@@ -124,7 +125,8 @@ mod tests {
             act(&mut model, [Action::Open(Open::Lab(lab))]);
             let layout = &model.run.scene.layout;
             for node in 0..layout.bodies() {
-                let area = place(layout, node, size(layout.form, 8));
+                let area =
+                    place(layout, node, size(layout.form, if lab.can_lie() { 10 } else { 8 }));
                 let drawing = Area::new(0.0, 0.0, layout.width, layout.height);
                 assert!(overlap(area, drawing) > area.width * area.height - 0.1, "{lab:?} {node}");
                 let centre = Area::around(layout.place(node), (20.0, 20.0));

@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::geometry::flight::is_crowd;
 use crate::interventions::drag::{Aim, Drag, Grip};
 use crate::interventions::{
-    Action, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed, fire,
+    Action, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed, fire, lie,
 };
 use crate::run::{Reason, Replay, Run, Selection};
 use crate::ui::form::NumberForm;
@@ -28,7 +28,10 @@ pub(crate) fn update(
         Action::Do(command) => {
             (interventions.menu, interventions.node_menu) = (None, None);
             match own.unwrap_or_else(|| deed(run, interventions.one_way, command)) {
-                Ok(Deed::Make(choice)) => return vec![Request::Make(choice)],
+                Ok(Deed::Make(choice)) => {
+                    let writes = lie::first_writes(run, &choice).into_iter().map(Request::Add);
+                    return [Request::Make(choice)].into_iter().chain(writes).collect();
+                }
                 Ok(Deed::ShowSettings) => return vec![Request::ShowSettings],
                 Ok(Deed::Ask(tool)) => interventions.tool = tool,
                 Err(reason) => return vec![Request::Say(reason)],
@@ -68,6 +71,15 @@ pub(crate) fn update(
                 Request::Make(Choice::Cut { from, to, both_ways: way == Way::Both })
             };
             return peers.map(cut).collect();
+        }
+        Action::Lie(choice) => {
+            return vec![lie::checked(run, choice).map_or_else(Request::Say, Request::Make)];
+        }
+        Action::WriteTo(liar, copy) => {
+            return match lie::write_to(run, liar, copy) {
+                Ok(choices) => choices.into_iter().map(Request::Make).collect(),
+                Err(reason) => vec![Request::Say(reason)],
+            };
         }
         Action::Menu(message) => {
             // A menu at something that runs away could not be used.

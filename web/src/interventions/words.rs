@@ -35,6 +35,7 @@ impl Language {
             Command::Settings => return choose!(self, "Settings", "Setelan"),
             Command::Transfer => return choose!(self, "Transfer leadership", "Alihkan leader"),
             Command::Members => return choose!(self, "Members", "Anggota"),
+            Command::Lie => return self.lie_button(false),
         })
     }
 
@@ -99,6 +100,11 @@ impl Language {
                     "Alihkan peran leader ke server lain"
                 )
             }
+            Command::Lie => choose!(
+                self,
+                "Split the selected server into two copies that lie, or stop its lie",
+                "Belah server terpilih menjadi dua kembaran yang berbohong, atau hentikan",
+            ),
             Command::Members => choose!(
                 self,
                 "Add, remove, promote or demote servers",

@@ -86,4 +86,8 @@ pub enum Reason {
     NobodyLeads,
     /// What is to be added to a key is no whole number, or too large.
     NoAmount,
+    /// The node is no server, or the lab's servers cannot lie.
+    CannotLie,
+    /// Every client is down, paused or waiting for an answer.
+    ClientsBusy,
 }

@@ -19,6 +19,14 @@ impl Language {
                 "Select a server or a client first.",
                 "Pilih server atau klien dahulu.",
             ),
+            Reason::CannotLie => {
+                choose!(self, "This node cannot lie.", "Node ini tidak bisa berbohong.")
+            }
+            Reason::ClientsBusy => choose!(
+                self,
+                "No client is free. Play on until one has its answer.",
+                "Tidak ada klien yang bebas. Putar terus sampai ada yang mendapat jawaban.",
+            ),
             Reason::SelectServer => {
                 choose!(self, "Select a server first.", "Pilih server dahulu.")
             }

@@ -13,8 +13,10 @@ use crate::run::Run;
 use crate::search::events::{key, toggle};
 use crate::search::words::SearchWord;
 use crate::search::{Action, Search};
+use crate::timeline::lies::{Period, periods};
 use crate::ui::Page;
 use crate::words::number::grouped;
+use crate::words::say;
 
 /// The selected event: what it is, and why it happened. `title` draws a title and a remark.
 pub(crate) fn of_event(
@@ -64,6 +66,7 @@ pub(crate) fn of_event(
             { cone(search, page) }
             { clocks(search, run, page) }
             <h3 class="section">{ language.search(SearchWord::Why) }</h3>
+            <div>{ for lies(run, page, &reason.chain) }</div>
             { chain_of(page, names, &reason.chain) }
             <div class="members">
                 if !reason.members.is_empty() {
@@ -85,6 +88,27 @@ pub(crate) fn role(page: &Page<Action>, node: NodeId) -> Html {
             </button>
         </div>
     }
+}
+
+/// Names each server that was lying during one of its events in a chain. The events themselves do
+/// not say which copy acted.
+fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
+    let takes_part = |period: &Period| {
+        let mut events = chain.links.iter().map(|link| &link.event);
+        events.any(|it| {
+            it.node == period.node && (period.from_us..period.to_us).contains(&it.time_us)
+        })
+    };
+    periods(run.session.choices()).into_iter().filter(takes_part).enumerate().map(|(index, period)| {
+        let liar = run.session.names().name(period.node);
+        let time = page.language.seconds(period.from_us);
+        let text = say!(
+            page.language,
+            "{liar} had been lying since {time} s, so it may have told others something else.",
+            "{liar} berbohong sejak {time} s, jadi node lain mungkin mendengar hal yang berbeda.",
+        );
+        html! { <p key={index} class="failure">{ text }</p> }
+    }).collect()
 }
 
 /// A chain, what began it first.

@@ -7,6 +7,7 @@ use lockstep_core::lab::{Lab, LabView, NodeName};
 use lockstep_core::raft::bug::Bug;
 
 use crate::run::Run;
+use crate::stage::liars;
 use crate::stage::log_table::{Summary, summary};
 use crate::stage::server::{Label, label_as, standing, state};
 use crate::words::Language;
@@ -41,6 +42,9 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
             standing => standing,
         };
         let plain = label_as(language, &run.scene.layout, server, standing);
+        if let Some(text) = liars::label(run, language, server) {
+            return Label { text, ..plain };
+        }
         let role = language.lane_state(state(server));
         let detail = detail(language, server, shows_votes, shows_lease)
             .filter(|_| run.scene.lab == Lab::Raft);

@@ -10,6 +10,7 @@ pub(crate) mod divide;
 pub(crate) mod drawn;
 mod faults;
 mod labels;
+pub(crate) mod liars;
 pub(crate) mod links;
 pub(crate) mod log_table;
 pub(crate) mod message;

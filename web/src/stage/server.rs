@@ -448,18 +448,18 @@ fn pips((granted, needed): (u8, u8), large: bool) -> Html {
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
-struct StripProps {
-    cells: Vec<Cell>,
-    says: Vec<Option<String>>,
-    pitch: f64,
-    height: f64,
-    top: f64,
+pub(super) struct StripProps {
+    pub(super) cells: Vec<Cell>,
+    pub(super) says: Vec<Option<String>>,
+    pub(super) pitch: f64,
+    pub(super) height: f64,
+    pub(super) top: f64,
 }
 
 /// A server's log: tinted by term, filled where committed, outlined where not, dotted where
 /// missing.
 #[component]
-fn Strip(props: &StripProps) -> Html {
+pub(super) fn Strip(props: &StripProps) -> Html {
     let StripProps { cells, says, pitch, height, top } = props;
     let left = -pitch * real(cells.len() as u64) / 2.0;
     let cell = |(place, cell): (u32, &Cell)| {

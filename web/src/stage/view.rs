@@ -29,8 +29,10 @@ use crate::words::number::{fraction, tenths};
 pub struct Details {
     /// The line between the two sides of a partition.
     pub(crate) divide: Option<Lane>,
-    /// The marks of faulty links, which lie below the nodes.
+    /// The marks of faulty links and the links of liars, which lie below the nodes.
     pub(crate) faults: Html,
+    /// The marks of liars and their peers, which lie above the nodes.
+    pub(crate) liars: Html,
     /// The border of a partition, which lies above them so that its label can be read.
     pub(crate) partition: Html,
     /// The log table, which replaces the lab's backdrop.
@@ -118,6 +120,7 @@ pub(crate) fn drawing(
             <g>{ for servers.map(|server| stage.server(server)) }</g>
             <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
+            <g>{ own.details.liars.clone() }</g>
             <g class="partition">{ own.details.partition.clone() }</g>
             <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />
             { crowded(run, &page.run, &|message| stage.is_apart(message)) }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::session::usual_name;
 use yew::prelude::*;
 
-use crate::interventions::{Command, condition};
+use crate::interventions::{Command, condition, lie};
 use crate::run;
 use crate::run::{Run, Selection};
 use crate::story::strip::branch_name;
@@ -59,13 +59,17 @@ pub(crate) fn selected(
         Selection::Node(node) => {
             let cut_off = page.on(Action::CutOff(node));
             let cut_off = button(page.language.telling(TellWord::CutOff), cut_off);
-            let buttons = match condition(&run.scene.view, node) {
+            let mut buttons = match condition(&run.scene.view, node) {
                 (false, _) => vec![does(Word::Restart, Command::Restart)],
                 (true, paused) => {
                     let pause = if paused { Word::ResumeNode } else { Word::PauseNode };
                     vec![does(Word::Crash, Command::Crash), does(pause, Command::Pause), cut_off]
                 }
             };
+            if lie::toggle(run, node).is_ok() {
+                let label = page.language.lie_button(lie::selected(run).is_some());
+                buttons.push(button(label, command.reform(|_| Command::Lie)));
+            }
             (names.name(node).to_string(), buttons)
         }
         Selection::Message(id) => {

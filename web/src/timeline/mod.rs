@@ -27,6 +27,7 @@ pub mod frame;
 pub mod hit;
 pub mod lanes;
 pub(crate) mod legend;
+pub(crate) mod lies;
 pub mod moments;
 pub mod picture;
 pub mod reading;

@@ -1,11 +1,14 @@
 //! A lab's key moments, such as a commit point, marked on the lanes.
 
+use lockstep_core::lab::session::CheckReport;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::timeline::Frame;
 use crate::timeline::ruler::label_length;
+use crate::words::liars::first_failure_by_liars;
 use crate::words::number::{tenths, whole};
+use crate::words::{Language, say};
 
 /// The distance from the middle of a mark to its label, in pixels.
 const LABEL_GAP: i64 = 9;
@@ -19,6 +22,13 @@ pub struct KeyMoment {
     pub node: NodeId,
     /// A few words that say what was decided.
     pub label: String,
+}
+
+/// Returns the moment at which too many liars first misled an honest node.
+pub(crate) fn harm_by_liars(language: Language, reports: &[CheckReport]) -> Option<KeyMoment> {
+    let (_, failure) = first_failure_by_liars(reports)?;
+    let label = say!(language, "misled", "tertipu");
+    Some(KeyMoment { time_us: failure.moment.time_us, node: *failure.nodes.last()?, label })
 }
 
 /// Draws the moments, which are in order of time. Each has its label if it fits before the next.

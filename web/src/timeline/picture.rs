@@ -17,7 +17,7 @@ use crate::run::Selection;
 use crate::timeline::filter::Filter;
 use crate::timeline::frame::Frame;
 use crate::timeline::strokes::Stroke;
-use crate::timeline::{lanes, strokes};
+use crate::timeline::{lanes, lies, strokes};
 use crate::ui::kinds::{Group, KINDS, look};
 use crate::words::number::fraction;
 
@@ -232,6 +232,7 @@ pub fn states(input: &Input<'_>) -> Vec<Stroke> {
         strokes.push(Stroke { class: "picked-lane".to_owned(), path, thickness });
     }
     strokes.extend(lanes::paint(&session.lanes_of(branch, input.line), &frame, edge_us));
+    strokes.extend(lies::zigzag(session.choices_of(branch), &frame, edge_us));
     strokes
 }
 

@@ -1,5 +1,8 @@
 //! The words for servers that lie. The two copies of a split server n1 are called n1a and n1b.
 
+use lockstep_core::check::{Assumption, Check, Failure, Verdict};
+use lockstep_core::lab::session::CheckReport;
+use lockstep_core::lab::view::LiarView;
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::liar::Edit;
 use lockstep_core::sim::process::NodeId;
@@ -14,7 +17,72 @@ pub(crate) fn copy_name(liar: NodeName, copy: usize) -> String {
     format!("{liar}{}", COPIES[copy])
 }
 
+/// Returns the failure of a check that is void because too many servers have lied.
+pub(crate) fn failure_by_liars(verdict: &Verdict) -> Option<&Failure> {
+    verdict.failure().filter(|_| verdict.assumption() == Some(Assumption::TooManyLiars))
+}
+
+/// Returns the earliest failure that too many liars have caused, with its check.
+pub(crate) fn first_failure_by_liars(reports: &[CheckReport]) -> Option<(Check, &Failure)> {
+    let failures = reports.iter().filter_map(|it| Some((it.check, failure_by_liars(&it.verdict)?)));
+    failures.min_by_key(|(_, failure)| failure.step)
+}
+
 impl Language {
+    /// Says what the liars have done to the honest servers, and when. It has no full stop.
+    pub(crate) fn harm_by_liars(self, check: Check, failure: &Failure, names: Names) -> String {
+        let time = self.seconds(failure.moment.time_us);
+        let concerned = self.concerned(check, failure, names);
+        if failure.nodes.len() < 2 {
+            let check = self.check(check);
+            return say!(
+                self,
+                "“{check}” was violated at {time} s",
+                "“{check}” dilanggar pada {time} s"
+            );
+        }
+        say!(
+            self,
+            "Honest servers disagreed at {time} s ({concerned})",
+            "Server yang jujur berselisih pada {time} s ({concerned})",
+        )
+    }
+
+    /// Says what the liars have done first, and that the protocol is not to blame.
+    pub(crate) fn first_harm_by_liars(
+        self,
+        reports: &[CheckReport],
+        names: Names,
+    ) -> Option<String> {
+        let (check, failure) = first_failure_by_liars(reports)?;
+        let harm = self.harm_by_liars(check, failure, names);
+        Some(format!("{harm}. {}", self.assumption(Assumption::TooManyLiars)))
+    }
+
+    /// Says who lies now, and how. The text is empty if no server lies.
+    pub(crate) fn lies(self, liars: &[LiarView]) -> String {
+        let sentences = liars.iter().flat_map(|liar| {
+            let twin = liar.sides.as_ref().map(|sides| self.twin(liar.name, sides));
+            let edit = liar.edit.filter(|_| twin.is_none() || !liar.towards.is_empty());
+            twin.into_iter().chain(edit.map(|edit| self.tamper(liar.name, edit, &liar.towards)))
+        });
+        sentences.collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the label of the button that makes a server lie, or stop if it `is_lying`.
+    pub(crate) const fn lie_button(self, is_lying: bool) -> &'static str {
+        if is_lying {
+            choose!(self, "Stop lying", "Berhenti berbohong")
+        } else {
+            choose!(self, "Make it lie", "Buat berbohong")
+        }
+    }
+
+    /// Returns the label of a server that lies.
+    pub(crate) const fn lying(self) -> &'static str {
+        choose!(self, "lying", "berbohong")
+    }
+
     /// Says with which peers each copy of a split server talks.
     pub(crate) fn twin(self, liar: NodeName, sides: &[Vec<NodeName>; 2]) -> String {
         let [a, b] = [0, 1].map(|copy| copy_name(liar, copy));

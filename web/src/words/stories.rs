@@ -144,6 +144,7 @@ impl Language {
                 choose!(self, "A lease and fast clocks", "Lease dan jam yang cepat")
             }
             Story::Maintenance => choose!(self, "Leader maintenance", "Pemeliharaan leader"),
+            Story::LyingLeader => choose!(self, "The leader lies", "Leader berbohong"),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
             | Story::FatalRestart
@@ -209,6 +210,11 @@ impl Language {
             | Story::AppliedTwice
             | Story::StaleLease
             | Story::Maintenance => self.settings_question(story),
+            Story::LyingLeader => choose!(
+                self,
+                "What if Raft's leader lies to its followers?",
+                "Bagaimana jika leader Raft membohongi follower-nya?",
+            ),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
             | Story::FatalRestart
@@ -278,6 +284,13 @@ impl Language {
             | Story::OldTermEntry
             | Story::OldTermCounted
             | Story::LostWrite => self.log_guide(story),
+            Story::LyingLeader => choose!(
+                self,
+                "Select n1 while it lies to compare its two copies, and change who hears which. \
+                 Checks says when the honest servers first disagreed.",
+                "Pilih n1 saat ia berbohong untuk membandingkan kedua kembarannya, dan ubah siapa \
+                 mendengar yang mana. Uji menunjukkan kapan server yang jujur mulai berselisih.",
+            ),
             Story::JointChange => choose!(
                 self,
                 "Inspect a server and watch its configuration change: old, old with learners, \

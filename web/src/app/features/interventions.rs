@@ -13,7 +13,7 @@ use crate::branches;
 use crate::exercise;
 use crate::interventions;
 use crate::interventions::view::Offer;
-use crate::interventions::{Action, Command, Deed, Request};
+use crate::interventions::{Action, Command, Deed, Request, lie};
 use crate::labs;
 use crate::run::{Reason, Selection};
 use crate::story;
@@ -54,7 +54,10 @@ fn own_deed(model: &Model, command: Command) -> Option<Result<Deed, Reason>> {
 
 /// An intervention as it is offered now.
 pub(crate) fn offer(model: &Model, command: Command, language: Language) -> Offer {
-    let name = lab_page(model).command(language, command);
+    let name = match command {
+        Command::Lie => Some(language.lie_button(lie::selected(&model.run).is_some())),
+        _ => lab_page(model).command(language, command),
+    };
     Offer { command, name, reason: deed(model, command).err() }
 }
 
@@ -84,9 +87,18 @@ pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
     if branched { say(model, Notice::Branched) } else { Vec::new() }
 }
 
+/// Tells whether the user's choices become the moves of an exercise or the script of a story.
+fn is_scripting(model: &Model) -> bool {
+    model.exercise.is_some()
+        || model.author.writes()
+        || features::exercise_editor::shown(model).is_some()
+}
+
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Make(choice) => make(model, choice),
+        Request::Add(_) if is_scripting(model) => Vec::new(),
+        Request::Add(choice) => make(model, choice),
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),
         Request::Select(selection) => select(model, Some(selection)),
         Request::OpenNodeMenu(node) => {

@@ -9,7 +9,8 @@ use crate::app::model::Model;
 use crate::app::view::{Context, about, lab_page};
 use crate::branches::{compare, figures};
 use crate::futures;
-use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
+use crate::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
+use crate::interventions::lie;
 use crate::labs::LabPage;
 use crate::quiz;
 use crate::run::Selection;
@@ -17,6 +18,7 @@ use crate::run::history::Judged;
 use crate::search::{events, view as breakpoints};
 use crate::ui::icons::{icon, paths};
 use crate::words::Word;
+use crate::words::liars::failure_by_liars;
 
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
@@ -52,10 +54,13 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
     let shared = || match tab {
         Tab::Inspect => {
             let selected = inspect::selected(run, timeline, search, of_lab(model, page), &own);
+            let lie = lie::selected(run)
+                .map(|liar| liar::section(run, &page.of(Action::Interventions), liar));
             html! {
                 <>
                     <div class="inspected">
                         { lab.followed(&shown, &of_labs) }
+                        { lie.unwrap_or_default() }
                         { selected.unwrap_or_else(|| about::run(model, page)) }
                     </div>
                     { checks::summary(run, &own) }
@@ -100,7 +105,9 @@ fn of_lab(model: &Model, page: &Context) -> Option<Html> {
 
 /// The pages that have a failure to show.
 fn alarms(model: &Model) -> Vec<Tab> {
-    let fails = |report: &CheckReport| matches!(report.verdict, Verdict::Fails(_));
+    let fails = |CheckReport { verdict, .. }: &CheckReport| {
+        matches!(verdict, Verdict::Fails(_)) || failure_by_liars(verdict).is_some()
+    };
     let checks = model.run.scene.checks.iter().any(fails).then_some(Tab::Checks);
     let judged = model.run.watch.last_judged(&model.run.session);
     // Only the store's clients have their history drawn.

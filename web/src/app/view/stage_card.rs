@@ -9,7 +9,7 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page, notice};
 use crate::geometry::room::LEAST_SCALE;
-use crate::interventions;
+use crate::interventions::{self, lie};
 use crate::labs;
 use crate::labs::Shown;
 use crate::metrics;
@@ -159,7 +159,14 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
     let own = lab_page(model);
     let (headline, remark) = own.head(language, view);
     // What is broken matters more than what is going on, and stays broken.
-    let failed = language.first_failure(&model.run.scene.checks, model.run.session.names());
+    let (checks, names) = (&model.run.scene.checks, model.run.session.names());
+    let harm = language.first_harm_by_liars(checks, names);
+    let remark = match &harm {
+        None => lie::view::remark(&model.run, language).unwrap_or(remark),
+        Some(_) if view.liars.is_empty() => remark,
+        Some(_) => language.lies(&view.liars),
+    };
+    let failed = language.first_failure(checks, names).or(harm);
     let broken = failed.is_some().then_some("broken-check");
     let (class, headline, remark) = match failed {
         Some(failed) => ("headline failed", failed, format!("{headline}. {remark}")),
@@ -172,6 +179,7 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
                     { headline }
                 </h2>
                 <p class="subline">{ remark }</p>
+                { stage::liars::legend(&model.run, language) }
             </div>
             { labs::page(model.run.scene.lab).layers(&model.run, &page.of(Action::from)) }
             { own.legend(&page.of(Action::from)) }

@@ -78,7 +78,10 @@ pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
         compare::overlay(compared, side, &model.metrics, &model.run, frame, page.language)
     });
     let branches = page.of(Action::Branches);
-    let key_moments = lab_page(model).key_moments(page.language, &model.run.scene.view);
+    let mut key_moments = lab_page(model).key_moments(page.language, &model.run.scene.view);
+    if let Some(harm) = moments::harm_by_liars(page.language, &model.run.scene.checks) {
+        key_moments.insert(key_moments.partition_point(|it| it.time_us <= harm.time_us), harm);
+    }
     let over = Over {
         below_cursor: html! {
             <>

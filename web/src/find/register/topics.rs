@@ -97,6 +97,13 @@ pub(super) static REPLICATION: Topic = Topic {
         ),
         (Story::OldTermCounted, ["overwritten entry, figure 8", "entri tertimpa, gambar 8"]),
         (Story::SnapshotRace, ["snapshot, log compaction", "snapshot, pemadatan log"]),
+        (
+            Story::LyingLeader,
+            [
+                "Byzantine fault, liar, twins, equivocation",
+                "gangguan Bizantium, pembohong, kembaran, ekuivokasi",
+            ],
+        ),
     ],
 };
 
@@ -508,7 +515,10 @@ pub(super) static GENERALS: Topic = Topic {
     stories: &[
         (
             Story::Generals(GeneralsStory::Together),
-            ["coordinated attack, acknowledgement", "serangan bersama, konfirmasi"],
+            [
+                "coordinated attack, acknowledgement, not the Byzantine generals",
+                "serangan bersama, konfirmasi, bukan jenderal Bizantium",
+            ],
         ),
         (
             Story::Generals(GeneralsStory::LastLost),

@@ -51,6 +51,12 @@ pub trait Drawing: Debug + Sync {
         html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
     }
 
+    /// Tells whether `nodes` shows the liars. If not, the stage draws each as a split card, and
+    /// marks who hears which copy.
+    fn draws_liars(&self) -> bool {
+        false
+    }
+
     /// Returns the label of a message in flight, if it has one.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let all = &shown.run.scene.view.messages;

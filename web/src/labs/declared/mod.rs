@@ -62,6 +62,10 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
         self.1.lane(layout, from, to, beside)
     }
+
+    fn draws_liars(&self) -> bool {
+        self.1.draws_liars()
+    }
 }
 
 impl<D: Drawing> LabPage for DeclaredPage<D> {
