@@ -79,7 +79,7 @@ impl<P: Process> World<P> {
             sent_us,
             message: message.clone(),
         });
-        if self.node(id.to).lies() && !self.deliver_to_twin((id.from, id.to), &message, event) {
+        if self.node(id.to).lies() && !self.deliver_to_twin(id, &message, event) {
             return;
         }
         self.call(id.to, event, |process, _, context| process.receive(id.from, message, context));

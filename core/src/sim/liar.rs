@@ -9,12 +9,17 @@
 //! The first copy is the node's own process. The second has its own timers and random stream, and
 //! no disk: its writes complete at once, and it is gone after a crash. Both use the node's links,
 //! clock and name, so message IDs and the other nodes' random draws stay as they are.
+//!
+//! Two split nodes collude: a message between them reaches only the copy that has the same position
+//! as its sender. Otherwise both copies of one liar would hear both stories of the other.
 
 use serde::{Deserialize, Serialize};
 
 use super::event::{EventId, What};
+use super::network::MessageId;
 use super::node_set::NodeSet;
 use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
+use super::shared_map::SharedSet;
 use super::timers::Setting;
 use super::world::{Node, World};
 
@@ -59,6 +64,8 @@ pub struct Twin<P> {
     pub process: P,
     /// The peers with which the first and the second copy talk. A peer can be in both or neither.
     pub sides: [NodeSet; 2],
+    /// The messages that the second copy has sent, by receiver and number on the link.
+    sent: SharedSet<(NodeId, u32)>,
 }
 
 /// An edit, and the receivers whose messages it alters.
@@ -139,7 +146,7 @@ impl<P: Process> World<P> {
             return;
         }
         let process = self.node(node).process.clone();
-        self.lie(node).twin = Some(Twin { process, sides });
+        self.lie(node).twin = Some(Twin { process, sides, sent: SharedSet::default() });
         self.timers.copy_to_twin(node);
         // The second copy has no disk to wait for.
         if let Some(durable) = self.node(node).disk.unsynced().cloned() {
@@ -172,19 +179,29 @@ impl<P: Process> World<P> {
     #[cold]
     pub(super) fn deliver_to_twin(
         &mut self,
-        (from, to): (NodeId, NodeId),
+        MessageId { from, to, count, .. }: MessageId,
         message: &P::Message,
         event: EventId,
     ) -> bool {
         let Some([first, second]) = self.node(to).twin().map(|twin| twin.sides) else {
             return true;
         };
-        if second.contains(from) {
+        let is_from_second = self.node(from).twin().map(|twin| twin.sent.contains(&(to, count)));
+        if second.contains(from) && is_from_second != Some(false) {
             self.call_twin(to, event, &mut |process, context| {
                 process.receive(from, message.clone(), context);
             });
         }
-        first.contains(from)
+        first.contains(from) && is_from_second != Some(true)
+    }
+
+    /// Sends a message of the second copy of `node`.
+    fn send_as_twin(&mut self, node: NodeId, to: NodeId, message: P::Message, event: EventId) {
+        self.send(node, to, message, &[event]);
+        let count = self.link(node, to).sent();
+        if let Some(twin) = &mut self.lie(node).twin {
+            twin.sent.insert((to, count));
+        }
     }
 
     /// Delivers the expiry of `timer` to the second copy of `node`.
@@ -219,7 +236,7 @@ impl<P: Process> World<P> {
         let (row, mut written) = (self.timers.twin_of(node), None);
         for output in outputs {
             match output {
-                Output::Send { to, message, .. } => self.send(node, to, message, &[event]),
+                Output::Send { to, message, .. } => self.send_as_twin(node, to, message, event),
                 Output::SetTimer { timer, delay_us, steady } => {
                     let (now_us, sequence) = (self.now_us, self.next_sequence());
                     let setting = Setting { now_us, delay_us, steady, sequence, cause: event };
