@@ -168,3 +168,16 @@ fn people_are_told_in_words() {
         "{text}"
     );
 }
+
+#[test]
+fn liars_make_honest_servers_disagree_without_a_violation() {
+    let options = ["--lab", "raft", "--liars", "1", "--from", "1", "--seeds", "100"];
+    let (lines, code) = run("random", &options);
+    assert_eq!((code, &lines[0]["liars"]), (Some(0), &1.into()));
+    let line = lines.iter().find(|line| line["type"] == "disagreement").expect("a disagreement");
+    assert_eq!(line["check"], "state_machine_safety");
+    assert!(line["runs"].as_u64() > Some(0));
+    assert!(Scenario::decode(line["link"].as_str().expect("a link")).is_ok());
+    assert!(complaint(&["--lab", "locks", "--liars", "1"]).contains("cannot lie in locks"));
+    assert!(complaint(&["--liars", "many"]).contains("--liars: expected a number from 0 to 9"));
+}

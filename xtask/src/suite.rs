@@ -307,15 +307,20 @@ pub(crate) fn command_line() -> Result<()> {
     cargo_runs(BUILD_COMMAND_LINE)
 }
 
-/// Tries random runs of all labs in turn. Without a planted bug no check may fail, with or without
-/// `--wild`; with each planted bug, one must. A run that fails is printed as a link.
+/// Tries random runs of all labs in turn. Without a planted bug no check may fail, even with
+/// `--wild` or `--liars`; with each planted bug, one must. A run that fails is printed as a link.
 fn random_runs(extent: Extent) -> Result<()> {
     let seed = extent.first_seed().to_string();
-    let [sound, wild] = match extent {
-        Extent::Sample => ["15000", "8000"],
-        Extent::Whole { .. } => ["300000", "160000"],
+    let [sound, wild, lying] = match extent {
+        Extent::Sample => ["15000", "8000", "1500"],
+        Extent::Whole { .. } => ["300000", "160000", "30000"],
     };
-    for options in [&["--seeds", sound][..], &["--wild", "--seeds", wild], &["--bug", "all"]] {
+    for options in [
+        &["--seeds", sound][..],
+        &["--wild", "--seeds", wild],
+        &["--liars", "2", "--seeds", lying],
+        &["--bug", "all"],
+    ] {
         let mut lockstep = command(target_folder()?.join("release/lockstep"))?;
         lockstep.args(["random", "--from", &seed]).args(options);
         shell::run_watched(&mut lockstep, is_finding)?;

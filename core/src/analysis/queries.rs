@@ -6,6 +6,7 @@ use super::condition::scope::Scope;
 use super::condition::{Fact, Relation};
 use crate::format::text::parse_duration;
 use crate::lab::Session;
+use crate::lab::liars::is_about_liars;
 use crate::lab::query::{CHECK, NOTHING, Subjects, Topic, Values, Witness, topics};
 use crate::lab::view::build::view;
 
@@ -68,6 +69,9 @@ impl Witness<'_> {
         let mut offered = Vec::new();
         for (place, topic) in topics(self.config.lab()).into_iter().enumerate() {
             let mut by_answer: BTreeMap<String, Vec<String>> = BTreeMap::new();
+            if is_about_liars(topic.word) && self.world().liars().is_empty() {
+                continue;
+            }
             for query in topic.queries(&subjects, &scope) {
                 if let Some(answer) = self.find(&query) {
                     by_answer.entry(answer).or_default().push(query);

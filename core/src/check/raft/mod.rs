@@ -12,6 +12,7 @@
 //!   that members change as was asked.
 //! - `hearing`: what each server was told, taken from the messages as they arrive.
 //! - `entries`: every entry that was ever stored, which logs may forget.
+//! - `honest`: the logs and applied entries of honest servers, once some server has lied.
 //! - `circumstances`: what is switched on, and whether clocks are right.
 //! - `seen`: a server as it was before a step, and as it is after.
 //! - `monitor`: what calls them all.
@@ -23,6 +24,7 @@ mod elections;
 mod entries;
 mod figure_3;
 mod hearing;
+mod honest;
 mod liveness;
 mod majority;
 mod membership;

@@ -44,7 +44,8 @@ impl Terms {
             return;
         }
         let campaigns = now.voted_for == Some(server.id());
-        if before.up && !campaigns && now.term > self.highest {
+        // A liar's second twin campaigns unobserved.
+        if before.up && !campaigns && now.term > self.highest && world.liars().is_empty() {
             findings.fail(RaftCheck::PreVoteFirst, nodes(), place, world);
         }
         self.highest = self.highest.max(now.term);

@@ -10,6 +10,7 @@ use crate::lab::Node;
 use crate::lab::machine::{Machine, Payload};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::{self, World};
 
@@ -111,6 +112,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
         self.timing.fault_free_since_us
     }
 
+    /// Returns the servers that have lied at any time. [`Self::node`] shows a split server's first
+    /// copy.
+    #[must_use]
+    pub const fn liars(&self) -> NodeSet {
+        self.world.liars()
+    }
+
     /// Returns the true time, in microseconds.
     #[must_use]
     pub const fn now_us(&self) -> u64 {
@@ -182,6 +190,12 @@ impl Report<'_> {
     ) {
         let (check, now) = (self.check(check), Now::from(self.world));
         self.findings.fail_unless(broken, check, nodes, (None, None), now);
+    }
+
+    /// Reports that more servers have lied than the protocol tolerates. All checks are then void,
+    /// that of the clients' history too. Each keeps its first failure that names no liar.
+    pub fn too_many_liars(&mut self) {
+        self.findings.distrust(self.world.liars());
     }
 
     /// Reports that a liveness or coverage check has been met.

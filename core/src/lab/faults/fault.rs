@@ -63,6 +63,8 @@ pub(crate) enum Fault {
     ForgetLeader,
     /// A disk is destroyed.
     DestroyDisk,
+    /// A server splits into twins, or tampers with its messages.
+    Lie,
     /// A lab-specific fault. Each lab numbers its own from 0.
     Own(u8),
 }
@@ -102,12 +104,12 @@ impl Fault {
     ];
 
     /// The maximum number of kinds.
-    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 1 + MAX_OWN as usize;
+    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 2 + MAX_OWN as usize;
 
     /// Returns every kind, in index order.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
-        Self::OF_RAFT.into_iter().chain([Self::DestroyDisk]).chain(own)
+        Self::OF_RAFT.into_iter().chain([Self::DestroyDisk, Self::Lie]).chain(own)
     }
 
     /// Returns this kind's index among all kinds.
@@ -115,7 +117,8 @@ impl Fault {
     pub(crate) fn place(self) -> usize {
         match self {
             Self::DestroyDisk => Self::OF_RAFT.len(),
-            Self::Own(number) => Self::OF_RAFT.len() + 1 + usize::from(number),
+            Self::Lie => Self::OF_RAFT.len() + 1,
+            Self::Own(number) => Self::OF_RAFT.len() + 2 + usize::from(number),
             shared => Self::OF_RAFT.iter().position(|other| *other == shared).unwrap_or(0),
         }
     }

@@ -77,9 +77,12 @@ impl Nemesis {
             Fault::ForgetLeader => self.forget_leader(run),
             Fault::DestroyDisk => {
                 let node = self.server();
-                self.act(run, Choice::DestroyDisk(node));
-                self.passes(run, Choice::Restart(node));
+                if self.corruptible(run).contains(node) {
+                    self.act(run, Choice::DestroyDisk(node));
+                    self.passes(run, Choice::Restart(node));
+                }
             }
+            Fault::Lie => self.lie(run),
             Fault::Own(fault) => self.profile.config.lab().fault_model().inject(self, run, fault),
         }
     }

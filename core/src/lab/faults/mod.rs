@@ -23,6 +23,7 @@ mod coverage;
 mod family;
 mod fault;
 mod inject;
+mod lies;
 mod nemesis;
 mod own;
 mod profile;
@@ -41,7 +42,7 @@ pub use trouble::Trouble;
 
 use crate::lab::machine::Machine;
 use crate::lab::numbered::AnyBug;
-use crate::lab::{Lab, LabMonitor};
+use crate::lab::{Lab, LabMonitor, liars};
 use crate::raft::Participant;
 use crate::registry;
 use crate::sim::run::Run;
@@ -92,8 +93,18 @@ pub struct Drawn {
 /// Generates the run for `seed`. The run ends early if a check fails.
 #[must_use]
 pub fn draw(seed: u64, demand: Demand) -> Drawn {
+    draw_with_liars(seed, demand, None)
+}
+
+/// Generates the run for `seed`, in which up to `max_liars` servers lie. With `None`, the lab
+/// decides. A lab whose servers [cannot lie](Lab::can_lie) ignores the number.
+#[must_use]
+pub fn draw_with_liars(seed: u64, demand: Demand, max_liars: Option<u8>) -> Drawn {
     let mut rng = Rng::new(seed);
-    let profile = FaultProfile::draw(&mut rng, demand);
+    let mut profile = FaultProfile::draw(&mut rng, demand);
+    if let Some(max) = max_liars.filter(|_| demand.lab.can_lie()) {
+        profile.allow_liars(max, &mut rng.apart(Apart::Liars));
+    }
     let config = profile.config.clone();
     let mut run = config.begin(seed, false);
     let mut nemesis = Nemesis::new(profile, rng);
@@ -108,5 +119,14 @@ impl Drawn {
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {
         trial::first_failure(&self.run).or_else(|| judge_history(&self.trial.config, &self.run))
+    }
+
+    /// Returns the first disagreement of honest servers, if a server has lied. With too many liars
+    /// it is no [violation](Self::violation), because the check is void.
+    #[must_use]
+    pub fn disagreement(&self) -> Option<Violation> {
+        let lab = self.trial.config.lab();
+        let moment = liars::disagreement(lab, &self.run)?.moment;
+        Some(Violation { check: lab.agreement_check()?, moment })
     }
 }

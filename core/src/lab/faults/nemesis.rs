@@ -296,6 +296,7 @@ impl Nemesis {
         for id in held {
             self.act(run, if streams { Choice::Deliver(id) } else { Choice::Lose(id) });
         }
+        self.end_lies(run);
         self.act(run, Choice::HealAll);
         self.act(run, Choice::Network(self.fault_free_network()));
         for node in (0..self.nodes()).map(NodeId) {

@@ -67,6 +67,8 @@ pub(crate) struct Aim {
     pub(crate) loses_one: bool,
     /// Whether client requests are exempt from duplication. Other messages may still be duplicated.
     pub(crate) spares_requests: bool,
+    /// The most servers that lie or lose their disk: see [`FaultProfile::allow_liars`].
+    pub(crate) max_liars: Option<u8>,
 }
 
 /// The time that a run continues after the cluster has settled, in election timeouts.

@@ -33,6 +33,8 @@ pub(crate) enum Apart {
     DefaultSettings = 95,
     /// Whether disks are slower than the protocol's timeouts, and by how much.
     SlowDisks = 96,
+    /// The frequency of lies, if the user asks for liars.
+    Liars = 97,
 }
 
 /// A seeded random number generator.

@@ -9,9 +9,10 @@
 use super::trial::{Trial, Violation};
 use crate::check::Check;
 use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::renaming::renamed;
+use crate::lab::{Choice, Names};
 use crate::raft::setting::{Features, Setting};
+use crate::sim::process::NodeId;
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
@@ -21,11 +22,31 @@ const MAX_STEPS: u64 = 5_000_000;
 /// Shrinks a failing run. The result fails the same check, and ends at the violation.
 #[must_use]
 pub fn shrink(trial: Trial, violation: Violation) -> Trial {
-    let mut shrinker = Shrinker { best: trial, check: violation.check, left: MAX_STEPS };
-    shrinker.end_at(violation.moment);
+    shrink_for(trial, Sought::Failure(violation.check), violation.moment)
+}
+
+/// Shrinks a run with a [disagreement](super::Drawn::disagreement), and ends it there.
+#[must_use]
+pub fn shrink_disagreement(trial: Trial, disagreement: Violation) -> Trial {
+    shrink_for(trial, Sought::Disagreement, disagreement.moment)
+}
+
+/// The outcome that a shrunk run must keep.
+#[derive(Clone, Copy)]
+enum Sought {
+    /// The failure of this check.
+    Failure(Check),
+    /// A disagreement of honest servers, even if its check is void.
+    Disagreement,
+}
+
+fn shrink_for(trial: Trial, sought: Sought, moment: Moment) -> Trial {
+    let mut shrinker = Shrinker { best: trial, sought, left: MAX_STEPS };
+    shrinker.end_at(moment);
     loop {
         let before = shrinker.best.clone();
         shrinker.shrink_choices();
+        shrinker.shrink_lies();
         shrinker.shrink_cluster();
         shrinker.round_moments();
         if shrinker.best == before || shrinker.left == 0 {
@@ -37,7 +58,7 @@ pub fn shrink(trial: Trial, violation: Violation) -> Trial {
 /// A run that is being shrunk.
 pub(crate) struct Shrinker {
     best: Trial,
-    check: Check,
+    sought: Sought,
     /// The remaining step budget for replays.
     left: u64,
 }
@@ -48,7 +69,10 @@ impl Shrinker {
         if self.left == 0 || attempt == self.best || attempt.config.check().is_err() {
             return false;
         }
-        let (moment, steps) = attempt.replay(self.check, self.left);
+        let (moment, steps) = match self.sought {
+            Sought::Failure(check) => attempt.replay(check, self.left),
+            Sought::Disagreement => attempt.replay_disagreement(self.left),
+        };
         self.left = self.left.saturating_sub(steps + 1);
         match moment {
             Some(moment) => {
@@ -81,6 +105,21 @@ impl Shrinker {
             }
             // Repeat the pass over single choices until it removes none.
             length = if length == 1 && shrunk { 1 } else { length / 2 };
+        }
+    }
+
+    /// Takes single peers out of the lies. A lie that names a node also keeps it in the cluster.
+    fn shrink_lies(&mut self) {
+        for index in (0..self.best.choices.len()).rev() {
+            for (peer, _) in self.best.config.names().nodes() {
+                for side in 0..2 {
+                    let Some((_, choice)) = self.best.choices.get(index) else { break };
+                    let Some(choice) = without_peer(choice, side, peer) else { continue };
+                    let mut attempt = self.best.clone();
+                    attempt.choices[index].1 = choice;
+                    self.keep_if_failing(attempt);
+                }
+            }
         }
     }
 
@@ -157,6 +196,19 @@ impl Shrinker {
             }
         }
     }
+}
+
+/// Returns a lie without `peer` on one side, or among its targets. Returns `None` for any other
+/// choice, and if the list would become empty.
+fn without_peer(choice: &Choice, side: usize, peer: NodeId) -> Option<Choice> {
+    let mut choice = choice.clone();
+    let peers = match &mut choice {
+        Choice::Twin { sides, .. } => &mut sides[side],
+        Choice::Tamper { towards, .. } if side == 0 => towards,
+        _ => return None,
+    };
+    peers.retain(|other| *other != peer);
+    (!peers.is_empty()).then_some(choice)
 }
 
 /// The simplifications of a configuration, tried one at a time.

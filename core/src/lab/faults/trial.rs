@@ -3,6 +3,7 @@
 use crate::check::Check;
 use crate::check::linearizability::Verdict;
 use crate::lab::LabConfig;
+use crate::lab::liars::disagreement;
 use crate::lab::linearizability::{BUDGET, Charge, HistoryJudge, Seen};
 use crate::lab::machine::Machine;
 use crate::lab::{LabMonitor, Timed};
@@ -55,6 +56,14 @@ impl Trial {
         }
         let (run, steps) = self.play(most_steps, |run| failure_of(check, run).is_some());
         (failure_of(check, &run), steps)
+    }
+
+    /// Returns the moment from which honest servers disagree, if they do within `most_steps` steps,
+    /// and the number of steps replayed.
+    pub(super) fn replay_disagreement(&self, most_steps: u64) -> (Option<Moment>, u64) {
+        let found = |run: &_| disagreement(self.config.lab(), run).map(|failure| failure.moment);
+        let (run, steps) = self.play(most_steps, |run| found(run).is_some());
+        (found(&run), steps)
     }
 
     /// Replays until `is_enough` holds, the run ends, or `most_steps` steps are taken. Returns the

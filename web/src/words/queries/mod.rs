@@ -74,10 +74,43 @@ impl Language {
         let mut parts = query.split(' ');
         let word = parts.next().unwrap_or_default();
         let about = std::array::from_fn(|_| parts.next().unwrap_or_default());
-        if word == "check" {
-            return self.asked_check(about[0], answer);
+        match word {
+            "check" => self.asked_check(about[0], answer),
+            "liars" => self.asked_liars(answer),
+            "misled" => self.asked_misled(answer),
+            _ => words(lab).query(&Asked { language: self, word, about, answer }),
         }
-        words(lab).query(&Asked { language: self, word, about, answer })
+    }
+
+    fn asked_liars(self, answer: &str) -> [String; 2] {
+        let statement = match self.named(answer) {
+            Some(liars) => say!(self, "{liars} lied", "{liars} telah berbohong"),
+            None => say!(self, "no server has lied", "belum ada server yang berbohong"),
+        };
+        [say!(self, "Which servers have lied?", "Server mana yang telah berbohong?"), statement]
+    }
+
+    fn asked_misled(self, answer: &str) -> [String; 2] {
+        let question = say!(
+            self,
+            "Which honest servers disagree after a lie?",
+            "Server jujur mana yang tidak sepakat setelah ada kebohongan?",
+        );
+        let statement = match self.named(answer) {
+            Some(honest) => {
+                say!(
+                    self,
+                    "the honest servers {honest} disagree",
+                    "server jujur {honest} tidak sepakat"
+                )
+            }
+            None => say!(
+                self,
+                "no lie has made honest servers disagree",
+                "belum ada kebohongan yang membuat server jujur tidak sepakat",
+            ),
+        };
+        [question, statement]
     }
 
     fn asked_check(self, name: &str, answer: &str) -> [String; 2] {

@@ -154,9 +154,26 @@ impl Ledger {
         if voters.len() < quorums.phase2 || self.is_chosen(slot, &vote.value) {
             return None;
         }
+        self.choose(slot, vote);
+        Some(voters)
+    }
+
+    /// Takes a value for chosen because an honest server has learned it. Among liars a quorum
+    /// cannot be counted on the disks: a second twin has none.
+    pub(super) fn add_learned(&mut self, slot: Slot, value: &Command) {
+        if self.is_chosen(slot, value) {
+            return;
+        }
+        let votes = self.votes.range((slot, NodeId(0), LOWEST)..(slot + 1, NodeId(0), LOWEST));
+        let ballots = votes.filter(|(_, voted)| *voted == value).map(|((.., ballot), _)| *ballot);
+        if let Some(ballot) = ballots.max() {
+            self.choose(slot, &Vote { ballot, value: value.clone() });
+        }
+    }
+
+    fn choose(&mut self, slot: Slot, vote: &Vote<Command>) {
         let values = [self.chosen(slot), std::slice::from_ref(vote)].concat();
         self.most_values = self.most_values.max(values.len());
         self.chosen.insert(slot, values);
-        Some(voters)
     }
 }

@@ -19,6 +19,7 @@ use crate::raft::exchange::Exchange;
 use crate::raft::message::Reply;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedMap;
 use progress::Progress;
 
 /// A position in a server's journal.
@@ -60,6 +61,10 @@ pub struct Checks {
     pub milestones: Milestones,
     watches: Vec<Watch>,
     progress: Progress,
+    /// The servers that have lied.
+    liars: NodeSet,
+    /// For each slot, the first value that an honest server has learned since the first lie.
+    learned: SharedMap<Slot, (Command, NodeId)>,
     /// Whether the message of the current step can tell its receiver what is chosen.
     is_told: bool,
     /// The violations of the current step.
@@ -129,11 +134,31 @@ impl Checks {
     /// Checks a value that a server has just learned. Unless another server has told it, it must
     /// have heard a quorum of votes in its own last ballot: being right by chance is not enough.
     fn check_learned(&mut self, id: NodeId, slot: Slot, value: &Command) {
+        if !self.liars.is_empty() {
+            return self.check_agreement(id, slot, value);
+        }
         let own = self.watches[id.index()].used;
         let own = || own.and_then(|ballot| self.ledger.proposals.get(&(slot, ballot)));
         let has_proof =
             self.is_told || own().is_some_and(|own| own.heard.len() >= self.cluster.quorums.phase2);
         self.require(has_proof && self.ledger.is_chosen(slot, value), Check::LearnedWasChosen, id);
+    }
+
+    /// Checks that honest servers learn the same value. Once a server has lied, this takes the place
+    /// of counting votes, since the ledger misses those of a second twin.
+    fn check_agreement(&mut self, id: NodeId, slot: Slot, value: &Command) {
+        if self.liars.contains(id) {
+            return;
+        }
+        self.ledger.add_learned(slot, value);
+        self.oracle.advance(&self.ledger);
+        match self.learned.get(&slot).filter(|(_, by)| !self.liars.contains(*by)) {
+            None => drop(self.learned.insert(slot, (value.clone(), id))),
+            Some((first, _)) if first == value => {}
+            Some((_, by)) => {
+                self.violations.push((Check::OneValueChosen, NodeSet::of(*by).with(id)))
+            }
+        }
     }
 
     /// Starts over where a crash has discarded a server's memory, or its disk.
@@ -182,7 +207,8 @@ impl Checks {
     fn count_vote(&mut self, slot: Slot, acceptor: NodeId, vote: &Vote<Command>) {
         let Cluster { quorums, has_log, .. } = self.cluster;
         let Some(voters) = self.ledger.add_vote(slot, acceptor, vote, quorums) else { return };
-        if self.ledger.chosen(slot).len() > 1 || !self.oracle.was_asked_for(&vote.value, has_log) {
+        let is_second = self.ledger.chosen(slot).len() > 1 && self.liars.is_empty();
+        if is_second || !self.oracle.was_asked_for(&vote.value, has_log) {
             self.violations.push((Check::OneValueChosen, voters));
         }
         self.oracle.advance(&self.ledger);
@@ -267,6 +293,8 @@ impl Checker<Server> for Checks {
             milestones: Milestones::default(),
             watches: vec![Watch::default(); names.servers.into()],
             progress: Progress::default(),
+            liars: NodeSet::EMPTY,
+            learned: SharedMap::default(),
             is_told: false,
             violations: Vec::new(),
         }
@@ -309,6 +337,11 @@ impl Checker<Server> for Checks {
     }
 
     fn observe(&mut self, world: &Observed<'_, Server>, report: &mut Report<'_>) {
+        self.liars = world.liars();
+        // Paxos assumes that no server lies (section 2.1).
+        if !self.liars.is_empty() {
+            report.too_many_liars();
+        }
         for node in world.changed() {
             let server = node.process();
             self.notice_crash(&node);
