@@ -6,7 +6,7 @@
 use super::query::{NOBODY, Topic, Values, Witness};
 use super::{Lab, LabMonitor, Node, Session};
 use crate::check::raft::RaftCheck;
-use crate::check::{Check, Failure};
+use crate::check::{Assumption, Check, Failure};
 use crate::sim::node_set::NodeSet;
 use crate::sim::run::Run;
 
@@ -28,15 +28,18 @@ impl Lab {
     }
 }
 
-/// Returns the first failure of agreement in a run with a liar, whether or not the check is void.
+/// Returns the first failure of agreement in a run with a liar, unless another broken assumption
+/// than that about liars explains it.
 pub(crate) fn disagreement(lab: Lab, run: &Run<Node, LabMonitor>) -> Option<Failure> {
     let check = lab.agreement_check().filter(|_| !run.world.liars().is_empty())?;
-    run.monitor.verdict(check).failure().cloned()
+    let verdict = run.monitor.verdict(check);
+    let is_of_liars = verdict.assumption().is_none_or(|broken| broken == Assumption::TooManyLiars);
+    verdict.failure().filter(|_| is_of_liars).cloned()
 }
 
 impl Session {
     /// Returns the moment from which honest servers disagree, and those servers, if a server has
-    /// lied up to the cursor. The [check](Lab::agreement_check) is void if there are too many liars.
+    /// lied up to the cursor. The [check](Lab::agreement_check) is void with too many liars.
     #[must_use]
     pub fn disagreement(&self) -> Option<Failure> {
         disagreement(self.config().lab(), self.history().run())

@@ -99,7 +99,8 @@ impl Checks {
         let (first, is_durable) = (record.first, record.promised.contains(from));
         let cast = (first..=self.ledger.last_proposed())
             .filter_map(|slot| Some((slot, self.ledger.vote_before(slot, from, ballot)?)));
-        let is_complete = cast.eq(votes.iter().cloned());
+        // Twins can ask about different slots in one ballot.
+        let is_complete = cast.eq(votes.iter().cloned()) || self.liars.contains(ballot.server);
         self.require(is_durable && is_complete, Check::PromiseKept, from);
     }
 
@@ -144,8 +145,8 @@ impl Checks {
         self.require(has_proof && self.ledger.is_chosen(slot, value), Check::LearnedWasChosen, id);
     }
 
-    /// Checks that honest servers learn the same value. Once a server has lied, this takes the place
-    /// of counting votes, since the ledger misses those of a second twin.
+    /// Checks that honest servers learn the same value. Once a server has lied, this replaces
+    /// counting votes, since the ledger misses those of a second twin.
     fn check_agreement(&mut self, id: NodeId, slot: Slot, value: &Command) {
         if self.liars.contains(id) {
             return;
