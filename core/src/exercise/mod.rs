@@ -177,7 +177,9 @@ impl Assignment {
         let fits = |name: NodeName| match permission.kind {
             MoveKind::Request(_) if !permission.nodes.is_empty() => true,
             MoveKind::Request(_) if has_clients => is_client(name),
-            MoveKind::Request(_) | MoveKind::Timeout => matches!(name, NodeName::Server(_)),
+            MoveKind::Request(_) | MoveKind::Timeout | MoveKind::Twin | MoveKind::StopLying => {
+                matches!(name, NodeName::Server(_))
+            }
             _ => true,
         };
         let nodes = names.nodes().filter(|(node, name)| permission.covers(*node) && fits(*name));
@@ -194,7 +196,7 @@ impl Assignment {
             let kind = MoveKind::of(choice, self.config());
             let permission = allow.moves.iter().find(|it| Some(&it.kind) == kind.as_ref());
             let permission = permission.ok_or(Breach::Kind(index))?;
-            if let Some(node) = choice.nodes().into_iter().find(|node| !permission.covers(*node)) {
+            if let Some(node) = permission.forbidden(choice) {
                 return Err(Breach::Node(index, node));
             }
             if at.time_us < allow.from_us {

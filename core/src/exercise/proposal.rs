@@ -9,7 +9,7 @@ use crate::lab::query::{CHECK, NOTHING, Values, topic};
 use crate::lab::session::{Excess, watched};
 use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
 use crate::scenario::Scenario;
-use crate::scenario::exercise::{Allowed, MAX_MOVES, MoveKind, Permission};
+use crate::scenario::exercise::{Allowed, MAX_MOVES, MoveKind, Permission, limited_nodes};
 use crate::sim::process::NodeId;
 use crate::sim::run::Goal;
 use crate::sim::time::{MILLISECOND_US, Moment};
@@ -49,7 +49,7 @@ pub fn propose_rules(solved: &Scenario) -> Allowed {
             let related = moves.iter().map(|(_, choice)| choice);
             let related =
                 related.filter(|it| MoveKind::of(it, config).is_some_and(|it| is_related(&it)));
-            let nodes = peers(&kind, &related.flat_map(Choice::nodes).collect::<Vec<_>>(), config);
+            let nodes = peers(&kind, &related.flat_map(limited_nodes).collect::<Vec<_>>(), config);
             permissions.push(Permission { kind, nodes });
         }
     }
@@ -67,6 +67,7 @@ const fn repair(fault: &MoveKind) -> Option<MoveKind> {
         MoveKind::Crash => Some(MoveKind::Restart),
         MoveKind::Pause => Some(MoveKind::Resume),
         MoveKind::Cut | MoveKind::Partition => Some(MoveKind::Heal),
+        MoveKind::Twin => Some(MoveKind::StopLying),
         _ => None,
     }
 }

@@ -16,6 +16,8 @@ use crate::interventions::update::parted;
 
 /// The number of groups that a partition can have.
 pub(super) const GROUPS: u8 = 3;
+/// The group of the peers that both twins talk to. Groups 0 and 1 are the twins' own.
+pub(super) const BOTH_SIDES: u8 = 2;
 
 /// A move that is being put together.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +25,7 @@ pub struct MoveForm {
     pub(super) permission: Permission,
     /// The picked nodes: the one that acts, or the two ends of a link.
     pub(super) picked: Vec<NodeId>,
-    /// The nodes that a partition names, each with its group.
+    /// The nodes that a partition or a pair of twins names, each with its group.
     pub(super) groups: Vec<(NodeId, u8)>,
     /// Whether only the direction from the first picked node to the second is meant.
     pub(super) is_one_way: bool,
@@ -42,12 +44,18 @@ impl MoveForm {
             MoveKind::Request(verb) => example(verb, config),
             _ => String::new(),
         };
-        let parted = parted(config.names()).filter(|node| permission.covers(*node));
+        let groups = match permission.kind {
+            MoveKind::Twin => config.names().nodes().map(|(node, _)| (node, 0)).collect(),
+            _ => parted(config.names())
+                .filter(|it| permission.covers(*it))
+                .map(|it| (it, 0))
+                .collect(),
+        };
         let picked = Some(assignment.nodes(permission)).filter(|nodes| nodes.len() == 1);
         Self {
             permission: permission.clone(),
             picked: picked.unwrap_or_default(),
-            groups: parted.map(|node| (node, 0)).collect(),
+            groups,
             is_one_way: false,
             text,
         }
@@ -55,12 +63,17 @@ impl MoveForm {
 
     /// Lists the nodes that can be picked now: a node that is up cannot restart, for example.
     pub(super) fn nodes(&self, assignment: &Assignment, view: &LabView) -> Vec<NodeId> {
+        if let Some(liar) = self.liar() {
+            let all = assignment.config().names().nodes().map(|(node, _)| node);
+            return all.filter(|node| *node != liar).collect();
+        }
         let fits = |node: &NodeId| {
             let (is_up, is_paused) = condition(view, *node);
             match self.permission.kind {
                 MoveKind::Crash => is_up,
                 MoveKind::Restart => !is_up,
-                MoveKind::Pause | MoveKind::Timeout => is_up && !is_paused,
+                MoveKind::StopLying => view.liars.iter().any(|liar| liar.node == *node),
+                MoveKind::Pause | MoveKind::Timeout | MoveKind::Twin => is_up && !is_paused,
                 MoveKind::Resume => is_paused,
                 MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay | MoveKind::Set(_) => false,
                 _ => true,
@@ -69,14 +82,23 @@ impl MoveForm {
         assignment.nodes(&self.permission).into_iter().filter(fits).collect()
     }
 
+    /// Returns the server to split into twins, once it is picked. Further picks choose the sides.
+    pub(super) fn liar(&self) -> Option<NodeId> {
+        self.picked.first().copied().filter(|_| self.permission.kind == MoveKind::Twin)
+    }
+
     /// Tells whether picking one node completes the move.
     pub(super) const fn takes_one_pick(&self) -> bool {
-        use MoveKind::{Crash, DestroyDisk, Pause, Restart, Resume, Timeout};
-        matches!(self.permission.kind, Crash | Restart | Pause | Resume | Timeout | DestroyDisk)
+        use MoveKind::{Crash, DestroyDisk, Pause, Restart, Resume, StopLying, Timeout};
+        matches!(
+            self.permission.kind,
+            Crash | Restart | Pause | Resume | Timeout | DestroyDisk | StopLying
+        )
     }
 
     /// Picks a node. In a partition it moves to the next group; after the last group, a client
-    /// leaves the partition and stays connected to all.
+    /// leaves the partition and stays connected to all. A liar's peer moves to the second twin, to
+    /// both, to neither, and back to the first.
     pub(super) fn pick(&mut self, node: NodeId, config: &LabConfig) {
         match self.permission.kind {
             MoveKind::Partition => match self.groups.iter().position(|(other, _)| *other == node) {
@@ -87,6 +109,10 @@ impl MoveForm {
                 }
                 Some(index) => drop(self.groups.remove(index)),
             },
+            MoveKind::Twin if self.liar().is_some() => {
+                let peer = self.groups.iter_mut().filter(|(other, _)| *other == node);
+                peer.for_each(|(_, group)| *group = (*group + 1) % (BOTH_SIDES + 2));
+            }
             MoveKind::Cut | MoveKind::Heal if self.picked.contains(&node) => {
                 self.picked.retain(|other| *other != node);
             }
@@ -127,6 +153,10 @@ impl MoveForm {
             (MoveKind::Pause, &[node]) => Choice::Pause(node),
             (MoveKind::Resume, &[node]) => Choice::Resume(node),
             (MoveKind::DestroyDisk, &[node]) => Choice::DestroyDisk(node),
+            (MoveKind::Twin, &[node]) => {
+                Choice::Twin { node, sides: [0, 1].map(|it| self.side(it)) }
+            }
+            (MoveKind::StopLying, &[node]) => Choice::StopLying(node),
             (MoveKind::Timeout, &[node]) => Choice::Fire { node, timer: Timer::Election.number() },
             (MoveKind::Cut, &[from, to]) => Choice::Cut { from, to, both_ways },
             (MoveKind::Heal, &[from, to]) => Choice::Heal { from, to, both_ways },
@@ -169,6 +199,15 @@ impl MoveForm {
     /// Parses the text as a number with a decimal point or comma, scaled by 10^`decimals`.
     fn number(&self, decimals: u32) -> Option<u64> {
         scaled(&self.text.trim().replace(',', "."), decimals)
+    }
+
+    /// Lists the peers of the first or the second twin.
+    fn side(&self, twin: u8) -> Vec<NodeId> {
+        let peers = self.groups.iter().filter(|(node, _)| Some(*node) != self.liar());
+        peers
+            .filter(|(_, group)| [twin, BOTH_SIDES].contains(group))
+            .map(|(node, _)| *node)
+            .collect()
     }
 
     fn partition(&self) -> Option<Vec<Vec<NodeId>>> {

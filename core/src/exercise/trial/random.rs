@@ -104,7 +104,7 @@ impl<'a> RandomMoves<'a> {
         let config = self.assignment.config();
         check_choice(choice).is_ok()
             && config.allows(choice)
-            && choice.nodes().into_iter().all(|node| permission.covers(node))
+            && permission.forbidden(choice).is_none()
             && MoveKind::of(choice, config).as_ref() == Some(&permission.kind)
     }
 
@@ -135,6 +135,12 @@ impl<'a> RandomMoves<'a> {
                 let has_sides = !one.is_empty() && !other.is_empty();
                 has_sides.then(|| Choice::Partition(vec![one, other]))?
             }
+            MoveKind::Twin => {
+                let all = start.config.names().nodes().map(|(peer, _)| peer);
+                let (one, other) = all.filter(|peer| *peer != node).partition(|_| draws.flip());
+                Choice::Twin { node, sides: [one, other] }
+            }
+            MoveKind::StopLying => Choice::StopLying(node),
             MoveKind::Lose => Choice::Lose(message(draws)?),
             MoveKind::Duplicate => Choice::Duplicate(message(draws)?),
             MoveKind::Delay => {

@@ -42,9 +42,13 @@ pub enum MoveKind {
     Request(String),
     /// A change of this setting.
     Set(AnySetting),
+    /// The split of a server into twins.
+    Twin,
+    /// The end of a server's lies.
+    StopLying,
 }
 
-const FAULTS: [(MoveKind, &str); 13] = [
+const FAULTS: [(MoveKind, &str); 15] = [
     (MoveKind::Crash, "crash"),
     (MoveKind::Restart, "restart"),
     (MoveKind::Pause, "pause"),
@@ -58,6 +62,8 @@ const FAULTS: [(MoveKind, &str); 13] = [
     (MoveKind::Delay, "delay"),
     (MoveKind::Clock, "clock"),
     (MoveKind::DestroyDisk, "destroy_disk"),
+    (MoveKind::Twin, "twin"),
+    (MoveKind::StopLying, "stop_lying"),
 ];
 
 /// Tells whether the lab's servers have an election timer.
@@ -70,7 +76,11 @@ impl MoveKind {
     #[must_use]
     pub fn all(config: &LabConfig) -> Vec<Self> {
         let faults = FAULTS.into_iter().map(|(kind, _)| kind);
-        let faults = faults.filter(|kind| *kind != Self::Timeout || has_elections(config.lab()));
+        let faults = faults.filter(|kind| match kind {
+            Self::Timeout => has_elections(config.lab()),
+            Self::Twin | Self::StopLying => config.lab().can_lie(),
+            _ => true,
+        });
         let requests = config.request_forms().into_iter().map(|it| Self::Request(it.verb.into()));
         faults.chain(requests).chain(AnySetting::of_lab(config.lab()).map(Self::Set)).collect()
     }
@@ -98,6 +108,8 @@ impl MoveKind {
             Choice::Delay { .. } => Self::Delay,
             Choice::ClockRate { .. } => Self::Clock,
             Choice::DestroyDisk(_) => Self::DestroyDisk,
+            Choice::Twin { .. } => Self::Twin,
+            Choice::StopLying(_) => Self::StopLying,
             Choice::Operate { operation, .. } => {
                 // A request with more than its text says, such as a repeat count, cannot be typed.
                 let (verb, arguments) = operation.typed();

@@ -64,7 +64,7 @@ pub struct Allowed {
 pub struct Permission {
     /// The kind.
     pub kind: MoveKind,
-    /// The nodes; empty for all.
+    /// The nodes; empty for all. For twins, these are the servers that may be split.
     pub nodes: Vec<NodeId>,
 }
 
@@ -111,6 +111,16 @@ impl Permission {
     pub fn covers(&self, node: NodeId) -> bool {
         self.nodes.is_empty() || self.nodes.contains(&node)
     }
+
+    /// Returns a node that a move names but may not.
+    pub(crate) fn forbidden(&self, choice: &Choice) -> Option<NodeId> {
+        limited_nodes(choice).into_iter().find(|node| !self.covers(*node))
+    }
+}
+
+/// Lists the nodes of a move that its permission must cover. Twins may talk to any node.
+pub(crate) fn limited_nodes(choice: &Choice) -> Vec<NodeId> {
+    if let Choice::Twin { node, .. } = choice { vec![*node] } else { choice.nodes() }
 }
 
 fn within(place: &str, value: u64, (low, high): (u64, u64)) -> Result<(), Problem> {

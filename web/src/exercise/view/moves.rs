@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{FORM, MOVES, arguments, button, submit};
-use crate::exercise::form::example;
+use crate::exercise::form::{BOTH_SIDES, example};
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
 use crate::ui::Page;
@@ -82,6 +82,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
         ["All links", "Make the move", "Cancel"],
         ["Semua jalur", "Lakukan", "Batal"],
     );
+    let liar = form.liar().map(|liar| format!(" ({})", config.names().name(liar)));
     html! {
         <form
             id={FORM}
@@ -90,7 +91,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             tabindex="-1"
             onsubmit={submit(page, choice.clone().map(Action::Make))}
         >
-            <p><b>{ name }{ ": " }</b>{ hint(language, form, nodes.is_empty()) }</p>
+            <p><b>{ name }{ liar }{ ": " }</b>{ hint(language, form, nodes.is_empty()) }</p>
             if *kind == MoveKind::Heal {
                 { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
             }
@@ -116,6 +117,11 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
             language,
             "tap a node to change its group.",
             "ketuk node untuk mengganti grupnya.",
+        ),
+        MoveKind::Twin if form.liar().is_some() => choose!(
+            language,
+            "tap a node to change which twin it talks to.",
+            "ketuk node untuk mengganti kembaran yang berbicara dengannya.",
         ),
         MoveKind::Cut | MoveKind::Heal => {
             choose!(language, "pick the link's two ends.", "pilih kedua ujung jalur.")
@@ -165,11 +171,16 @@ fn is_script(kind: &MoveKind) -> bool {
 }
 
 fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {
-    let is_partition = form.permission.kind == MoveKind::Partition;
-    let group = form.groups.iter().find(|(other, _)| is_partition && *other == node);
-    let group = group.map(|(_, group)| char::from(b'A' + group).to_string());
-    let reaches_all = choose!(page.language, "all groups", "semua grup");
-    let is_toggle = !is_partition && !form.takes_one_pick();
+    let has_groups = form.permission.kind == MoveKind::Partition || form.liar().is_some();
+    let group = form.groups.iter().find(|(other, _)| has_groups && *other == node).map(|it| it.1);
+    let otherwise = match (form.liar(), group) {
+        (None, _) => choose!(page.language, "all groups", "semua grup"),
+        (Some(_), Some(BOTH_SIDES)) => choose!(page.language, "both", "keduanya"),
+        (Some(_), _) => choose!(page.language, "neither", "tidak keduanya"),
+    };
+    let group = group.filter(|group| form.liar().is_none() || *group < BOTH_SIDES);
+    let group = group.map(|group| char::from(b'A' + group).to_string());
+    let is_toggle = !has_groups && !form.takes_one_pick();
     html! {
         <li key={node.0}>
             <button
@@ -180,8 +191,8 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
                 onclick={page.on::<MouseEvent>(Action::Pick(node))}
             >
                 { names.name(node).to_string() }
-                if is_partition {
-                    { " " }<small>{ group.as_deref().unwrap_or(reaches_all) }</small>
+                if has_groups {
+                    { " " }<small>{ group.as_deref().unwrap_or(otherwise) }</small>
                 }
             </button>
         </li>
