@@ -36,6 +36,8 @@ mod hand_in_readers;
 mod hand_in_readers_archives;
 mod hand_in_readers_tables;
 mod landmarks;
+mod liars;
+mod liars_random;
 mod limits;
 mod linearizable_runs;
 mod links;
