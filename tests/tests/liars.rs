@@ -172,12 +172,11 @@ fn a_liar_that_misleads_nobody_voids_the_checks_without_a_failure() {
     {
         let session = played(lab, &choices);
         assert_eq!(session.answer("answered c1"), "yes", "{lab} {choices:?}");
-        assert_eq!(session.disagreement(), None, "{lab} {choices:?}");
+        for report in session.verdicts(BUDGET) {
+            assert_eq!(report.verdict.failure(), None, "{} {choices:?}", report.check.name());
+        }
         let history = verdict(&session, "linearizable_history");
-        assert_eq!(
-            (history.assumption(), history.failure()),
-            (Some(Assumption::TooManyLiars), None)
-        );
+        assert_eq!(history.assumption(), Some(Assumption::TooManyLiars));
     }
 }
 

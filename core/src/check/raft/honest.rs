@@ -6,10 +6,28 @@
 
 use super::seen::Look;
 use super::{Findings, RaftCheck};
+use crate::check::Kind;
 use crate::raft::log::Index;
 use crate::raft::state_machine::StateMachine;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
+
+/// Tells whether a failure of `check` means something among liars: it is about an outcome. The
+/// other checks retrace a server's decision from its peers' states and disks, where a second twin
+/// leaves no trace, so they would blame honest servers.
+pub(super) fn is_judged(check: RaftCheck) -> bool {
+    check.kind() == Kind::Within
+        || matches!(
+            check,
+            RaftCheck::ElectionSafety
+                | RaftCheck::LeaderAppendOnly
+                | RaftCheck::LogMatching
+                | RaftCheck::LeaderCompleteness
+                | RaftCheck::StateMachineSafety
+                | RaftCheck::CommitMonotonic
+                | RaftCheck::ReadFreshness
+        )
+}
 
 /// The record of what honest servers have applied since the first lie.
 #[derive(Clone, Debug, Default)]

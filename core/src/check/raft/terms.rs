@@ -44,8 +44,7 @@ impl Terms {
             return;
         }
         let campaigns = now.voted_for == Some(server.id());
-        // A liar's second twin campaigns unobserved.
-        if before.up && !campaigns && now.term > self.highest && world.liars().is_empty() {
+        if before.up && !campaigns && now.term > self.highest {
             findings.fail(RaftCheck::PreVoteFirst, nodes(), place, world);
         }
         self.highest = self.highest.max(now.term);
