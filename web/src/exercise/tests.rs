@@ -195,3 +195,18 @@ fn a_declared_request_is_put_together_argument_by_argument() {
     };
     assert_eq!(operation.to_string(), "pay n2 n1 12");
 }
+
+#[test]
+fn the_form_for_twins_takes_the_liar_first_and_then_moves_peers_between_the_sides() {
+    let file = "{ lockstep: 1, lab: 'raft', config: { servers: 3, clients: 2 },
+        exercise: { task: 'Split.', allow: ['twin'], max_moves: 1, goal: ['misled is n2 n3'] } }";
+    let assignment = Assignment::new(&Scenario::from_json(file).unwrap()).unwrap();
+    let mut form = MoveForm::new(&assignment.exercise().allow.moves[0], &assignment);
+    assert_eq!(form.choice(assignment.config()), None);
+    let [n1, n2, n3, c1, c2] = [0, 1, 2, 3, 4].map(NodeId);
+    for node in [n1, n3, c1, c1, c2, c2, c2] {
+        form.pick(node, assignment.config());
+    }
+    let sides = [vec![n2, c1], vec![n3, c1]];
+    assert_eq!(form.choice(assignment.config()), Some(Choice::Twin { node: n1, sides }));
+}

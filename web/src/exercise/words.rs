@@ -27,7 +27,7 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::Clock => choose!(language, "Clock rate", "Laju jam"),
         MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
         MoveKind::Twin => choose!(language, "Split into twins", "Pecah jadi kembaran"),
-        MoveKind::StopLying => choose!(language, "Stop lying", "Berhenti berbohong"),
+        MoveKind::StopLying => language.lie_button(true),
         MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),
         MoveKind::Set(setting) => language.setting(*setting),
     };

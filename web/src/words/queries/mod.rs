@@ -94,20 +94,20 @@ impl Language {
         let question = say!(
             self,
             "Which honest servers disagree after a lie?",
-            "Server jujur mana yang tidak sepakat setelah ada kebohongan?",
+            "Server jujur mana yang berselisih setelah ada kebohongan?",
         );
         let statement = match self.named(answer) {
             Some(honest) => {
                 say!(
                     self,
                     "the honest servers {honest} disagree",
-                    "server jujur {honest} tidak sepakat"
+                    "server jujur {honest} berselisih"
                 )
             }
             None => say!(
                 self,
                 "no lie has made honest servers disagree",
-                "belum ada kebohongan yang membuat server jujur tidak sepakat",
+                "belum ada kebohongan yang membuat server jujur berselisih",
             ),
         };
         [question, statement]

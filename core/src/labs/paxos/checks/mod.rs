@@ -356,8 +356,12 @@ impl Checker<Server> for Checks {
         // Quorums that need not intersect excuse a second value, and the answers that follow it.
         let is_forked = self.ledger.most_values > 1 && !self.cluster.quorums_intersect();
         // These checks would blame honest servers for relying on votes that the ledger has missed.
-        let needs_all_votes =
-            [Check::ProposalSafe, Check::ProposedInOrder, Check::LearnedWasChosen];
+        let needs_all_votes = [
+            Check::ProposalSafe,
+            Check::ProposedInOrder,
+            Check::LearnedWasChosen,
+            Check::AppliedInOrder,
+        ];
         self.violations
             .retain(|(check, _)| self.liars.is_empty() || !needs_all_votes.contains(check));
         for (check, nodes) in self.violations.drain(..) {
