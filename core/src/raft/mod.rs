@@ -27,6 +27,7 @@
 
 mod apply;
 pub mod bug;
+pub mod caller;
 pub mod client;
 pub mod configuration;
 mod election;

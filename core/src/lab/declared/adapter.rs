@@ -18,6 +18,7 @@ use crate::lab::{Lab, LabConfig, LabView, Names, NodeName};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
+use crate::raft::party::Party as _;
 use crate::registry::messages::OwnMessageView;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, TimerKind};
@@ -114,15 +115,16 @@ impl<P: Protocol> Part for Adapter<P> {
     fn parties(&self, config: &LabConfig) -> Vec<Party> {
         let (names, own) = (config.names(), own(config));
         let party = |(id, name)| {
-            if P::MANIFEST.has_store && matches!(name, NodeName::Client(_)) {
-                return Party::Client(Client::new(config.client()));
-            }
-            let mut node = P::new(id, names, own);
+            let mut party = if P::MANIFEST.has_store && matches!(name, NodeName::Client(_)) {
+                Party::Client(Client::with_caller(config.client(), P::caller(id, names, own)))
+            } else {
+                Party::Own(Box::new(P::new(id, names, own)))
+            };
             for (setting, value) in P::MANIFEST.all_settings().zip(&own.settings) {
-                node.set(setting.number() - P::FIRST, *value);
+                party.set(setting.number(), *value);
             }
-            own.bugs.iter().for_each(|bug| node.plant(bug.number() - P::FIRST, true));
-            Party::Own(Box::new(node))
+            own.bugs.iter().for_each(|bug| party.plant(bug.number(), true));
+            party
         };
         names.nodes().map(party).collect()
     }

@@ -10,7 +10,10 @@ use crate::lab::Node;
 use crate::lab::machine::{Machine, Payload};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
-use crate::sim::process::NodeId;
+use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::timers::Slot;
 use crate::sim::world::{self, World};
 
 /// A run after a step.
@@ -45,6 +48,18 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
     #[must_use]
     pub fn process(&self) -> &'a P {
         self.node.process.own().expect("all nodes of a declared lab have one type")
+    }
+
+    /// Returns the process of the second copy, if the node is split into twins.
+    #[must_use]
+    pub fn twin(&self) -> Option<&'a P> {
+        self.node.twin()?.process.own()
+    }
+
+    /// Tells whether the node's clock runs at the true rate.
+    #[must_use]
+    pub const fn keeps_time(&self) -> bool {
+        self.node.clock.rate_ppm() == TRUE_RATE_PPM
     }
 
     /// Returns the state that has reached the node's disk, if any has.
@@ -95,6 +110,28 @@ impl<'a, P: Protocol> Observed<'a, P> {
     ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
         let nodes = self.world.nodes().iter().zip(0..).filter(|(node, _)| node.up);
         nodes.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
+    }
+
+    /// Lists those of [`Self::store_clients`] that the last step can have changed.
+    pub fn changed_clients(
+        &self,
+    ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
+        let (first, count) = self.stepped.map_or((0, usize::MAX), |id| (id.0, 1));
+        let nodes = self.world.nodes()[first.into()..].iter().take(count).zip(first..);
+        let up = nodes.filter(|(node, _)| node.up);
+        up.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
+    }
+
+    /// Returns one of a node's timers, if it is running.
+    #[must_use]
+    pub fn timer(&self, id: NodeId, timer: P::Timer) -> Option<&'a Slot> {
+        self.world.timer(id, P::MANIFEST.timers[usize::from(timer.number())].timer())
+    }
+
+    /// Returns the nodes that have lied at any time.
+    #[must_use]
+    pub const fn liars(&self) -> NodeSet {
+        self.world.liars()
     }
 
     /// Lists the protocol's messages in flight, each with its sender and receiver.

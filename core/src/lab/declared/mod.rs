@@ -32,6 +32,7 @@ pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
 pub(crate) use macros::{declare, stories};
 pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+pub use store::BoxedCaller;
 pub use view::{NodeView, Picture, View};
 
 pub use super::metrics::Metric;
@@ -80,6 +81,12 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
     /// Converts a user's request to an operation. `kind` is an index into [`Manifest::requests`],
     /// and the arguments are within their bounds.
     fn operation(_kind: usize, _arguments: &[u64]) -> Option<Self::Operation> {
+        None
+    }
+
+    /// Creates the [`Caller`](crate::raft::caller::Caller) of client `id`, in a lab that
+    /// [has a store](Manifest::has_store) and cannot use Raft's requests and answers.
+    fn caller(_id: NodeId, _names: Names, _config: &Config) -> Option<BoxedCaller> {
         None
     }
 

@@ -1,10 +1,62 @@
 //! Joins the key-value store's clients to the servers of a declared lab.
 
+use std::any::Any;
+use std::hash::Hasher;
 use std::rc::Rc;
 
-use crate::lab::machine::{Answer, Command, Machine};
+use super::Protocol;
+use crate::lab::machine::{Answer, Command, Machine, ProtocolAdapter};
+use crate::raft::caller::{AnyCaller, Call, Caller};
 use crate::raft::exchange::Exchange;
 use crate::raft::message::{Message, Reply};
+use crate::sim::process::NodeId;
+
+/// A lab's own [`Caller`]. `Box::new` makes one.
+pub type BoxedCaller = Box<dyn AnyCaller<Machine>>;
+
+impl<C: Caller<Server: Protocol>> AnyCaller<Machine> for C {
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+
+    fn copied(&self) -> BoxedCaller {
+        Box::new(self.clone())
+    }
+
+    fn is_same(&self, other: &dyn Any) -> bool {
+        other.downcast_ref() == Some(self)
+    }
+
+    fn hash_into(&self, mut hasher: &mut dyn Hasher) {
+        self.hash(&mut hasher);
+    }
+
+    fn target(&self) -> NodeId {
+        Caller::target(self)
+    }
+
+    fn call(&mut self, request: u64, attempt: u32, command: &Command) -> Call<Message<Machine>> {
+        let Call { message, to, retry_us } =
+            Caller::call(self, request, attempt, command.operation());
+        Call { message: C::Server::wrap(message), to, retry_us }
+    }
+
+    fn receive(&mut self, from: NodeId, message: Message<Machine>) -> Option<Answer> {
+        Caller::receive(self, from, C::Server::unwrap(message)?).map(Answer::Store)
+    }
+
+    fn set(&mut self, setting: u16, value: u64) {
+        if let Some(setting) = setting.checked_sub(C::Server::FIRST) {
+            Caller::set(self, setting, value);
+        }
+    }
+
+    fn plant(&mut self, bug: u16, planted: bool) {
+        if let Some(bug) = bug.checked_sub(C::Server::FIRST) {
+            Caller::plant(self, bug, planted);
+        }
+    }
+}
 
 /// Converts a client's request, or the answer to it. Returns `None` for other messages.
 pub(super) fn exchange(message: &Message<Machine>) -> Option<Exchange> {

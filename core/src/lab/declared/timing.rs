@@ -2,6 +2,7 @@
 
 use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::lab::{Choice, Node};
+use crate::raft::client::Client;
 use crate::raft::participant::Timer;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::{NodeId, TimerKind};
@@ -84,7 +85,12 @@ pub(super) fn is_at_rest(world: &World<Node>) -> bool {
 /// Lists the times at which the running timers expire.
 fn expiries_us(world: &World<Node>) -> impl Iterator<Item = u64> {
     let timers = &Timer::ALL[..Timer::PLAIN];
-    let of_node = move |id| timers.iter().filter_map(move |timer| world.timer(id, *timer));
+    let of_node = move |id| {
+        // A client with a caller asks again by itself: its giving up ends no fault.
+        let has_caller = world.node(id).process.client().is_some_and(Client::has_caller);
+        let timers = timers.iter().filter(move |it| !has_caller || **it != Timer::RequestTimeout);
+        timers.filter_map(move |timer| world.timer(id, *timer))
+    };
     (0..).map(NodeId).take(world.nodes().len()).flat_map(of_node).map(|slot| slot.due_us)
 }
 

@@ -2,7 +2,7 @@
 
 use super::checks::Checks;
 use super::protocol::{Client, Command, Number, Replica, Seats, Slot, View};
-use crate::lab::declared::{Observed, own_caller};
+use crate::lab::declared::Observed;
 use crate::lab::machine::Machine;
 use crate::raft::client::{Client as StoreClient, Outcome};
 use crate::raft::store::{Answer, Operation};
@@ -221,7 +221,7 @@ pub(super) fn client_card(
     node: NodeId,
     client: &StoreClient<Machine>,
 ) -> Option<ClientCard> {
-    let (caller, last) = (own_caller::<Client>(client)?, client.record().last());
+    let (caller, last) = (client.caller::<Client>()?, client.record().last());
     let outcome = match last.map(|last| &last.outcome) {
         Some(Outcome::Ok(answer)) => Outcome::Ok(answer.of_store().clone()),
         Some(Outcome::Unknown) => Outcome::Unknown,

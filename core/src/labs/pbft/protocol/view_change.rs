@@ -1,0 +1,160 @@
+//! View changes, which replace a primary that makes no progress (sections 4.4 and 4.5.2).
+
+use super::{
+    Bug, Checkpoint, Command, Context, Event, Message, NewView, Number, Record, Replica, Signed,
+    Timer, View, ViewChange, Vote,
+};
+use crate::sim::node_set::NodeSet;
+
+impl Replica {
+    /// Returns the replicas that it knows to have asked for `view` or a later one.
+    #[must_use]
+    pub fn wanting(&self, view: View) -> NodeSet {
+        let all = self.view_changes.iter().chain(&self.view_change);
+        all.filter(|it| it.view >= view).map(|it| it.author).collect()
+    }
+
+    /// Returns the view timeout. It doubles with each view that executes nothing, so that it
+    /// outgrows the network's delays (section 4.5.2).
+    #[must_use]
+    pub fn view_timeout_us(&self) -> u64 {
+        let failed_views = self.view.saturating_sub(self.served_view + 1);
+        let grows = !self.bugs.has(Bug::TimeoutNeverGrows);
+        self.cluster.timeout_after_us(if grows { failed_views } else { 0 })
+    }
+
+    /// Tells whether the view timer has to run.
+    pub(super) fn needs_view_timer(&self) -> bool {
+        if self.is_changing() {
+            // Without a quorum no primary could begin the view, and a replica that went on alone
+            // would get ever further ahead of the others (section 4.5.2).
+            self.wanting(self.view).len() >= self.quorum() || self.bugs.has(Bug::ViewTimerEarly)
+        } else {
+            // A backup suspects the primary only while it waits for a request (section 4.4).
+            self.is_backup() && !self.pending.is_empty()
+        }
+    }
+
+    /// Stops voting, and asks for `view` with proof of all that it has prepared (section 4.4).
+    pub(super) fn leave_view(&mut self, view: View, context: &mut Context<'_>) {
+        let slots = self.slots_after(0).map(|(_, slot)| slot);
+        let kept = slots.filter(|it| it.decided.is_some() || !self.bugs.has(Bug::PreparedDropped));
+        let view_change = ViewChange {
+            author: self.id,
+            view,
+            stable: self.stable.proof.clone(),
+            prepared: kept.filter_map(|slot| slot.prepared.clone()).collect(),
+        };
+        let view_change = Signed::new(view_change, NodeSet::of(self.id));
+        self.write(Record::Left(view_change.clone()), context);
+        self.multicast(&Message::ViewChange(view_change), context);
+        self.stop(Timer::View, context);
+        self.stop(Timer::Resend, context);
+        self.try_new_view(context);
+    }
+
+    /// Handles another replica's view change.
+    pub(super) fn on_view_change(
+        &mut self,
+        view_change: Signed<ViewChange>,
+        context: &mut Context<'_>,
+    ) {
+        let ViewChange { author, view, .. } = *view_change;
+        if self.wanting(view).contains(author) || !self.is_valid(&view_change) {
+            return;
+        }
+        self.view_changes.retain(|older| older.author != author);
+        self.view_changes.push(view_change);
+        // Of f + 1 replicas that are ahead, at least one is honest: join them (section 4.5.2).
+        let views = self.view_changes.iter().map(|it| it.view).filter(|view| *view > self.view);
+        match views.filter(|view| self.wanting(*view).len() > self.cluster.tolerated()).max() {
+            Some(view) => {
+                context.note(|| Event::Joined(view, self.wanting(view)));
+                self.leave_view(view, context);
+            }
+            None => self.try_new_view(context),
+        }
+    }
+
+    /// Checks a view change's signature and checkpoint. [`Self::carry_over`] checks the rest.
+    fn is_valid(&self, view_change: &Signed<ViewChange>) -> bool {
+        let Checkpoint { number, .. } = *view_change.stable;
+        view_change.is_by(view_change.author)
+            && (number == 0 || self.is_certified(&view_change.stable))
+    }
+
+    /// Begins the view, if the replica is its primary and a quorum has asked for it (section 4.4).
+    fn try_new_view(&mut self, context: &mut Context<'_>) {
+        if !self.is_changing() || self.primary() != self.id {
+            return;
+        }
+        let all = self.view_change.iter().chain(&self.view_changes);
+        let view_changes: Vec<_> = all.filter(|it| it.view == self.view).cloned().collect();
+        if view_changes.len() < self.quorum() as usize {
+            return;
+        }
+        let (stable, commands) = self.carry_over(&view_changes);
+        let new_view = NewView { view: self.view, view_changes, stable, commands };
+        let new_view = Signed::new(new_view, NodeSet::of(self.id));
+        self.enter_view(&new_view, context);
+        self.multicast(&Message::NewView(new_view), context);
+    }
+
+    /// Returns the highest stable checkpoint of the view changes, and the command of each number
+    /// above it: the one prepared in the highest view, or else the null request (section 4.4).
+    fn carry_over(&self, view_changes: &[Signed<ViewChange>]) -> (Number, Vec<Command>) {
+        let stable = view_changes.iter().map(|it| it.stable.number).max().unwrap_or(0);
+        // Invalid certificates go first: a liar could otherwise outbid a valid one.
+        let is_checked_late = self.bugs.has(Bug::BadCertificateHides);
+        let certificates = || {
+            let all = view_changes.iter().flat_map(|view_change| &view_change.prepared);
+            all.filter(|certificate| is_checked_late || self.is_certified(certificate))
+        };
+        let command = |number| {
+            let latest = certificates().filter(|it| it.number == number).max_by_key(|it| it.view);
+            latest.filter(|it| self.is_certified(it)).map_or(Command::Null, |it| it.command.clone())
+        };
+        let last = certificates().map(|certificate| certificate.number).max().unwrap_or(0);
+        (stable, (stable + 1..=last).map(command).collect())
+    }
+
+    /// Handles a new-view message, from its primary or passed on.
+    pub(super) fn on_new_view(&mut self, new_view: &Signed<NewView>, context: &mut Context<'_>) {
+        let NewView { view, ref view_changes, stable, ref commands } = **new_view;
+        if view < self.view + u64::from(!self.is_changing()) {
+            return;
+        }
+        // The primary may lie, so a backup repeats its computation (section 4.4).
+        let authors: NodeSet = view_changes.iter().map(|it| it.author).collect();
+        let follows = || {
+            let (own_stable, own_commands) = self.carry_over(view_changes);
+            authors.len() >= self.quorum()
+                && view_changes.iter().all(|it| it.view == view && self.is_valid(it))
+                && (own_stable, &own_commands) == (stable, commands)
+        };
+        let primary = self.cluster.primary(view);
+        if new_view.is_by(primary) && (self.bugs.has(Bug::NewViewUnchecked) || follows()) {
+            self.enter_view(new_view, context);
+        } else {
+            context.note(|| Event::NewViewRefused(view));
+        }
+    }
+
+    /// Enters a view, and orders the carried-over numbers again, even those that it has executed:
+    /// other replicas may need its votes (section 4.4).
+    fn enter_view(&mut self, new_view: &Signed<NewView>, context: &mut Context<'_>) {
+        let NewView { view, stable, ref commands, .. } = **new_view;
+        // A timer that has run since a quorum asked for this view goes on (section 4.5.2).
+        if view != self.view {
+            self.stop(Timer::View, context);
+        }
+        self.stop(Timer::Resend, context);
+        context.note(|| Event::Entered(view, commands.len() as u64));
+        self.write(Record::Entered(new_view.clone()), context);
+        for (number, command) in (stable + 1..).zip(commands) {
+            if number > self.stable.number() {
+                self.accept(Vote { view, number, command: command.clone() }, context);
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The part of a [client](super::client) that another protocol can replace: whom it asks, and which
+//! replies it believes.
+//!
+//! The client still queues operations, gives up after its timeout and keeps the record, so files,
+//! metrics and the linearizability checker treat all clients alike.
+
+use std::any::Any;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+
+use super::message::Message;
+use super::state_machine::StateMachine;
+use super::store::{Answer, Operation};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, Process};
+
+/// One attempt to have an operation carried out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Call<M> {
+    /// The message.
+    pub message: M,
+    /// Its receivers.
+    pub to: NodeSet,
+    /// The time until the next attempt, in microseconds.
+    pub retry_us: u64,
+}
+
+/// A protocol's own way to call the servers of the key-value store. It survives a client's crash.
+pub trait Caller: Clone + Eq + Hash + 'static {
+    /// The servers' process.
+    type Server: Process;
+
+    /// Returns the server that it takes for the leader.
+    fn target(&self) -> NodeId;
+
+    /// Makes an attempt. Requests and their attempts are numbered from 1.
+    fn call(
+        &mut self,
+        request: u64,
+        attempt: u32,
+        operation: &Operation,
+    ) -> Call<<Self::Server as Process>::Message>;
+
+    /// Handles a message. Returns the answer to the latest request, once it is believed.
+    fn receive(
+        &mut self,
+        from: NodeId,
+        message: <Self::Server as Process>::Message,
+    ) -> Option<Answer>;
+
+    /// See [`Process::set`].
+    fn set(&mut self, _setting: u16, _value: u64) {}
+
+    /// See [`Process::plant`].
+    fn plant(&mut self, _bug: u16, _planted: bool) {}
+}
+
+/// A [`Caller`] without its types, so that its code lies in its lab's chunk of the page.
+/// Undocumented methods correspond to those of that trait.
+#[allow(missing_docs, reason = "the trait that it stands for says it")]
+pub trait AnyCaller<S: StateMachine> {
+    /// Returns the caller for downcasting.
+    fn as_any(&self) -> &dyn Any;
+    /// Clones the caller.
+    fn copied(&self) -> Box<dyn AnyCaller<S>>;
+    /// Tells whether `other` has the same type and value.
+    fn is_same(&self, other: &dyn Any) -> bool;
+    /// Feeds the caller to `hasher`.
+    fn hash_into(&self, hasher: &mut dyn Hasher);
+    fn target(&self) -> NodeId;
+    fn call(&mut self, request: u64, attempt: u32, command: &S::Command) -> Call<Message<S>>;
+    fn receive(&mut self, from: NodeId, message: Message<S>) -> Option<S::Answer>;
+    fn set(&mut self, setting: u16, value: u64);
+    fn plant(&mut self, bug: u16, planted: bool);
+}
+
+impl<S: StateMachine> Clone for Box<dyn AnyCaller<S>> {
+    fn clone(&self) -> Self {
+        (**self).copied()
+    }
+}
+
+impl<S: StateMachine> fmt::Debug for dyn AnyCaller<S> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("AnyCaller")
+    }
+}
+
+impl<S: StateMachine> PartialEq for dyn AnyCaller<S> {
+    fn eq(&self, other: &Self) -> bool {
+        self.is_same(other.as_any())
+    }
+}
+
+impl<S: StateMachine> Eq for dyn AnyCaller<S> {}
+
+impl<S: StateMachine> Hash for dyn AnyCaller<S> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.hash_into(hasher);
+    }
+}
