@@ -128,12 +128,6 @@ impl<'a, P: Protocol> Observed<'a, P> {
         self.world.timer(id, P::MANIFEST.timers[usize::from(timer.number())].timer())
     }
 
-    /// Returns the nodes that have lied at any time.
-    #[must_use]
-    pub const fn liars(&self) -> NodeSet {
-        self.world.liars()
-    }
-
     /// Lists the protocol's messages in flight, each with its sender and receiver.
     pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, NodeId, &'a P::Message)> + use<'a, P> {
         self.world.flights().filter_map(|flight| {
@@ -146,6 +140,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub const fn fault_free_since_us(&self) -> Option<u64> {
         self.timing.fault_free_since_us
+    }
+
+    /// Returns the servers that have lied at any time. [`Self::node`] shows a split server's first
+    /// copy.
+    #[must_use]
+    pub const fn liars(&self) -> NodeSet {
+        self.world.liars()
     }
 
     /// Returns the true time, in microseconds.
@@ -219,6 +220,12 @@ impl Report<'_> {
     ) {
         let (check, now) = (self.check(check), Now::from(self.world));
         self.findings.fail_unless(broken, check, nodes, (None, None), now);
+    }
+
+    /// Reports that more servers have lied than the protocol tolerates. All checks are then void,
+    /// that of the clients' history too. Each keeps its first failure that names no liar.
+    pub fn too_many_liars(&mut self) {
+        self.findings.distrust(self.world.liars());
     }
 
     /// Reports that a liveness or coverage check has been met.

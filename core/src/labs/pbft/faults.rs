@@ -1,11 +1,12 @@
 //! The lab's bias for random runs.
 
 use super::Parameter;
+use super::protocol::Cluster;
 use crate::lab::faults::{Fault, FaultProfile, Rng};
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
-/// Adjusts a drawn profile: mostly four replicas, busy clients, and timeouts that suit the network.
+/// Adjusts a drawn profile: mostly four replicas, busy clients, and up to f liars.
 pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     let config = &mut profile.config;
     // A request costs about 2n² steps, so few replicas let more requests meet a fault.
@@ -18,6 +19,13 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
         contend(profile, rng);
     }
     profile.aim.loses_one = rng.once_in(4);
+    if !rng.once_in(4) {
+        // A replica without its disk is one of the f faulty ones, so that is not only for wild runs.
+        if rng.once_in(6) {
+            profile.weights[Fault::DestroyDisk.place()] = rng.scale(1, 16);
+        }
+        profile.allow_liars(Cluster::tolerated_by(profile.config.servers), rng);
+    }
 }
 
 /// Makes views end halfway. Most rules matter only once replicas have prepared different numbers,

@@ -288,6 +288,9 @@ impl Checker<Replica> for Checks {
                 self.read_timer(&node, world);
             }
         }
+        if self.faulty.len() > self.cluster.tolerated() && !world.liars().is_empty() {
+            report.too_many_liars();
+        }
         self.arrival = None;
         // A client that gives up in this step has waited until now.
         self.check_progress(world, report);
