@@ -101,7 +101,8 @@ impl Checks {
         let first_us = sound().map(|node| node.process().view_timeout_us()).max().unwrap_or(0);
         let longest_us = self.cluster.timeout_after_us(u64::MAX);
         let unsound = self.cluster.replicas().minus(sound().map(|node| node.id).collect());
-        let view_us = |view| (first_us << view).min(longest_us) + overhead_us(&self.cluster, world);
+        let view_us =
+            |view: u32| (first_us << view).min(longest_us) + overhead_us(&self.cluster, world);
         (0..unsound.len() + HONEST_VIEWS).map(view_us).sum()
     }
 
