@@ -292,9 +292,8 @@ impl Checker<Replica> for Checks {
             report.too_many_liars();
         }
         self.arrival = None;
-        // A client that gives up in this step has waited until now.
-        self.check_progress(world, report);
         self.read_clients(world, report);
+        self.check_progress(world, report);
         while let Some((check, nodes, scope)) = self.violations.pop() {
             let broken = self.unsafe_because(world).filter(|_| scope == Scope::Cluster);
             report.fail_unless(broken, check, nodes.iter().collect());
