@@ -73,6 +73,8 @@ pub struct Manifest {
     /// this index. The flag is set in half of the quizzes: use it to make the same change for some
     /// other bugs, or the configuration gives the answer away.
     pub quiz: fn(u16, bool, &mut Config),
+    /// Returns the number of servers for the same quiz, if the default will not do.
+    pub quiz_servers: fn(u16, bool) -> Option<u8>,
     /// The number of steps during which a random run injects faults.
     pub fault_steps: Bounds,
     /// Adjusts the fault profile of a random run, where uniform draws would waste most runs.
@@ -106,6 +108,7 @@ impl Manifest {
             gauges: &[],
             stories: Stories { questions: &[], bugs: &[] },
             quiz: |_, _, _| {},
+            quiz_servers: |_, _| None,
             fault_steps: Bounds::new(50, 500),
             bias: |_, _| {},
         }

@@ -16,9 +16,11 @@ impl Manifest {
     #[must_use]
     pub fn quiz_config(&self, bug: AnyBug, seed: u64) -> LabConfig {
         let mut config = self.usual();
+        let (index, is_decoy) = (bug.number() - self.lab.first(), seed.is_multiple_of(2));
+        config.servers = (self.quiz_servers)(index, is_decoy).unwrap_or(config.servers);
         if let Some(own) = config.declared_mut() {
             own.bugs.push(bug);
-            (self.quiz)(bug.number() - self.lab.first(), seed.is_multiple_of(2), own);
+            (self.quiz)(index, is_decoy, own);
         }
         self.clamp(&mut config);
         if config.asks_store() {

@@ -187,6 +187,7 @@ pub static MANIFEST: Manifest = Manifest {
     gauges: GAUGES,
     stories: STORIES,
     quiz: quiz::configure,
+    quiz_servers: quiz::servers,
     fault_steps: Bounds::new(200, 2_000),
     bias: faults::bias,
     ..Manifest::of(Lab::Pbft)
