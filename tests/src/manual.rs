@@ -12,4 +12,5 @@ pub const REFERENCE: &str = concat!(
     include_str!("../../docs/labs/system.md"),
     include_str!("../../docs/labs/paxos.md"),
     include_str!("../../docs/labs/commit.md"),
+    include_str!("../../docs/labs/pbft.md"),
 );

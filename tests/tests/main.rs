@@ -57,6 +57,7 @@ mod paper_5_3_consistency;
 mod paper_5_4;
 mod paxos;
 mod paxos_search;
+mod pbft;
 mod published;
 mod queries;
 mod queue_cases;

@@ -122,7 +122,20 @@ declare! {
 
 stories! {
     questions: [],
-    bugs: [],
+    bugs: [
+        "pbft-bug-repeated-votes-count",
+        "pbft-bug-quorum-ignores-size",
+        "pbft-bug-votes-match-any-request",
+        "pbft-bug-future-view-accepted",
+        "pbft-bug-view-change-drops-prepared",
+        "pbft-bug-new-view-unchecked",
+        "pbft-bug-bad-certificate-hides-good",
+        "pbft-bug-view-change-sent-once",
+        "pbft-bug-view-timer-starts-early",
+        "pbft-bug-view-timeout-never-grows",
+        "pbft-bug-decisions-not-forwarded",
+        "pbft-bug-first-reply-believed",
+    ],
 }
 
 /// The answer that there is no such request.

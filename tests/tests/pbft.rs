@@ -1,0 +1,207 @@
+//! The PBFT lab against results from outside, and the rules that no check covers.
+
+use lockstep_core::lab::faults::{Demand, draw_with_liars};
+use lockstep_core::lab::view::message_kind_name;
+use lockstep_core::lab::{Event, Lab, Note, Session, What};
+use lockstep_core::labs::pbft::picture::{Board, Stage, Tag};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+/// The delay of every message in the runs of [`run`].
+const DELAY_US: u64 = 10_000;
+const PUT: &str = r#"{at: 0, client: "c1", put: ["x", "1"]}"#;
+/// Two clients write at once.
+const RIVALS: &str =
+    r#"{at: "1ms", client: "c1", put: ["x", "1"]}, {at: "1ms", client: "c2", put: ["x", "2"]}"#;
+
+/// Plays until `until_ms`, with fixed delays and disks that take no time.
+fn run(config: &str, choices: &str, until_ms: u64) -> Session {
+    let file = format!(
+        r#"{{lockstep: 1, lab: "pbft", until: "10s", choices: [{choices}],
+            config: {{network: {{delay: ["10ms", "10ms"]}}, disk: {{sync: [0, 0]}}, {config}}}}}"#
+    );
+    let mut session = Scenario::from_json(&file).expect("the file is valid").open();
+    session.go(Goal::Moment(Moment::after(until_ms * 1_000)));
+    session
+}
+
+fn events(session: &Session) -> Vec<Event> {
+    session.events(0, session.steps())
+}
+
+/// Lists the kinds of all messages sent.
+fn sent(session: &Session) -> Vec<&'static str> {
+    let kind = |event: Event| match &event.what {
+        What::Sent { message, .. } => Some(message_kind_name(message)),
+        _ => None,
+    };
+    events(session).into_iter().filter_map(kind).collect()
+}
+
+fn count(session: &Session, kind: &str) -> usize {
+    sent(session).into_iter().filter(|sent| *sent == kind).count()
+}
+
+fn last_answered_us(session: &Session) -> u64 {
+    let is_answer = |event: &Event| matches!(event.what, What::Noted(Note::Completed { .. }));
+    events(session).into_iter().rfind(is_answer).expect("a client is answered").time_us
+}
+
+/// Lists the checks that do not hold, each with its verdict or the assumption that voids it.
+fn unmet(session: &Session) -> Vec<String> {
+    let reports = session.verdicts(100_000);
+    let unmet = reports.iter().filter(|it| it.verdict.name() != "holds").map(|it| {
+        let verdict = it.verdict.assumption().map_or(it.verdict.name(), |broken| broken.name());
+        format!("{} {verdict}", it.check.name())
+    });
+    unmet.collect()
+}
+
+fn answers<const N: usize>(session: &Session, queries: [&str; N]) -> [String; N] {
+    queries.map(|query| session.answer(query))
+}
+
+#[test]
+fn a_request_takes_five_delays_and_29_messages_with_four_replicas_or_92_with_seven() {
+    for (servers, messages) in [(4, 29), (7, 92)] {
+        let session = run(&format!("servers: {servers}"), PUT, 2_000);
+        assert_eq!(sent(&session).len(), messages);
+        assert_eq!(last_answered_us(&session), 5 * DELAY_US);
+    }
+    // ByzzFuzz's published log of a request has these counts.
+    let session = run("", PUT, 2_000);
+    let kinds = ["request", "pre_prepare", "prepare", "commit", "reply"];
+    assert_eq!(kinds.map(|kind| count(&session, kind)), [1, 3, 9, 12, 4]);
+}
+
+#[test]
+fn a_fast_read_takes_two_delays_and_no_number() {
+    let choices = format!(r#"{PUT}, {{at: "1s", client: "c1", get: "x"}}"#);
+    let session = run("features: {fast_reads: true}", &choices, 2_000);
+    assert_eq!(last_answered_us(&session), 1_000_000 + 2 * DELAY_US);
+    assert_eq!(answers(&session, ["told c1", "log_length"]), ["1", "1"]);
+}
+
+#[test]
+fn four_to_seven_replicas_need_quorums_of_3_4_4_and_5() {
+    for (servers, quorum) in [(4, 3), (5, 4), (6, 4), (7, 5)] {
+        for (up, is_answered) in [(quorum, "yes"), (quorum - 1, "no")] {
+            let crashes =
+                (up + 1..=servers).map(|number| format!(r#"{{at: 0, crash: "n{number}"}}"#));
+            let choices = crashes.chain([PUT.to_owned()]).collect::<Vec<_>>().join(", ");
+            let session = run(&format!("servers: {servers}"), &choices, 900);
+            assert_eq!(session.answer("answered c1"), is_answered, "{up} of {servers}");
+        }
+    }
+}
+
+#[test]
+fn a_twin_primary_splits_three_backups_in_none_of_64_ways_unless_the_quorum_is_two() {
+    let mut forks = 0;
+    for case in 0..64 {
+        let side = |copy: u32| {
+            let hears = |backup: &u32| case >> (2 * backup + copy) & 1 == 1;
+            let backups = (0..3).filter(hears).map(|backup| format!(r#", "n{}""#, backup + 2));
+            format!(r#"["c{}"{}]"#, copy + 1, backups.collect::<String>())
+        };
+        let choices =
+            format!(r#"{{at: 0, twin: "n1", sides: [{}, {}]}}, {RIVALS}"#, side(0), side(1));
+        let session = run("clients: 2", &choices, 1_000);
+        assert_eq!(unmet(&session), [""; 0], "case {case}");
+        let outcome = answers(&session, ["agreed", "answered c1", "answered c2"]);
+        assert_eq!(outcome, ["yes"; 3], "case {case}");
+        forks += u32::from(run("clients: 2, quorum: 2", &choices, 100).answer("agreed") == "no");
+    }
+    assert!(forks > 0);
+}
+
+/// In the schedule that `ByzzFuzz` publishes, the primary raises the number of its first pre-prepare
+/// to one backup. That backup then executed the first request in place of the second.
+#[test]
+fn byzzfuzzs_schedule_does_harm_only_if_votes_match_any_request() {
+    let choices = format!(
+        r#"{{at: 0, tamper: "n1", edit: "off_by_one", towards: ["n4"]}}, {PUT},
+           {{at: "15ms", stop_lying: "n1"}}, {{at: "60ms", client: "c1", put: ["x", "2"]}}"#
+    );
+    let session = run("", &choices, 2_000);
+    assert_eq!(unmet(&session), [""; 0]);
+    assert_eq!(answers(&session, ["number 2", "last_executed n4"]), ["B", "B"]);
+    let broken = run(r#"bugs: ["votes_match_any_request"]"#, &choices, 2_000);
+    assert_eq!(answers(&broken, ["number 2", "last_executed n4"]), ["several", "A"]);
+}
+
+#[test]
+fn with_three_replicas_a_liar_forks_a_quorum_of_two_and_stalls_one_of_three() {
+    let choices =
+        format!(r#"{{at: 0, twin: "n1", sides: [["n2", "c1"], ["n3", "c2"]]}}, {RIVALS}"#);
+    for (quorum, agreed, length) in [(2, "no", "1"), (3, "yes", "0")] {
+        let session = run(&format!("servers: 3, clients: 2, quorum: {quorum}"), &choices, 900);
+        assert_eq!(answers(&session, ["agreed", "log_length"]), [agreed, length]);
+        assert!(unmet(&session).contains(&"agreement too_many_liars".to_owned()));
+    }
+}
+
+#[test]
+fn two_liars_among_four_cause_a_disagreement_within_1000_random_runs() {
+    let disagrees = |seed| {
+        let drawn = draw_with_liars(seed, Demand { lab: Lab::Pbft, ..Demand::default() }, Some(2));
+        assert_eq!(drawn.violation(), None, "seed {seed}");
+        drawn.trial.config.servers == 4 && drawn.disagreement().is_some()
+    };
+    assert!((0..1_000).any(disagrees));
+}
+
+#[test]
+fn a_replica_that_was_down_gets_the_stable_checkpoint_and_the_decisions_after_it() {
+    let writes = [r#"{at: 0, client: "c1", add: ["x", 1]}"#; 5].join(", ");
+    let choices = format!(r#"{{at: 0, crash: "n4"}}, {writes}, {{at: "1s", restart: "n4"}}"#);
+    let session = run("checkpoint_interval: 2", &choices, 2_000);
+    assert_eq!(answers(&session, ["stable n4", "executed n4", "value x"]), ["4", "5", "5"]);
+    assert_eq!([count(&session, "state_transfer"), count(&session, "decision")], [3, 3]);
+    assert_eq!(unmet(&session), [""; 0]);
+}
+
+#[test]
+fn a_primary_that_forges_requests_is_replaced() {
+    let choices = r#"{at: 0, tamper: "n1", edit: "other_request", towards: ["n2", "n3", "n4"]},
+        {at: "1ms", client: "c1", put: ["x", "1"]}"#;
+    let session = run("", choices, 2_000);
+    assert_eq!(answers(&session, ["primary", "value x", "told c1"]), ["n2", "1", "ok"]);
+    assert_eq!(unmet(&session), [""; 0]);
+}
+
+/// The write is accepted from n1 and the liar n4. The second copy of n4 has not heard of it, and n2
+/// and n3 are only prepared: together they would be a quorum for the old value.
+#[test]
+fn a_fast_read_sees_a_write_that_was_answered_before_fast_reads_were_switched_on() {
+    let choices = format!(
+        r#"{{at: 0, twin: "n4", sides: [["n1", "n2", "n3", "c1"], ["c2"]]}}, {PUT},
+           {{at: "35ms", cut: ["n2", "n3"]}}, {{at: "35ms", cut: ["n1", "n2"], one_way: true}},
+           {{at: "35ms", cut: ["n1", "n3"], one_way: true}},
+           {{at: "60ms", set: "fast_reads", to: true}}, {{at: "60ms", client: "c2", get: "x"}},
+           {{at: "100ms", heal: "all"}}"#
+    );
+    let at_switch = run("clients: 2", &choices, 60);
+    assert_eq!(answers(&at_switch, ["told c1", "executed_by c1"]), ["ok", "n1"]);
+    let session = run("clients: 2", &choices, 2_000);
+    assert_eq!(session.answer("told c2"), "1");
+    assert_eq!(unmet(&session), [""; 0]);
+}
+
+#[test]
+fn the_picture_shows_each_seat_and_both_copies_of_a_twin() {
+    let twin = r#"{at: 0, twin: "n1", sides: [["n2", "n3", "c1"], ["n4", "c2"]]}"#;
+    let view = run("clients: 2", &format!("{twin}, {RIVALS}"), 60).view(0);
+    let board: &Board = view.picture().expect("the lab has a picture");
+    let letters = |seats: &[Option<Tag>]| -> String {
+        seats.iter().map(|seat| seat.as_ref().and_then(Tag::letter).unwrap_or('-')).collect()
+    };
+    let [n2, n4] = [1, 3].map(|index| &board.replicas[index].own.rounds[0]);
+    assert_eq!([&n2.prepares, &n2.commits].map(|it| letters(it)), ["AAAB", "AAA-"]);
+    assert_eq!([&n4.prepares, &n4.commits].map(|it| letters(it)), ["BAAB", "-AA-"]);
+    assert!(matches!((&n2.stage, &n4.stage), (Stage::Executed(_), Stage::Open)));
+    let twin = board.replicas[0].twin.as_ref().expect("n1 is split");
+    assert_eq!(letters(&twin.rounds[0].prepares), "B--B");
+    assert_eq!(board.clients.iter().map(|it| it.matching).collect::<Vec<_>>(), [3, 0]);
+}
