@@ -73,7 +73,7 @@ declare! {
         /// A client accepts only the right result, and only from enough replicas.
         ResultRight = Property::always("result_right"),
         /// Once faults stop, clients are answered, even while up to f replicas lie.
-        ClientsAnswered = Property::within("clients_answered"),
+        RequestsServed = Property::within("requests_served"),
     }
     /// A replica's timer.
     Timer: TimerRole {

@@ -235,7 +235,7 @@ impl Checks {
                         None => self.violations.push((Check::ResultRight, node, Scope::Cluster)),
                     }
                     *wait = Wait::default();
-                    report.reach(Check::ClientsAnswered);
+                    report.reach(Check::RequestsServed);
                 }
                 Some((End::Abandoned, Some(began_us))) => {
                     wait.give_up(began_us, &self.cluster, world)

@@ -83,7 +83,7 @@ impl Checks {
             {
                 let bound_us = *wait.bound_us.get_or_insert_with(|| self.bound_us(world));
                 if report.is_due(start_us + bound_us.saturating_sub(wait.spent_us)) {
-                    report.fail_unless(self.excuse(world), Check::ClientsAnswered, vec![id]);
+                    report.fail_unless(self.excuse(world), Check::RequestsServed, vec![id]);
                     wait.is_reported = true;
                 }
             }
