@@ -9,6 +9,7 @@ mod drawing;
 mod form;
 mod geometry;
 mod request;
+pub(crate) mod shapes;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -7,9 +7,9 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::geometry::{Area, Form, Layout, Point};
+use crate::labs::declared::shapes::{SMALL, centre, centred, inset, rounded, text};
 use crate::labs::paxos::geometry::Grid;
 use crate::labs::paxos::notes::{self, Note};
-use crate::labs::paxos::shapes::{SMALL, centre, centred, inset, rounded, text};
 use crate::stage::drawn::{arrow, width};
 use crate::words::number::{real, tenths};
 use crate::words::{Language, choose, say};

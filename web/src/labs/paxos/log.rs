@@ -5,8 +5,8 @@ use lockstep_core::labs::paxos::protocol::{Command, Slot};
 use yew::prelude::*;
 
 use crate::geometry::{Area, Layout};
+use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines};
 use crate::labs::paxos::geometry::{SLOT_NUMBERS, Table};
-use crate::labs::paxos::shapes::{SMALL, centred, inset, rounded, two_lines};
 use crate::stage::server::short_operation;
 use crate::words::number::real;
 use crate::words::{Language, choose};

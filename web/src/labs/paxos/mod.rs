@@ -6,7 +6,6 @@ mod dictionary;
 mod geometry;
 mod log;
 mod notes;
-mod shapes;
 #[cfg(test)]
 mod tests;
 
@@ -21,8 +20,8 @@ pub use crate::labs::paxos::dictionary::WORDS;
 
 use crate::branches::figures::Figure;
 use crate::geometry::{Area, Lane, Layout, Room};
+use crate::labs::declared::shapes::{rounded, two_lines};
 use crate::labs::declared::{Drawing, selectable, state};
-use crate::labs::paxos::shapes::{rounded, two_lines};
 use crate::labs::{Action, Shown};
 use crate::stage::links::line;
 use crate::timeline::moments::KeyMoment;

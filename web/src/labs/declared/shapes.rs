@@ -1,4 +1,4 @@
-//! The texts and boxes that both pictures of the Paxos lab are made of.
+//! Texts and boxes for a lab's own picture.
 
 use yew::prelude::*;
 
@@ -7,13 +7,13 @@ use crate::stage::drawn::{fitted, width};
 use crate::words::number::tenths;
 
 /// The smallest font size on the stage.
-pub(super) const SMALL: f64 = 12.0;
+pub(crate) const SMALL: f64 = 12.0;
 /// The factor by which bold text can be wider than [`width`] estimates.
 const BOLD: f64 = 1.12;
 
 /// Draws a text whose vertical middle is `at`. It has font size `size`, or less if its `room` is
 /// too narrow for that.
-pub(super) fn text(class: &'static str, at: Point, text: &str, size: f64, room: f64) -> Html {
+pub(crate) fn text(class: &'static str, at: Point, text: &str, size: f64, room: f64) -> Html {
     let size = size.min(SMALL * room / (BOLD * width(text)).max(1.0)).max(SMALL);
     let base = Point::new(at.x, at.y + 0.35 * size);
     let text = fitted(class, base, text, room * SMALL / size);
@@ -21,28 +21,28 @@ pub(super) fn text(class: &'static str, at: Point, text: &str, size: f64, room: 
 }
 
 /// Draws a text in the middle of an area.
-pub(super) fn centred(class: &'static str, area: Area, words: &str, size: f64) -> Html {
+pub(crate) fn centred(class: &'static str, area: Area, words: &str, size: f64) -> Html {
     text(class, centre(area), words, size, area.width - 4.0)
 }
 
 /// Draws a box with rounded corners.
-pub(super) fn rounded(class: &'static str, area: Area, radius: f64) -> Html {
+pub(crate) fn rounded(class: &'static str, area: Area, radius: f64) -> Html {
     let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
     html! { <rect {class} {x} {y} {width} {height} rx={tenths(radius)} /> }
 }
 
 /// Returns the middle of an area.
-pub(super) fn centre(area: Area) -> Point {
+pub(crate) fn centre(area: Area) -> Point {
     Point::new(area.middle(), area.top + area.height / 2.0)
 }
 
 /// Returns an area without a margin of `x` at its sides and `y` above and below.
-pub(super) fn inset(area: Area, x: f64, y: f64) -> Area {
+pub(crate) fn inset(area: Area, x: f64, y: f64) -> Area {
     Area::new(area.left + x, area.top + y, area.width - 2.0 * x, area.height - 2.0 * y)
 }
 
 /// Draws a title in an area. A second line, with its class, stands below it if there is room.
-pub(super) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Html {
+pub(crate) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Html {
     let size = (0.33 * area.height).clamp(13.0, 18.0);
     if below.is_empty() || area.height < 30.0 || width(below) > 1.05 * area.width {
         return centred("strong", area, title, size);
