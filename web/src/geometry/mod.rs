@@ -135,6 +135,8 @@ pub struct Layout {
     pub(crate) speakers: Option<usize>,
     /// How many of the last cards are no nodes, but parts of nodes that have another card.
     pub(crate) colocated: usize,
+    /// Whether the lab draws the store's clients itself.
+    pub(crate) has_own_clients: bool,
     /// Whose stage it is.
     pub(crate) lab: Lab,
     /// What else stands on it.
@@ -236,6 +238,7 @@ impl Layout {
             cluster: usize::MAX,
             speakers: None,
             colocated: 0,
+            has_own_clients: false,
             lab: Lab::Raft,
             own: None,
         }

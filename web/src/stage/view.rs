@@ -91,6 +91,7 @@ pub(crate) fn drawing(
     let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
+    let clients = view.clients.iter().filter(|_| !layout.has_own_clients);
     let lifts = lifts(&chips);
     let marks = apart.into_iter().zip(lifts).zip(&chips);
     // A message with a label is drawn last, so that no other message covers the label.
@@ -116,7 +117,7 @@ pub(crate) fn drawing(
             <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
             <g>{ own.details.faults.clone() }</g>
             <g>{ for servers.map(|server| stage.server(server)) }</g>
-            <g>{ for view.clients.iter().map(|client| stage.client(client)) }</g>
+            <g>{ for clients.map(|client| stage.client(client)) }</g>
             <g>{ own.cast.clone() }</g>
             <g class="partition">{ own.details.partition.clone() }</g>
             <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />

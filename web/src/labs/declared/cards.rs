@@ -3,6 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::{Manifest, NodeView};
+use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;
@@ -76,20 +77,32 @@ pub(crate) fn selectable(
     node: &NodeView,
     content: Html,
 ) -> Html {
-    let area = shown.run.scene.layout.card(node.node.index());
-    let selected = shown.run.selection == Some(Selection::Node(node.node));
-    let armed = shown.interventions.concerns(shown.run, node.node);
+    selectable_node(shown, page, node.node, node.up, content)
+}
+
+/// Does the same for any node, such as a client of the store.
+pub(crate) fn selectable_node(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    node: NodeId,
+    is_up: bool,
+    content: Html,
+) -> Html {
+    let area = shown.run.scene.layout.card(node.index());
+    let name = shown.run.session.names().name(node).to_string();
+    let selected = shown.run.selection == Some(Selection::Node(node));
+    let armed = shown.interventions.concerns(shown.run, node);
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
-    let touch = run::Action::Touch(node.node);
+    let touch = run::Action::Touch(node);
     html! {
         <g
-            key={node.name.to_string()}
-            class={classes!("client", "node-card", (!node.up).then_some("down"), flags)}
+            key={name.clone()}
+            class={classes!("client", "node-card", (!is_up).then_some("down"), flags)}
             transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}
             role="button"
             tabindex="0"
             aria-pressed={selected.to_string()}
-            data-node={node.name.to_string()}
+            data-node={name}
             onclick={page.act::<MouseEvent>(touch)}
             onkeydown={page.act_on_key(touch)}
         >

@@ -21,7 +21,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-pub(crate) use crate::labs::declared::cards::{selectable, state};
+pub(crate) use crate::labs::declared::cards::{selectable, selectable_node, state};
 pub use crate::labs::declared::dictionary::Dictionary;
 pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
