@@ -1,4 +1,4 @@
-//! The topics of the Paxos and commit labs. See [`topics`](super::topics) for the rules.
+//! The topics of the Paxos, commit and PBFT labs. See [`topics`](super::topics) for the rules.
 
 use lockstep_core::scenario::gallery::{DeclaredStory, Story};
 
@@ -130,4 +130,66 @@ pub(super) static REPLICATED_COMMIT: Topic = Topic {
             "Paxos Commit, commit non-blocking, ambil alih",
         ],
     )],
+};
+
+// PBFT: what it survives, then where that ends, then how it keeps going.
+
+pub(super) static BYZANTINE: Topic = Topic {
+    name: ["Byzantine faults", "Kesalahan Bizantium"],
+    terms: [
+        "PBFT, BFT, Byzantine fault tolerance, Byzantine agreement, Castro, Liskov",
+        "PBFT, BFT, toleransi kesalahan Bizantium, kesepakatan Bizantium, Castro, Liskov",
+    ],
+    stories: &[
+        (
+            declared("pbft-normal-case"),
+            [
+                "pre-prepare, three phases, message complexity",
+                "pre-prepare, tiga fase, kompleksitas pesan",
+            ],
+        ),
+        (
+            declared("pbft-lying-primary"),
+            ["equivocation, liar, traitor, twins", "ekuivokasi, pembohong, pengkhianat, kembaran"],
+        ),
+        (
+            declared("pbft-wrong-reply"),
+            ["forged result, matching replies", "hasil palsu, balasan yang sama"],
+        ),
+    ],
+};
+
+pub(super) static LIAR_BOUND: Topic = Topic {
+    name: ["3f + 1 replicas", "3f + 1 replika"],
+    terms: ["3f+1, Byzantine generals, lower bound", "3f+1, jenderal Bizantium, batas bawah"],
+    stories: &[
+        (
+            declared("pbft-three-replicas"),
+            ["one liar among three, majority", "satu pembohong dari tiga, mayoritas"],
+        ),
+        (
+            declared("pbft-three-unanimous"),
+            ["unanimity, silent liar", "suara bulat, pembohong yang diam"],
+        ),
+        (declared("pbft-two-liars"), ["collusion, more than f", "kolusi, lebih dari f"]),
+    ],
+};
+
+pub(super) static VIEW_CHANGES: Topic = Topic {
+    name: ["Views and checkpoints", "View dan checkpoint"],
+    terms: ["primary, backup, certificate", "primary, backup, sertifikat"],
+    stories: &[
+        (
+            declared("pbft-view-change"),
+            ["view change, prepared certificate", "pergantian view, sertifikat prepared"],
+        ),
+        (
+            declared("pbft-checkpoint"),
+            ["stable checkpoint, state transfer", "checkpoint stabil, transfer state"],
+        ),
+        (
+            declared("pbft-fast-read"),
+            ["read-only optimization, BFT-SMaRt", "optimasi read-only, BFT-SMaRt"],
+        ),
+    ],
 };

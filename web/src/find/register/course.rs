@@ -25,11 +25,10 @@ pub(in crate::find) static WEEKS: [Week; 14] = [
         chapters: ["5.3", "7, 8"],
     },
     Week {
-        name: ["Consensus: leader election", "Konsensus: pemilihan leader"],
-        topics: &[&ELECTION],
-        chapters: ["5.4", "9"],
+        name: ["Consensus: elections and partitions", "Konsensus: pemilihan dan partisi"],
+        topics: &[&ELECTION, &SPLIT_BRAIN],
+        chapters: ["5.4, 8.2", "8, 9"],
     },
-    Week { name: ["Partitions", "Partisi"], topics: &[&SPLIT_BRAIN], chapters: ["8.2", "8, 9"] },
     Week {
         name: ["Consensus: log and membership", "Konsensus: log dan keanggotaan"],
         topics: &[&REPLICATION, &MEMBERSHIP],
@@ -39,6 +38,11 @@ pub(in crate::find) static WEEKS: [Week; 14] = [
         name: ["Consensus: Paxos", "Konsensus: Paxos"],
         topics: &[&SINGLE_DECREE, &MULTI_PAXOS, &FLEXIBLE_QUORUMS],
         chapters: ["8.2", "9"],
+    },
+    Week {
+        name: ["Byzantine fault tolerance", "Toleransi kesalahan Bizantium"],
+        topics: &[&BYZANTINE, &LIAR_BOUND, &VIEW_CHANGES],
+        chapters: ["8.2", "8"],
     },
     Week {
         name: ["Atomic commit", "Commit atomik"],

@@ -25,7 +25,7 @@ use crate::find::register::topics::*;
 
 /// The labs, in the order in which one learns. The two generals stand with the detectors: both are
 /// about what a silence can mean. So do logical clocks: they also ask what a node can know.
-pub(super) static SHELVES: [Shelf; 8] = [
+pub(super) static SHELVES: [Shelf; 9] = [
     Shelf {
         labs: &[Lab::Raft],
         // The first page has just shown the first election.
@@ -44,6 +44,12 @@ pub(super) static SHELVES: [Shelf; 8] = [
         opening: declared("commit-blocks"),
         picture: pictures::in_doubt,
         topics: &[&TWO_PHASE, &THREE_PHASE, &REPLICATED_COMMIT],
+    },
+    Shelf {
+        labs: &[Lab::Pbft],
+        opening: declared("pbft-lying-primary"),
+        picture: pictures::lying_primary,
+        topics: &[&BYZANTINE, &LIAR_BOUND, &VIEW_CHANGES],
     },
     Shelf {
         labs: &[Lab::Locks],
@@ -81,7 +87,7 @@ pub(super) static SHELVES: [Shelf; 8] = [
 pub(super) static NEAREST: [(&str, &Topic); 9] = [
     ("bully, ring election, zookeeper, consul", &ELECTION),
     ("zab, viewstamped, chain replication", &REPLICATION),
-    ("byzantine, bizantium, pbft", &GENERALS),
+    ("tendermint, hotstuff, blockchain", &BYZANTINE),
     ("crdt, eventual consistency", &SPLIT_BRAIN),
     ("ricart, agrawala, maekawa, token ring, semaphore, semafor, banker", &DEADLOCK),
     ("chord, dht, kademlia", &HASHING),

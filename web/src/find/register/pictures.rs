@@ -56,6 +56,17 @@ pub(super) fn in_doubt() -> Html {
     coordinator.into_iter().chain([45, 100, 155].into_iter().flat_map(participant)).collect()
 }
 
+/// A primary that is split in two, and tells its three backups different things.
+pub(super) fn lying_primary() -> Html {
+    let primary = [
+        path("wire", "M45 74 84 24l16 50M116 24l39 50"),
+        path("red", "M66 8h34l-6 10 8 10-6 10H66zM105 8h29v30h-33l6-10-8-10z"),
+    ];
+    let told = [("blue", 45, "A"), ("blue", 100, "A"), ("amber", 155, "B")];
+    let backup = |(class, x, request)| [disc(class, x, 74, 17), text("large", x, 74, request)];
+    primary.into_iter().chain(told.into_iter().flat_map(backup)).collect()
+}
+
 /// Two clients, each of which waits for the other.
 pub(super) fn deadlock() -> Html {
     Html::from_iter([

@@ -2,6 +2,7 @@
 
 use std::fmt::Debug;
 
+use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::sim::process::NodeId;
@@ -14,7 +15,7 @@ use crate::labs::{Action, Shown};
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::kinds::is_routine;
-use crate::words::Language;
+use crate::words::{Language, words};
 
 /// The most messages in flight that all carry a label. Above it, one of each kind does.
 const MAX_LABELLED: usize = 4;
@@ -84,6 +85,17 @@ pub trait Drawing: Debug + Sync {
     fn figures(&self, _: Language, _: &LabView) -> Vec<Figure> {
         Vec::new()
     }
+}
+
+/// Lists the facts of a run as the figures of a branch.
+pub(crate) fn fact_figures(language: Language, lab: Lab, view: &LabView) -> Vec<Figure> {
+    let words = words(lab);
+    let figure = |(name, value): (&'static str, &Value)| {
+        let text = value.text(Default::default());
+        let text = words.translated(language, text.as_deref().unwrap_or("none"));
+        (words.term(language, name).to_owned(), text.to_owned())
+    };
+    view.declared().iter().flat_map(|view| view.facts.iter()).map(figure).collect()
 }
 
 /// The default picture.

@@ -23,6 +23,7 @@ use yew::prelude::*;
 
 pub(crate) use crate::labs::declared::cards::{selectable, selectable_node, state};
 pub use crate::labs::declared::dictionary::Dictionary;
+pub(crate) use crate::labs::declared::drawing::fact_figures;
 pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::DeclaredUi;

@@ -9,7 +9,7 @@ mod notes;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::declared::{NodeView, Value};
+use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::labs::paxos::picture::{Board, Decree};
@@ -21,14 +21,14 @@ pub use crate::labs::paxos::dictionary::WORDS;
 use crate::branches::figures::Figure;
 use crate::geometry::{Area, Lane, Layout, Room};
 use crate::labs::declared::shapes::{rounded, two_lines};
-use crate::labs::declared::{Drawing, selectable, state};
+use crate::labs::declared::{Drawing, fact_figures, selectable, state};
 use crate::labs::{Action, Shown};
 use crate::stage::links::line;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::ui::kinds::is_routine;
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, choose, say};
 
 /// The most messages in flight that carry a label.
 const MAX_LABELS: usize = 2;
@@ -144,15 +144,8 @@ impl Drawing for PaxosDrawing {
         moments.into_iter().filter_map(moment).collect()
     }
 
-    /// Lists the facts of the run.
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
-        let words = words(Lab::Paxos);
-        let figure = |(name, value): (&'static str, &Value)| {
-            let text = value.text(Default::default());
-            let text = words.translated(language, text.as_deref().unwrap_or("none"));
-            (words.term(language, name).to_owned(), text.to_owned())
-        };
-        view.declared().iter().flat_map(|view| view.facts.iter()).map(figure).collect()
+        fact_figures(language, Lab::Paxos, view)
     }
 }
 

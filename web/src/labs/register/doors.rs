@@ -74,6 +74,11 @@ pub(crate) const fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
             ["2PC and 3PC", "How do you make a transfer all or nothing?"],
             ["2PC dan 3PC", "Bagaimana agar transfer berhasil utuh atau batal?"],
         ),
+        Lab::Pbft => choose!(
+            language,
+            ["Liars", "Can servers agree when one of them lies?"],
+            ["Pembohong", "Bisakah server sepakat jika salah satunya berbohong?"],
+        ),
         Lab::Generals => choose!(
             language,
             ["Lost messages", "Can two sides agree when messages get lost?"],
@@ -128,6 +133,12 @@ pub(crate) fn emblem(lab: Lab) -> Html {
             ("green", "M1 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0M17 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
             ("amber", "M33 31a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
             ("drawn paper", "M5 31l2 3 4-5M21 31l2 3 4-5M40 27v4h3"),
+        ],
+        Lab::Pbft => &[
+            ("drawn", "M8 31 18 10M24 31l-5-21M40 31 30 10"),
+            ("red", "M11 1h12l-3 4 4 4-3 5H11zM27 1h10v13H25l3-5-4-4z"),
+            ("blue", "M2 26h12v12H2zM18 26h12v12H18z"),
+            ("amber", "M33 32a7 7 0 1 0 14 0 7 7 0 1 0-14 0"),
         ],
         Lab::Generals => &[
             ("drawn", "M4 3v35M44 3v35"),

@@ -64,6 +64,12 @@ macro_rules! page_of {
             $crate::labs::paxos::PaxosDrawing,
         )
     };
+    (Pbft) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Pbft,
+            $crate::labs::pbft::Seats,
+        )
+    };
     (Commit) => {
         $crate::labs::declared::DeclaredPage(
             ::lockstep_core::lab::Lab::Commit,

@@ -1,0 +1,126 @@
+//! The page of the PBFT lab. It shows one sequence number at a time, as each replica sees it. The
+//! reader sees who lies; the replicas do not.
+//!
+//! - `geometry`: the places of the nodes, and the lanes between them;
+//! - `replica`, `twin`, `client`: the cards;
+//! - `request`: the letters and colours of requests;
+//! - `situation`: the sentences that are derived from the run;
+//! - `dictionary`: the words for the lab's table.
+
+mod client;
+mod dictionary;
+mod geometry;
+mod replica;
+mod request;
+mod situation;
+#[cfg(test)]
+mod tests;
+mod twin;
+
+use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+pub use crate::labs::pbft::dictionary::WORDS;
+
+use crate::branches::figures::Figure;
+use crate::geometry::{Area, Lane, Layout, Room};
+use crate::labs::declared::shapes::{SMALL, centred, rounded};
+use crate::labs::declared::{Drawing, fact_figures, selectable_node};
+use crate::labs::pbft::geometry::SUMMARY_LINE;
+use crate::labs::pbft::situation::Situation;
+use crate::labs::{Action, Shown};
+use crate::ui::Page;
+use crate::words::{Language, choose};
+
+/// The picture of the PBFT lab.
+#[derive(Debug)]
+pub struct Seats;
+
+impl Drawing for Seats {
+    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        geometry::layout(session.names(), room)
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        geometry::lane(layout, from, to, beside)
+    }
+
+    fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
+        Situation::new(language, view).map(|it| (it.headline(), it.remark())).unwrap_or_default()
+    }
+
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
+        let parts = Situation::new(shown.language, view).zip(geometry::places(layout));
+        let Some((situation, places)) = parts else { return Html::default() };
+        html! {
+            <g class="pbft">
+                <g>{ for twin::arrows(situation, shown.run.session.names(), layout) }</g>
+                { summary(situation, places.summary) }
+            </g>
+        }
+    }
+
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        let scene = &shown.run.scene;
+        let Some(situation) = Situation::new(shown.language, &scene.view) else {
+            return Html::default();
+        };
+        let area = |node: NodeId| Area { left: 0.0, top: 0.0, ..scene.layout.card(node.index()) };
+        let replicas = situation.board.replicas.iter().zip(scene.view.declared_nodes());
+        let replicas = replicas
+            .map(|(card, it)| (it.node, it.up, replica::card(situation, card, area(it.node))));
+        let clients = scene.view.clients.iter();
+        let clients = clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
+        let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
+        html! { <g class="pbft">{ for clients.chain(replicas).map(node) }</g> }
+    }
+
+    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+        let item = |(counts, label): (bool, _)| {
+            let icon = html! {
+                <svg class="mark pbft" viewBox="0 0 15 15" aria-hidden="true">
+                    <g class={classes!("seat", "request-a", counts.then_some("counts"))}>
+                        { rounded("cell", Area::new(1.0, 1.0, 13.0, 13.0), 2.0) }
+                    </g>
+                </svg>
+            };
+            (icon, label)
+        };
+        let items = [
+            (true, choose!(language, "matching vote", "suara yang cocok")),
+            (false, choose!(language, "other vote", "suara lain")),
+        ];
+        items.map(item).into()
+    }
+
+    fn signs(&self, language: Language) -> &'static str {
+        choose!(
+            language,
+            "A, B, …: requests · solid: a vote for what this replica was told · hollow: any other",
+            "A, B, …: permintaan · pekat: suara yang cocok dengan pre-prepare · kosong: suara lain",
+        )
+    }
+
+    fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
+        fact_figures(language, Lab::Pbft, view)
+    }
+}
+
+/// Draws which number the seats are for, or the disagreement about it, and the quorum.
+fn summary(situation: Situation<'_>, area: Area) -> Html {
+    let (fork, rule) = (situation.fork(), situation.rule());
+    let class = if fork.is_some() { "strong bad" } else { "strong" };
+    if area.height <= SUMMARY_LINE {
+        let line = fork.unwrap_or_else(|| format!("{} · {rule}", situation.subject()));
+        return centred(class, area, &line, SMALL);
+    }
+    let line = |top: f64| Area { top: area.top + top, height: SUMMARY_LINE, ..area };
+    html! {
+        <g>
+            { centred(class, line(2.0), &fork.unwrap_or_else(|| situation.subject()), 17.0) }
+            { centred("quiet", line(23.0), &rule, 13.0) }
+        </g>
+    }
+}

@@ -1,0 +1,48 @@
+//! The name and the look of a request. Each has a letter, and a colour and shape that go with it.
+
+use lockstep_core::labs::pbft::picture::Tag;
+use yew::prelude::*;
+
+use crate::geometry::Area;
+use crate::labs::declared::shapes::{centre, rounded, text};
+use crate::words::{Language, choose};
+
+const COLOURS: [&str; 4] = ["request-a", "request-b", "request-c", "request-d"];
+
+/// Returns the sign on a request's chip.
+fn sign(tag: &Tag) -> String {
+    tag.letter().unwrap_or(if *tag == Tag::Null { '∅' } else { '?' }).to_string()
+}
+
+/// Returns the name of a request in a sentence.
+pub(super) fn name(language: Language, tag: &Tag) -> String {
+    match tag {
+        Tag::Null => "null".to_owned(),
+        Tag::Forged => choose!(language, "a forgery", "yang palsu").to_owned(),
+        Tag::Request { .. } => sign(tag),
+    }
+}
+
+/// Returns the class that gives a request its colour.
+pub(super) fn colour(tag: Option<&Tag>) -> &'static str {
+    match tag {
+        Some(Tag::Request { place, .. }) => COLOURS[usize::try_from(place % 4).unwrap_or(0)],
+        Some(Tag::Forged) => "request-forged",
+        Some(Tag::Null) | None => "request-none",
+    }
+}
+
+/// Draws a request in an area: solid if it `counts`, else hollow. No request is an empty seat.
+pub(super) fn chip(tag: Option<&Tag>, area: Area, counts: bool) -> Html {
+    let Some(tag) = tag else {
+        return html! { <g class="seat vacant">{ rounded("cell", area, 3.0) }</g> };
+    };
+    let is_round = matches!(tag, Tag::Request { place, .. } if place % 2 == 1);
+    let radius = area.width.min(area.height) * if is_round { 0.5 } else { 0.16 };
+    html! {
+        <g class={classes!("seat", colour(Some(tag)), counts.then_some("counts"))}>
+            { rounded("cell", area, radius) }
+            { text("strong", centre(area), &sign(tag), 0.62 * area.height, area.width) }
+        </g>
+    }
+}
