@@ -10,7 +10,10 @@ use crate::lab::Node;
 use crate::lab::machine::{Machine, Payload};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
-use crate::sim::process::NodeId;
+use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::timers::Slot;
 use crate::sim::world::{self, World};
 
 /// A run after a step.
@@ -45,6 +48,18 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
     #[must_use]
     pub fn process(&self) -> &'a P {
         self.node.process.own().expect("all nodes of a declared lab have one type")
+    }
+
+    /// Returns the process of the second copy, if the node is split into twins.
+    #[must_use]
+    pub fn twin(&self) -> Option<&'a P> {
+        self.node.twin()?.process.own()
+    }
+
+    /// Tells whether the node's clock runs at the true rate.
+    #[must_use]
+    pub const fn keeps_time(&self) -> bool {
+        self.node.clock.rate_ppm() == TRUE_RATE_PPM
     }
 
     /// Returns the state that has reached the node's disk, if any has.
@@ -97,6 +112,22 @@ impl<'a, P: Protocol> Observed<'a, P> {
         nodes.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
     }
 
+    /// Lists those of [`Self::store_clients`] that the last step can have changed.
+    pub fn changed_clients(
+        &self,
+    ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
+        let (first, count) = self.stepped.map_or((0, usize::MAX), |id| (id.0, 1));
+        let nodes = self.world.nodes()[first.into()..].iter().take(count).zip(first..);
+        let up = nodes.filter(|(node, _)| node.up);
+        up.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
+    }
+
+    /// Returns one of a node's timers, if it is running.
+    #[must_use]
+    pub fn timer(&self, id: NodeId, timer: P::Timer) -> Option<&'a Slot> {
+        self.world.timer(id, P::MANIFEST.timers[usize::from(timer.number())].timer())
+    }
+
     /// Lists the protocol's messages in flight, each with its sender and receiver.
     pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, NodeId, &'a P::Message)> + use<'a, P> {
         self.world.flights().filter_map(|flight| {
@@ -109,6 +140,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub const fn fault_free_since_us(&self) -> Option<u64> {
         self.timing.fault_free_since_us
+    }
+
+    /// Returns the servers that have lied at any time. [`Self::node`] shows a split server's first
+    /// copy.
+    #[must_use]
+    pub const fn liars(&self) -> NodeSet {
+        self.world.liars()
     }
 
     /// Returns the true time, in microseconds.
@@ -182,6 +220,12 @@ impl Report<'_> {
     ) {
         let (check, now) = (self.check(check), Now::from(self.world));
         self.findings.fail_unless(broken, check, nodes, (None, None), now);
+    }
+
+    /// Reports that more servers have lied than the protocol tolerates. All checks are then void,
+    /// that of the clients' history too. Each keeps its first failure that names no liar.
+    pub fn too_many_liars(&mut self) {
+        self.findings.distrust(self.world.liars());
     }
 
     /// Reports that a liveness or coverage check has been met.
