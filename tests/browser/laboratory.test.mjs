@@ -28,7 +28,7 @@ test("every lab opens with at most 30 controls, and without a fault", () =>
       assert.ok(shown.length <= 30, `${lab}: ${shown.length}: ${shown}`);
       assert.equal(await page.locator(".marks .fault").count(), 0, `${lab} marks a fault`);
     });
-    assert.deepEqual(seen.slice(0, 4), ["Raft", "Paxos", "Commit", "Generals"]);
+    assert.deepEqual(seen.slice(0, 5), ["Raft", "Paxos", "Commit", "PBFT", "Generals"]);
     assert.ok(seen.includes("System"));
   }));
 

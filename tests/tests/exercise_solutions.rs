@@ -73,6 +73,8 @@ exercises! {
     overruled_majority: 15,
     still_in_doubt: 5,
     money_from_nothing: 15,
+    outvoted_backup: 5,
+    six_replicas: 5,
 }
 
 #[test]

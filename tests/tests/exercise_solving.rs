@@ -280,3 +280,21 @@ pub(crate) fn money_from_nothing(student: &Student<'_>) -> Attempts {
         "{ at: '580ms', partition: [['coordinator', 'n1'], ['n2', 'n3']] }",
     )
 }
+
+/// Puts two backups on B's side, which makes a quorum with the liar. With only one, A gets it.
+pub(crate) fn outvoted_backup(student: &Student<'_>) -> Attempts {
+    translated(
+        student,
+        "{ at: '120ms', twin: 'n1', sides: [['n3', 'c1'], ['n2', 'n4', 'c2']] }",
+        "{ at: '120ms', twin: 'n1', sides: [['n3', 'n4', 'c1'], ['n2', 'c2']] }",
+    )
+}
+
+/// Puts two honest replicas on each side, and both liars on both. One liar completes one quorum.
+pub(crate) fn six_replicas(student: &Student<'_>) -> Attempts {
+    let twin = |liar: &str, other: &str| {
+        let sides = format!("[['{other}', 'n2', 'n3', 'c1'], ['{other}', 'n5', 'n6', 'c2']]");
+        format!("{{ at: '120ms', twin: '{liar}', sides: {sides} }},")
+    };
+    translated(student, &(twin("n1", "n4") + &twin("n4", "n1")), &twin("n1", "n4"))
+}

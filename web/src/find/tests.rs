@@ -76,6 +76,10 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
         ("Paxos; basic paxos; proposer; single decree", "paxos-chosen"),
         ("multi-paxos; Multi Paxos", "paxos-gap"),
         ("flexible paxos; kuorum fleksibel", "paxos-flexible-quorums"),
+        ("PBFT; BFT; byzantine fault tolerance; bizantium", "pbft-normal-case"),
+        ("equivocation; pengkhianat", "pbft-lying-primary"),
+        ("3f+1; byzantine generals", "pbft-three-replicas"),
+        ("view change; pergantian view", "pbft-view-change"),
         ("livelock; dueling proposers", "paxos-duel"),
         (
             "2PC; two-phase commit; two phase commit; atomic commit; commit dua fase; \
@@ -170,7 +174,7 @@ fn where_nothing_is_found_other_searches_are_offered() {
         ("dedlock", vec!["deadlock"]),
         ("laeder elektion", vec!["leader election"]),
         ("zab", vec!["Log replication"]),
-        ("pbft", vec!["Two generals"]),
+        ("hotstuff", vec!["Byzantine faults"]),
         ("kubernetes deadlock", vec!["deadlock"]),
         ("herd", vec![]),
         ("xyzzy", vec![]),
@@ -186,7 +190,7 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
     for (text, name) in [
         ("pesan dobel", "queue-fifty-runs"),
         ("jaringan putus jadi dua", "minority-leader"),
-        ("byzantine agreement", "generals-together"),
+        ("byzantine agreement", "pbft-normal-case"),
         ("lock holder dies", "lock-paused-client"),
         ("pemegang lock mati", "lock-paused-client"),
     ] {

@@ -160,7 +160,8 @@ fn an_earlier_question_in_a_line_of_its_own_precedes_its_answer() {
 fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
     let topics = pool::topics();
     let parts_of_raft = ["Raft: Leader election", "Raft: Log replication"];
-    for name in ["Raft", "Paxos", "Commit", "Locks", "Everything"].into_iter().chain(parts_of_raft)
+    for name in
+        ["Raft", "Paxos", "Commit", "PBFT", "Locks", "Everything"].into_iter().chain(parts_of_raft)
     {
         assert!(topics.iter().any(|topic| topic.name.english == name), "{name}");
     }

@@ -3,6 +3,7 @@
 pub mod checks;
 mod edits;
 mod faults;
+pub mod phases;
 pub mod picture;
 pub mod protocol;
 mod queries;
@@ -121,7 +122,17 @@ declare! {
 }
 
 stories! {
-    questions: [],
+    questions: [
+        "pbft-normal-case",
+        "pbft-lying-primary",
+        "pbft-wrong-reply",
+        "pbft-three-replicas",
+        "pbft-three-unanimous",
+        "pbft-two-liars",
+        "pbft-view-change",
+        "pbft-checkpoint",
+        "pbft-fast-read",
+    ],
     bugs: [],
 }
 

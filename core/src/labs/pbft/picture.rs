@@ -1,6 +1,7 @@
 //! The data for the lab's picture. `LabView::liars` says who lies, and to whom.
 
 use super::checks::Checks;
+use super::phases::Beginning;
 use super::protocol::{Client, Command, Number, Replica, Seats, Slot, View};
 use crate::lab::declared::Observed;
 use crate::lab::machine::Machine;
@@ -29,6 +30,8 @@ pub struct Board {
     pub clients: Vec<ClientCard>,
     /// The lowest number under which honest replicas have executed different requests.
     pub fork: Option<Fork>,
+    /// The beginnings of the latest phases, oldest first.
+    pub phases: Vec<Beginning>,
 }
 
 /// A request as the picture names it.
@@ -178,6 +181,7 @@ impl Board {
             replicas: replicas.collect(),
             clients: clients.filter_map(|(id, client)| client_card(checks, id, client)).collect(),
             fork: checks.oracle.fork.clone(),
+            phases: checks.phases.latest.iter().copied().collect(),
             numbers,
         }
     }

@@ -1,10 +1,10 @@
 //! The topic of each built-in exercise, which gives it its search terms and its week.
 
 use crate::find::catalogue::Topic;
-use crate::find::register::agreement::{SINGLE_DECREE, THREE_PHASE, TWO_PHASE};
+use crate::find::register::agreement::*;
 use crate::find::register::topics::*;
 
-static EXERCISES: [(&Topic, &[&str]); 16] = [
+static EXERCISES: [(&Topic, &[&str]); 18] = [
     (&GENERALS, &["lone-general"]),
     (&HEARTBEATS, &["false-suspicion"]),
     (&DEADLOCK, &["cycle-of-three"]),
@@ -14,6 +14,8 @@ static EXERCISES: [(&Topic, &[&str]); 16] = [
     (&REPLICATION, &["vanishing-entry", "overwritten-majority", "lost-write"]),
     (&DUPLICATES, &["unknown-outcome", "applied-twice"]),
     (&SINGLE_DECREE, &["chosen-unknown", "overruled-majority"]),
+    (&BYZANTINE, &["outvoted-backup"]),
+    (&LIAR_BOUND, &["six-replicas"]),
     (&TWO_PHASE, &["still-in-doubt"]),
     (&THREE_PHASE, &["money-from-nothing"]),
     (&LOST_MESSAGES, &["worked-twice"]),

@@ -24,8 +24,9 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
     let card = situation.board.clients.iter().find(|card| card.node == client.node);
     let room = area.width - 2.0 * INSET;
     let name = client.name.to_string();
-    let line =
-        |class, x: f64, y, words: &str| text(class, Point::new(INSET + x, y), words, 13.0, room - x);
+    let line = |class, x: f64, y, words: &str| {
+        text(class, Point::new(INSET + x, y), words, 13.0, room - x)
+    };
     let content = match (card, &client.last) {
         (Some(card), Some(last)) if !client.paused => {
             let (matching, needed) = (card.matching, card.needed);

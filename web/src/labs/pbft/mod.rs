@@ -3,6 +3,7 @@
 //!
 //! - `geometry`: the places of the nodes, and the lanes between them;
 //! - `replica`, `twin`, `client`: the cards;
+//! - `labels`: the labels of messages in flight;
 //! - `request`: the letters and colours of requests;
 //! - `situation`: the sentences that are derived from the run;
 //! - `dictionary`: the words for the lab's table.
@@ -10,6 +11,7 @@
 mod client;
 mod dictionary;
 mod geometry;
+mod labels;
 mod replica;
 mod request;
 mod situation;
@@ -17,7 +19,10 @@ mod situation;
 mod tests;
 mod twin;
 
+use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::labs::pbft::phases::Beginning;
+use lockstep_core::labs::pbft::picture::Board;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -30,8 +35,9 @@ use crate::labs::declared::{Drawing, fact_figures, selectable_node};
 use crate::labs::pbft::geometry::SUMMARY_LINE;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::{Action, Shown};
+use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, words};
 
 /// The picture of the PBFT lab.
 #[derive(Debug)]
@@ -72,9 +78,18 @@ impl Drawing for Seats {
         let replicas = replicas
             .map(|(card, it)| (it.node, it.up, replica::card(situation, card, area(it.node))));
         let clients = scene.view.clients.iter();
-        let clients = clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
+        let clients =
+            clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
         let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
         html! { <g class="pbft">{ for clients.chain(replicas).map(node) }</g> }
+    }
+
+    fn draws_liars(&self) -> bool {
+        true
+    }
+
+    fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        labels::label(Situation::new(shown.language, &shown.run.scene.view)?, message)
     }
 
     fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
@@ -101,6 +116,14 @@ impl Drawing for Seats {
             "A, B, …: requests · solid: a vote for what this replica was told · hollow: any other",
             "A, B, …: permintaan · pekat: suara yang cocok dengan pre-prepare · kosong: suara lain",
         )
+    }
+
+    fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
+        let moment = |&Beginning { time_us, node, kind }| {
+            let label = words(Lab::Pbft).term(language, kind.name()).to_owned();
+            KeyMoment { time_us, node, label }
+        };
+        view.picture::<Board>().iter().flat_map(|board| &board.phases).map(moment).collect()
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

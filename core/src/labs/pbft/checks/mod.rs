@@ -12,6 +12,7 @@ mod progress;
 
 pub use oracle::Oracle;
 
+use super::phases::Phases;
 use super::picture::Tag;
 use super::protocol::{Cluster, Message, Number, Phase, Record, Replica, Reply, View, Vote};
 use super::{Check, Timer, cluster};
@@ -54,6 +55,8 @@ pub struct Checks {
     pub faulty: NodeSet,
     /// The independent store.
     pub oracle: Oracle,
+    /// The beginnings of the latest phases.
+    pub(super) phases: Phases,
     inbox: Inbox,
     watches: Vec<Watch>,
     clients: Vec<(ClientWatch, Wait)>,
@@ -159,7 +162,7 @@ impl Checks {
     }
 
     /// Checks the records that a replica has just written.
-    fn read_written(&mut self, id: NodeId, replica: &Replica) {
+    fn read_written(&mut self, id: NodeId, replica: &Replica, now_us: u64) {
         let (cluster, inbox, oracle) = (&self.cluster, &self.inbox, &self.oracle);
         let Watch { past, timer, .. } = &mut self.watches[id.index()];
         // A crash has discarded the records that were not on disk.
@@ -178,6 +181,7 @@ impl Checks {
                     self.violations.push((Check::NewViewRight, node, Scope::Cluster));
                 }
             }
+            self.phases.observe(now_us, id, record, cluster);
             past.add(record);
         }
     }
@@ -254,6 +258,7 @@ impl Checker<Replica> for Checks {
             cluster: cluster(names, config),
             faulty: NodeSet::EMPTY,
             oracle: Oracle::default(),
+            phases: Phases::default(),
             inbox: Inbox::default(),
             watches: vec![Watch::default(); names.servers.into()],
             clients: vec![Default::default(); names.clients.into()],
@@ -282,7 +287,7 @@ impl Checker<Replica> for Checks {
             }
             if !self.faulty.contains(node.id) {
                 let replica = node.process();
-                self.read_written(node.id, replica);
+                self.read_written(node.id, replica, world.now_us());
                 self.read_synced(&node);
                 self.read_state(node.id, replica);
                 self.read_timer(&node, world);

@@ -1,0 +1,57 @@
+//! The labels of messages in flight. Dozens fly at once, so only one of each sort has a label.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::declared::Value;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::labs::pbft::picture::Tag;
+use lockstep_core::registry::messages::OwnMessageView;
+use yew::prelude::*;
+
+use crate::labs::pbft::situation::Situation;
+use crate::stage::drawn::shortened;
+use crate::ui::kinds::is_routine;
+
+/// The most messages that carry a label.
+const MAX_LABELS: usize = 3;
+
+fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a Value> {
+    if let Some(OwnMessageView::Fields(fields)) = &message.own { fields.get(name) } else { None }
+}
+
+/// Returns the label of a message: its kind, with its request's letter or its result.
+pub(super) fn label(situation: Situation<'_>, message: &MessageView) -> Option<AttrValue> {
+    let is_alike = |one: &MessageView, other: &MessageView| {
+        let is_same = |name| field(one, name) == field(other, name);
+        one.kind == other.kind && is_same("request") && is_same("result")
+    };
+    let mut labelled: Vec<&MessageView> = Vec::new();
+    for next in situation.view.messages.iter().filter(|it| !is_routine(it.kind)) {
+        match labelled.iter_mut().find(|other| is_alike(other, next)) {
+            Some(other) if other.breaks_us.is_some() => *other = next,
+            Some(_) => {}
+            None => labelled.push(next),
+        }
+    }
+    labelled.iter().take(MAX_LABELS).find(|other| other.id == message.id)?;
+    let kind = situation.language.message_kind_in(Lab::Pbft, message.kind);
+    Some(match (field(message, "result"), letter(situation, message)) {
+        (Some(Value::Text(result)), _) => format!("{kind}: {}", shortened(result, 8)).into(),
+        (_, Some(letter)) => format!("{kind} {letter}").into(),
+        _ => kind.into(),
+    })
+}
+
+/// Returns the letter of the request that a message names, if the picture has that request.
+fn letter(situation: Situation<'_>, message: &MessageView) -> Option<char> {
+    let board = situation.board;
+    let copies = board.replicas.iter().flat_map(|card| card.twin.iter().chain([&card.own]));
+    let rounds = copies.flat_map(|copy| &copy.rounds);
+    let numbered = rounds.filter(|it| field(message, "number") == Some(&it.number.into()));
+    let latest = board.clients.iter().filter_map(|client| client.request.as_ref());
+    let is_named = |tag: &&Tag| {
+        matches!(tag, Tag::Request { client, operation, .. }
+            if field(message, "client") == Some(&(*client).into())
+                && field(message, "request") == Some(&operation.to_string().into()))
+    };
+    numbered.filter_map(|round| round.told.as_ref()).chain(latest).find(is_named)?.letter()
+}
