@@ -133,7 +133,20 @@ stories! {
         "pbft-checkpoint",
         "pbft-fast-read",
     ],
-    bugs: [],
+    bugs: [
+        "pbft-bug-repeated-votes-count",
+        "pbft-bug-quorum-ignores-size",
+        "pbft-bug-votes-match-any-request",
+        "pbft-bug-future-view-accepted",
+        "pbft-bug-view-change-drops-prepared",
+        "pbft-bug-new-view-unchecked",
+        "pbft-bug-bad-certificate-hides-good",
+        "pbft-bug-view-change-sent-once",
+        "pbft-bug-view-timer-starts-early",
+        "pbft-bug-view-timeout-never-grows",
+        "pbft-bug-decisions-not-forwarded",
+        "pbft-bug-first-reply-believed",
+    ],
 }
 
 /// The answer that there is no such request.
@@ -198,6 +211,7 @@ pub static MANIFEST: Manifest = Manifest {
     gauges: GAUGES,
     stories: STORIES,
     quiz: quiz::configure,
+    quiz_servers: quiz::servers,
     fault_steps: Bounds::new(200, 2_000),
     bias: faults::bias,
     ..Manifest::of(Lab::Pbft)
