@@ -60,7 +60,7 @@ for (const window of [laptop, phone]) {
       const leader = page.locator(`[data-node=${(await state(page)).state.situation.leader}]`);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Members", "Transfer leadership"]);
+      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Make it lie", "Members", "Transfer leadership"]);
       assert.ok(await nodeMenu(page).evaluate((menu) => menu.scrollHeight <= menu.clientHeight), "all buttons fit");
       await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
       await page.locator(".server.down").waitFor();

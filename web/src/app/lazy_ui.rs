@@ -269,7 +269,7 @@ impl LazyUi for WholeLazyUi {
         let (run, telling, language) = (&model.run, model.story.as_ref()?, page.language);
         // Where the story has nothing to say, a lie matters more than what else is going on.
         let about_lies = || {
-            let harm = language.first_harm_by_liars(&run.scene.checks, run.session.names());
+            let harm = language.main_harm_by_liars(&run.scene.checks, run.session.names());
             let sentence = Some(harm.or_else(|| lie::view::remark(run, language))?);
             let is_silent = telling.sentence(run, language).is_none();
             is_silent.then(|| Instead { sentence, ..Instead::default() })
@@ -341,7 +341,8 @@ impl LazyUi for WholeLazyUi {
             page.language,
         );
         let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
-        html! { <>{ of_tour.or(result).unwrap_or_default() }{ row }{ write.unwrap_or_default() }</> }
+        let write = write.unwrap_or_default();
+        html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }</> }
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -67,7 +67,7 @@ impl Told {
             servers: scene.view.servers.iter().map(|server| (server.name, state(server))).collect(),
             cuts: scene.view.cuts.len(),
             lies: language.lies(&scene.view.liars),
-            harm: language.first_harm_by_liars(&scene.checks, names),
+            harm: language.main_harm_by_liars(&scene.checks, names),
             failing: failing.collect(),
         }
     }

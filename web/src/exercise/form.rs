@@ -1,5 +1,7 @@
 //! A move that is being put together: the nodes that are picked, and its text.
 
+use std::iter::repeat;
+
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::config::bounds::check_choice;
 use lockstep_core::lab::declared::Number;
@@ -9,9 +11,11 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::scenario::text::{parse_whole, scaled};
 use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use crate::interventions::condition;
+use crate::interventions::lie::default_sides;
 use crate::interventions::update::parted;
 
 /// The number of groups that a partition can have.
@@ -44,21 +48,24 @@ impl MoveForm {
             MoveKind::Request(verb) => example(verb, config),
             _ => String::new(),
         };
-        let groups = match permission.kind {
-            MoveKind::Twin => config.names().nodes().map(|(node, _)| (node, 0)).collect(),
-            _ => parted(config.names())
-                .filter(|it| permission.covers(*it))
-                .map(|it| (it, 0))
-                .collect(),
-        };
+        let parted = parted(config.names()).filter(|node| permission.covers(*node));
         let picked = Some(assignment.nodes(permission)).filter(|nodes| nodes.len() == 1);
-        Self {
+        let mut form = Self {
             permission: permission.clone(),
             picked: picked.unwrap_or_default(),
-            groups,
+            groups: parted.map(|node| (node, 0)).collect(),
             is_one_way: false,
             text,
-        }
+        };
+        form.deal_sides(config);
+        form
+    }
+
+    /// Gives the liar its default sides, if one is picked.
+    fn deal_sides(&mut self, config: &LabConfig) {
+        let Some(liar) = self.liar() else { return };
+        let sides = default_sides(config.names(), liar).into_iter().zip(0..);
+        self.groups = sides.flat_map(|(side, twin)| side.into_iter().zip(repeat(twin))).collect();
     }
 
     /// Lists the nodes that can be picked now: a node that is up cannot restart, for example.
@@ -117,7 +124,10 @@ impl MoveForm {
                 self.picked.retain(|other| *other != node);
             }
             MoveKind::Cut | MoveKind::Heal if self.picked.len() == 1 => self.picked.push(node),
-            _ => self.picked = vec![node],
+            _ => {
+                self.picked = vec![node];
+                self.deal_sides(config);
+            }
         }
     }
 
@@ -203,11 +213,9 @@ impl MoveForm {
 
     /// Lists the peers of the first or the second twin.
     fn side(&self, twin: u8) -> Vec<NodeId> {
-        let peers = self.groups.iter().filter(|(node, _)| Some(*node) != self.liar());
-        peers
-            .filter(|(_, group)| [twin, BOTH_SIDES].contains(group))
-            .map(|(node, _)| *node)
-            .collect()
+        let peers = self.groups.iter().filter(|(_, group)| [twin, BOTH_SIDES].contains(group));
+        let peers: NodeSet = peers.map(|(node, _)| *node).collect();
+        peers.iter().collect()
     }
 
     fn partition(&self) -> Option<Vec<Vec<NodeId>>> {

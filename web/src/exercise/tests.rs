@@ -1,8 +1,9 @@
 //! A student's work on an exercise, through the whole page.
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -194,4 +195,20 @@ fn a_declared_request_is_put_together_argument_by_argument() {
         panic!("the form is complete");
     };
     assert_eq!(operation.to_string(), "pay n2 n1 12");
+}
+
+#[test]
+fn a_twin_starts_with_even_sides_and_a_tap_moves_a_peer_on() {
+    let model = started();
+    let assignment = &solving(&model).assignment;
+    let config = LabConfig { servers: 3, clients: 2, ..LabConfig::default() };
+    let mut form = MoveForm::new(&Permission { kind: MoveKind::Twin, nodes: vec![] }, assignment);
+    let mut sides_after = |tapped| {
+        form.pick(NodeId(tapped), &config);
+        let Some(Choice::Twin { node: NodeId(0), sides }) = form.choice(&config) else { panic!() };
+        sides.map(|side| side.iter().map(|node| node.0).collect::<Vec<_>>())
+    };
+    assert_eq!(sides_after(0), [vec![1, 3], vec![2, 4]]);
+    assert_eq!(sides_after(2), [vec![1, 2, 3], vec![2, 4]], "both");
+    assert_eq!(sides_after(2), [vec![1, 3], vec![4]], "neither");
 }

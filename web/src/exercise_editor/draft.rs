@@ -5,7 +5,7 @@ use lockstep_core::exercise::proposal::{NO_FAILURE, propose_rules};
 use lockstep_core::exercise::{Assignment, Attempt};
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::scenario::exercise::{
-    Exercise, MAX_EXERCISE_US, MAX_MOVES, MoveKind, Permission, Requirement,
+    Exercise, MAX_EXERCISE_US, MAX_MOVES, MoveKind, Permission, Requirement, limited_nodes,
 };
 use lockstep_core::scenario::{Cursor, Problem, Scenario, Wording};
 use lockstep_core::sim::history::keep_ascending;
@@ -145,7 +145,8 @@ impl Draft {
     pub(super) fn needs(&self, kind: &MoveKind) -> Option<Vec<NodeId>> {
         let mut moves = self.moves();
         moves.retain(|(_, choice)| self.kind(choice).as_ref() == Some(kind));
-        (!moves.is_empty()).then(|| moves.iter().flat_map(|(_, choice)| choice.nodes()).collect())
+        (!moves.is_empty())
+            .then(|| moves.iter().flat_map(|(_, choice)| limited_nodes(choice)).collect())
     }
 
     /// Proposes the rules that the author has not changed, and widens the others to her solution.

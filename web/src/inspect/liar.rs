@@ -15,6 +15,8 @@ use crate::words::{Language, Word, choose, say, words};
 
 /// The number of entries that are shown of the end of a Raft log.
 const LAST_ENTRIES: usize = 3;
+/// The text of a field without a value. A row with no other text is left out.
+const NO_VALUE: &str = "—";
 
 /// The labels and values that describe one copy.
 type Facts = Vec<(&'static str, String)>;
@@ -75,11 +77,16 @@ fn comparison(run: &Run, language: Language, liar: &LiarView, sides: &[Vec<NodeN
         }
     };
     // The fields of a declared lab's node can depend on its state.
-    let value = |facts: &Facts, label| {
-        facts.iter().find(|(other, _)| *other == label).map_or("–".to_owned(), |it| it.1.clone())
+    let value = |facts: &Facts, label: &str| {
+        facts
+            .iter()
+            .find(|(other, _)| *other == label)
+            .map_or(NO_VALUE.to_owned(), |it| it.1.clone())
     };
     let only_second = second.iter().filter(|(label, _)| first.iter().all(|it| it.0 != *label));
     let labels = first.iter().chain(only_second).map(|(label, _)| *label);
+    let labels =
+        labels.filter(|label| [&first, &second].iter().any(|it| value(it, label) != NO_VALUE));
     let rows = labels.map(|label| row(label, &value(&first, label), &value(&second, label)));
     let peers = sides.each_ref().map(|side| language.side(side));
     let peers = row(choose!(language, "talks to", "bicara dengan"), &peers[0], &peers[1]);
@@ -110,7 +117,7 @@ fn raft_facts(run: &Run, language: Language, liar: &LiarView) -> Option<[Facts; 
         vec![
             (choose!(language, "role", "peran"), language.lane_state(state(server)).to_owned()),
             ("currentTerm", server.current_term.to_string()),
-            ("votedFor", server.voted_for.map_or("–".to_owned(), |name| name.to_string())),
+            ("votedFor", server.voted_for.map_or(NO_VALUE.to_owned(), |name| name.to_string())),
             ("log", lines(entries.collect())),
             ("commitIndex", server.commit_index.to_string()),
             (language.word(Word::Store), lines(store.collect())),

@@ -218,7 +218,7 @@ pub enum Action {
 pub enum Request {
     /// Make this choice where the cursor is.
     Make(Choice),
-    /// Make this choice too, unless the user's choices are moves of an exercise or a story's script.
+    /// Make this choice too, unless the user is solving an exercise or writing a script.
     Add(Choice),
     /// Say why something cannot be done.
     Say(Reason),

@@ -99,7 +99,7 @@ fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
             it.node == period.node && (period.from_us..period.to_us).contains(&it.time_us)
         })
     };
-    periods(run.session.choices()).into_iter().filter(takes_part).enumerate().map(|(index, period)| {
+    let sentence = |(index, period): (usize, Period)| {
         let liar = run.session.names().name(period.node);
         let time = page.language.seconds(period.from_us);
         let text = say!(
@@ -108,7 +108,9 @@ fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
             "{liar} berbohong sejak {time} s, jadi node lain mungkin mendengar hal yang berbeda.",
         );
         html! { <p key={index} class="failure">{ text }</p> }
-    }).collect()
+    };
+    let periods = periods(run.session.choices()).into_iter();
+    periods.filter(takes_part).enumerate().map(sentence).collect()
 }
 
 /// A chain, what began it first.

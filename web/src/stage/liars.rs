@@ -1,5 +1,5 @@
-//! Servers that lie, drawn over any lab's picture: a split body, a line from each copy to its peers,
-//! and a tag on each peer that names the copy it hears.
+//! Servers that lie, drawn over any lab's picture: a split body, a line from each copy to its
+//! peers, and a tag on each peer that names the copy it hears.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::LabView;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::geometry::{Area, Body, LOG_DROP, Layout, Point, RING_GAP, STAGES};
 use crate::interventions::lie::{numbered, sides};
 use crate::run::Run;
-use crate::stage::drawn::{fitted, width, word};
+use crate::stage::drawn::{fitted, shortened, width, word};
 use crate::stage::links::line;
 use crate::stage::message::translate;
 use crate::stage::server::{self, Strip};
@@ -20,10 +20,12 @@ use crate::words::number::{real, tenths};
 use crate::words::{Language, choose, say, words};
 
 /// The least width of a split body: each half has room for its name.
-const MIN_WIDTH: f64 = 58.0;
+const MIN_WIDTH: f64 = 64.0;
 /// The least size of a half that also shows its copy's state.
 const MIN_STATE_SIZE: (f64, f64) = (46.0, 32.0);
 const TAG_HEIGHT: f64 = 16.0;
+/// The most letters of a key and its value below a server.
+const MAX_VALUE_CHARS: usize = 7;
 
 /// Returns the liars that this module draws: none if the lab's picture shows them itself.
 fn liars(run: &Run) -> &[LiarView] {
@@ -193,9 +195,10 @@ fn tags(run: &Run, language: Language, node: NodeId) -> Html {
     }
     let card = layout.card(node.index());
     let is_disc = matches!(layout.body(node.index()), Body::Disc { .. });
-    let overhang = if is_disc { 24.0 } else { 2.0 };
+    // Cards can stand close together, so a tag lies mostly on its own card.
+    let (overhang, rise) = if is_disc { (24.0, 8.0) } else { (3.0, 3.0) };
     let mut right = (card.left + card.width + overhang).min(layout.width);
-    let top = (card.top - TAG_HEIGHT / 2.0).max(0.0);
+    let top = (card.top - rise).max(0.0);
     let tag = |(index, (copy, text)): (usize, (Option<&'static str>, String))| {
         let wide = width(&text) + 12.0;
         right -= wide + 1.0;
@@ -210,14 +213,25 @@ fn tags(run: &Run, language: Language, node: NodeId) -> Html {
     html! { <g key={node.0}>{ for tags.into_iter().enumerate().rev().map(tag) }</g> }
 }
 
-/// Returns the label below a Raft server that lies: its role, or both copies' roles if they differ.
-pub(super) fn label(run: &Run, language: Language, first: &ServerView) -> Option<String> {
-    let second = run.session.twin_server(first.node, run.scene.view.first_index)?;
-    let [first, second] = [first, &second].map(|copy| language.lane_state(server::state(copy)));
-    Some(match first == second {
-        true => format!("{first} · {}", language.lying()),
-        false => format!("{first} | {second}"),
-    })
+/// Returns the label below a Raft server while any server lies. A split one has both copies' roles.
+/// An honest one has its value of a key on which the servers differ, unless its log shows commands.
+pub(super) fn label(run: &Run, language: Language, server: &ServerView) -> Option<String> {
+    let (view, layout) = (&run.scene.view, &run.scene.layout);
+    view.liars.first()?;
+    let role = language.lane_state(server::state(server));
+    if let Some(twin) = run.session.twin_server(server.node, view.first_index) {
+        return Some(match language.lane_state(server::state(&twin)) {
+            other if other == role => format!("{role} · {}", language.lying()),
+            other => format!("{role} | {other}"),
+        });
+    }
+    if layout.has_wide_entries() || layout.log_table().is_some() {
+        return None;
+    }
+    let running = || view.servers.iter().filter(|other| other.up);
+    let is_disputed = |pair: &&(String, String)| running().any(|other| !other.store.contains(pair));
+    let (key, value) = server.store.iter().find(is_disputed)?;
+    Some(format!("{role} · {}", shortened(&format!("{key}={value}"), MAX_VALUE_CHARS)))
 }
 
 /// Draws the legend of the lines, while a server is split.

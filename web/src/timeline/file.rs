@@ -132,7 +132,8 @@ fn style(class: &str) -> Option<String> {
         ("dot", "parted") => ("#ffffff", FAULT, " stroke-width=\"1.6\""),
         ("dot", "joined") => ("#ffffff", LEADER, " stroke-width=\"1.8\""),
         ("dot", _) => (kind, "#ffffff", ""),
-        ("broken" | "lying", _) => ("none", FAULT, " stroke-width=\"1.8\""),
+        ("lying", _) => ("none", FAULT, " stroke-dasharray=\"2 3\""),
+        ("broken", _) => ("none", FAULT, " stroke-width=\"1.8\""),
         ("picked-message" | "picked-event", _) => ("none", INK, " stroke-width=\"2.5\""),
         _ => return None,
     };

@@ -1,4 +1,4 @@
-//! The periods in which servers lie, and their zigzag lines on the lanes.
+//! The periods in which servers lie, and their hatched bands behind the lanes.
 
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::sim::node_set::NodeSet;
@@ -6,11 +6,6 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::timeline::frame::Frame;
 use crate::timeline::strokes::{self, Stroke};
-use crate::words::number::whole;
-
-/// The width of one tooth of the zigzag, in pixels, and its path.
-const TOOTH_WIDTH: f64 = 8.0;
-const TOOTH: &str = "l2-3 4 6 2-3";
 
 /// A period in which a server lies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,8 +16,8 @@ pub(crate) struct Period {
     pub(crate) to_us: u64,
 }
 
-/// Finds the periods in a branch's choices. It skips the lies that the kernel refuses: any by a node
-/// that is down, and the split of one that is paused.
+/// Finds the periods in a branch's choices. It skips the lies that the kernel refuses: any by a
+/// node that is down, and the split of one that is paused.
 pub(crate) fn periods(choices: &[Timed]) -> Vec<Period> {
     let (mut down, mut paused) = (NodeSet::EMPTY, NodeSet::EMPTY);
     let mut periods: Vec<Period> = Vec::new();
@@ -59,17 +54,16 @@ pub(crate) fn periods(choices: &[Timed]) -> Vec<Period> {
 }
 
 /// Draws the periods that lie in the frame, up to `edge_us`.
-pub(super) fn zigzag(choices: &[Timed], frame: &Frame, edge_us: u64) -> Option<Stroke> {
+pub(super) fn bands(choices: &[Timed], frame: &Frame, edge_us: u64) -> Option<Stroke> {
     let mut path = String::new();
     for Period { node, from_us, to_us } in periods(choices) {
         let (from_us, to_us) = (from_us.max(frame.from_us), to_us.min(edge_us).min(frame.to_us));
         if from_us < to_us {
-            let teeth = whole((frame.x(to_us) - frame.x(from_us)) / TOOTH_WIDTH).max(1);
-            strokes::go(&mut path, frame.x(from_us), frame.y(node));
-            (0..teeth).for_each(|_| path.push_str(TOOTH));
+            strokes::level(&mut path, frame.x(from_us), frame.x(to_us), frame.y(node));
         }
     }
-    (!path.is_empty()).then(|| Stroke { class: "lying".to_owned(), path, thickness: None })
+    let thickness = Some(frame.pitch.saturating_sub(1));
+    (!path.is_empty()).then(|| Stroke { class: "lying".to_owned(), path, thickness })
 }
 
 #[cfg(test)]

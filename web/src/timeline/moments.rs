@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::timeline::Frame;
 use crate::timeline::ruler::label_length;
-use crate::words::liars::first_failure_by_liars;
+use crate::words::liars::main_failure_by_liars;
 use crate::words::number::{tenths, whole};
 use crate::words::{Language, say};
 
@@ -24,9 +24,9 @@ pub struct KeyMoment {
     pub label: String,
 }
 
-/// Returns the moment at which too many liars first misled an honest node.
+/// Returns the moment at which too many liars misled an honest node.
 pub(crate) fn harm_by_liars(language: Language, reports: &[CheckReport]) -> Option<KeyMoment> {
-    let (_, failure) = first_failure_by_liars(reports)?;
+    let (_, failure) = main_failure_by_liars(reports)?;
     let label = say!(language, "misled", "tertipu");
     Some(KeyMoment { time_us: failure.moment.time_us, node: *failure.nodes.last()?, label })
 }

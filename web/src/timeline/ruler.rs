@@ -119,6 +119,9 @@ pub fn marks(choices: &[Timed], checks: &[CheckReport], frame: &Frame) -> Vec<Ma
     for (moment, choice) in seen {
         let at = place(moment.time_us);
         match marks.last_mut() {
+            // A lie keeps its label, in spite of the writes that come with it.
+            Some(Mark { at: before, kind: MarkKind::Choice(Choice::Twin { .. }), .. })
+                if at == *before && !is_fault(choice) => {}
             Some(Mark { at: before, kind, .. }) if at < *before + MARK_DISTANCE => {
                 let count = if let MarkKind::Choices { count, .. } = kind { *count } else { 1 };
                 let fault = kind.is_fault() || is_fault(choice);

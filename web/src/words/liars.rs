@@ -22,10 +22,15 @@ pub(crate) fn failure_by_liars(verdict: &Verdict) -> Option<&Failure> {
     verdict.failure().filter(|_| verdict.assumption() == Some(Assumption::TooManyLiars))
 }
 
-/// Returns the earliest failure that too many liars have caused, with its check.
-pub(crate) fn first_failure_by_liars(reports: &[CheckReport]) -> Option<(Check, &Failure)> {
+/// Tells whether a check is the one that its lab's honest servers agree.
+fn is_agreement(check: Check) -> bool {
+    check.lab().agreement_check() == Some(check)
+}
+
+/// Returns the main failure that too many liars have caused: a disagreement, or else the earliest.
+pub(crate) fn main_failure_by_liars(reports: &[CheckReport]) -> Option<(Check, &Failure)> {
     let failures = reports.iter().filter_map(|it| Some((it.check, failure_by_liars(&it.verdict)?)));
-    failures.min_by_key(|(_, failure)| failure.step)
+    failures.min_by_key(|(check, failure)| (!is_agreement(*check), failure.step))
 }
 
 impl Language {
@@ -33,28 +38,28 @@ impl Language {
     pub(crate) fn harm_by_liars(self, check: Check, failure: &Failure, names: Names) -> String {
         let time = self.seconds(failure.moment.time_us);
         let concerned = self.concerned(check, failure, names);
-        if failure.nodes.len() < 2 {
+        if !is_agreement(check) {
             let check = self.check(check);
             return say!(
                 self,
-                "“{check}” was violated at {time} s",
-                "“{check}” dilanggar pada {time} s"
+                "“{check}” was violated at {time} s ({concerned})",
+                "“{check}” dilanggar pada {time} s ({concerned})"
             );
         }
         say!(
             self,
             "Honest servers disagreed at {time} s ({concerned})",
-            "Server yang jujur berselisih pada {time} s ({concerned})",
+            "Server jujur tidak sepakat pada {time} s ({concerned})",
         )
     }
 
-    /// Says what the liars have done first, and that the protocol is not to blame.
-    pub(crate) fn first_harm_by_liars(
+    /// Says what the liars have done, and that the protocol is not to blame.
+    pub(crate) fn main_harm_by_liars(
         self,
         reports: &[CheckReport],
         names: Names,
     ) -> Option<String> {
-        let (check, failure) = first_failure_by_liars(reports)?;
+        let (check, failure) = main_failure_by_liars(reports)?;
         let harm = self.harm_by_liars(check, failure, names);
         Some(format!("{harm}. {}", self.assumption(Assumption::TooManyLiars)))
     }

@@ -289,7 +289,7 @@ impl Language {
                 "Select n1 while it lies to compare its two copies, and change who hears which. \
                  Checks says when the honest servers first disagreed.",
                 "Pilih n1 saat ia berbohong untuk membandingkan kedua kembarannya, dan ubah siapa \
-                 mendengar yang mana. Uji menunjukkan kapan server yang jujur mulai berselisih.",
+                 mendengar yang mana. Uji menunjukkan kapan server yang jujur mulai tak sepakat.",
             ),
             Story::JointChange => choose!(
                 self,

@@ -119,7 +119,8 @@ impl Permission {
 }
 
 /// Lists the nodes of a move that its permission must cover. Twins may talk to any node.
-pub(crate) fn limited_nodes(choice: &Choice) -> Vec<NodeId> {
+#[must_use]
+pub fn limited_nodes(choice: &Choice) -> Vec<NodeId> {
     if let Choice::Twin { node, .. } = choice { vec![*node] } else { choice.nodes() }
 }
 

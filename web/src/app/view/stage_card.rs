@@ -160,7 +160,7 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
     let (headline, remark) = own.head(language, view);
     // What is broken matters more than what is going on, and stays broken.
     let (checks, names) = (&model.run.scene.checks, model.run.session.names());
-    let harm = language.first_harm_by_liars(checks, names);
+    let harm = language.main_harm_by_liars(checks, names);
     let remark = match &harm {
         None => lie::view::remark(&model.run, language).unwrap_or(remark),
         Some(_) if view.liars.is_empty() => remark,
@@ -168,12 +168,13 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
     };
     let failed = language.first_failure(checks, names).or(harm);
     let broken = failed.is_some().then_some("broken-check");
+    let about_lies = (!view.liars.is_empty()).then_some("about-lies");
     let (class, headline, remark) = match failed {
         Some(failed) => ("headline failed", failed, format!("{headline}. {remark}")),
         None => ("headline", headline, remark),
     };
     html! {
-        <div class={classes!("stage-head", broken)}>
+        <div class={classes!("stage-head", broken, about_lies)}>
             <div class="situation">
                 <h2 id="headline" {class}>
                     { headline }

@@ -13,6 +13,7 @@ use crate::exercise::form::{BOTH_SIDES, example};
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
 use crate::ui::Page;
+use crate::words::liars::{COPIES, copy_name};
 use crate::words::{Language, choose, say};
 
 /// The most messages in flight that a form lists, and the longest text of a form.
@@ -179,20 +180,24 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
         (Some(_), _) => choose!(page.language, "neither", "tidak keduanya"),
     };
     let group = group.filter(|group| form.liar().is_none() || *group < BOTH_SIDES);
+    let copy = form.liar().zip(group).map(|(liar, copy)| (names.name(liar), usize::from(copy)));
     let group = group.map(|group| char::from(b'A' + group).to_string());
+    let label =
+        copy.map(|(liar, copy)| format!("↔{}", copy_name(liar, copy))).or_else(|| group.clone());
     let is_toggle = !has_groups && !form.takes_one_pick();
     html! {
         <li key={node.0}>
             <button
                 type="button"
                 class="button node-chip"
-                data-group={group.clone()}
+                data-group={group}
+                data-copy={copy.map(|(_, copy)| COPIES[copy])}
                 aria-pressed={is_toggle.then(|| form.picked.contains(&node).to_string())}
                 onclick={page.on::<MouseEvent>(Action::Pick(node))}
             >
                 { names.name(node).to_string() }
                 if has_groups {
-                    { " " }<small>{ group.as_deref().unwrap_or(otherwise) }</small>
+                    { " " }<small>{ label.as_deref().unwrap_or(otherwise) }</small>
                 }
             </button>
         </li>

@@ -28,7 +28,7 @@ fn values(model: &Model) -> Vec<&str> {
 }
 
 fn harm(model: &Model) -> Option<String> {
-    Language::English.first_harm_by_liars(&model.run.scene.checks, model.run.session.names())
+    Language::English.main_harm_by_liars(&model.run.scene.checks, model.run.session.names())
 }
 
 #[test]

@@ -33,7 +33,7 @@ pub(crate) fn controls(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html 
 }
 
 /// Draws a row of peers for each copy. A peer can be switched on in both rows, or in neither.
-pub(crate) fn side_switches(
+fn side_switches(
     language: Language,
     names: Names,
     liar: NodeId,
@@ -113,9 +113,11 @@ fn switch(label: &str, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
 /// Draws the button that sends a write to one copy.
 pub(crate) fn write_button(page: &Page<Action>, liar: &LiarView, copy: usize) -> Html {
     let (name, value) = (copy_name(liar.name, copy), VALUES[copy]);
+    let label =
+        say!(page.language, "Send {KEY} = {value} to {name}", "Kirim {KEY} = {value} ke {name}");
     html! {
         <button class="button" onclick={page.on::<MouseEvent>(Action::WriteTo(liar.node, copy))}>
-            { say!(page.language, "Send {KEY} = {value} to {name}", "Kirim {KEY} = {value} ke {name}") }
+            { label }
         </button>
     }
 }
