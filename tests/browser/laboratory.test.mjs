@@ -28,7 +28,7 @@ test("every lab opens with at most 30 controls, and without a fault", () =>
       assert.ok(shown.length <= 30, `${lab}: ${shown.length}: ${shown}`);
       assert.equal(await page.locator(".marks .fault").count(), 0, `${lab} marks a fault`);
     });
-    assert.deepEqual(seen.slice(0, 4), ["Raft", "Paxos", "Commit", "Generals"]);
+    assert.deepEqual(seen.slice(0, 5), ["Raft", "Paxos", "Commit", "PBFT", "Generals"]);
     assert.ok(seen.includes("System"));
   }));
 
@@ -60,7 +60,7 @@ for (const window of [laptop, phone]) {
       const leader = page.locator(`[data-node=${(await state(page)).state.situation.leader}]`);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Members", "Transfer leadership"]);
+      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Make it lie", "Members", "Transfer leadership"]);
       assert.ok(await nodeMenu(page).evaluate((menu) => menu.scrollHeight <= menu.clientHeight), "all buttons fit");
       await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
       await page.locator(".server.down").waitFor();

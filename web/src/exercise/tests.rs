@@ -1,8 +1,9 @@
 //! A student's work on an exercise, through the whole page.
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -197,16 +198,17 @@ fn a_declared_request_is_put_together_argument_by_argument() {
 }
 
 #[test]
-fn the_form_for_twins_takes_the_liar_first_and_then_moves_peers_between_the_sides() {
-    let file = "{ lockstep: 1, lab: 'raft', config: { servers: 3, clients: 2 },
-        exercise: { task: 'Split.', allow: ['twin'], max_moves: 1, goal: ['misled is n2 n3'] } }";
-    let assignment = Assignment::new(&Scenario::from_json(file).unwrap()).unwrap();
-    let mut form = MoveForm::new(&assignment.exercise().allow.moves[0], &assignment);
-    assert_eq!(form.choice(assignment.config()), None);
-    let [n1, n2, n3, c1, c2] = [0, 1, 2, 3, 4].map(NodeId);
-    for node in [n1, n3, c1, c1, c2, c2, c2] {
-        form.pick(node, assignment.config());
-    }
-    let sides = [vec![n2, c1], vec![n3, c1]];
-    assert_eq!(form.choice(assignment.config()), Some(Choice::Twin { node: n1, sides }));
+fn a_twin_starts_with_even_sides_and_a_tap_moves_a_peer_on() {
+    let model = started();
+    let assignment = &solving(&model).assignment;
+    let config = LabConfig { servers: 3, clients: 2, ..LabConfig::default() };
+    let mut form = MoveForm::new(&Permission { kind: MoveKind::Twin, nodes: vec![] }, assignment);
+    let mut sides_after = |tapped| {
+        form.pick(NodeId(tapped), &config);
+        let Some(Choice::Twin { node: NodeId(0), sides }) = form.choice(&config) else { panic!() };
+        sides.map(|side| side.iter().map(|node| node.0).collect::<Vec<_>>())
+    };
+    assert_eq!(sides_after(0), [vec![1, 3], vec![2, 4]]);
+    assert_eq!(sides_after(2), [vec![1, 2, 3], vec![2, 4]], "both");
+    assert_eq!(sides_after(2), [vec![1, 3], vec![4]], "neither");
 }

@@ -9,6 +9,7 @@ mod drawing;
 mod form;
 mod geometry;
 mod request;
+pub(crate) mod shapes;
 #[cfg(test)]
 mod tests;
 mod words;
@@ -20,8 +21,9 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-pub(crate) use crate::labs::declared::cards::{selectable, state};
+pub(crate) use crate::labs::declared::cards::{selectable, selectable_node, state};
 pub use crate::labs::declared::dictionary::Dictionary;
+pub(crate) use crate::labs::declared::drawing::fact_figures;
 pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::DeclaredUi;
