@@ -1,0 +1,207 @@
+//! Runs a script under one protocol: makes the clients write, injects the faults and observes.
+
+use super::agreement::Agreement;
+use super::cost::Costs;
+use super::faults::Injector;
+use super::verdict::{Service, judge};
+use super::{CONDITIONS, Contender, Phase, Run, Script, Verdict, Write};
+use crate::format::{Problem, Wrong};
+use crate::lab::machine::Ask;
+use crate::lab::session::excess;
+use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, Timed};
+use crate::raft::client::{Client, Operated, Outcome};
+use crate::raft::participant::Timer;
+use crate::raft::store::Operation;
+use crate::scenario::{Cursor, Scenario};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::rules::Rules;
+use crate::sim::run::{self, Goal};
+use crate::sim::time::{Moment, Window};
+
+/// The most steps of one run. It keeps a link from an untrusted source from freezing the page.
+const MAX_STEPS: u64 = 2_000_000;
+/// The time between the turns of two clients.
+const TURN_US: u64 = CONDITIONS.write_interval_us / CONDITIONS.clients as u64;
+
+/// A run whose clients keep writing.
+#[derive(Clone)]
+struct Workload {
+    run: run::Run<Node, LabMonitor>,
+    names: Names,
+    choices: Vec<Timed>,
+    /// The number of turns so far. Turn `n` comes at `n` times [`TURN_US`], and writes `n`.
+    turns: u64,
+}
+
+/// The measurements that are taken after every step.
+struct Observer {
+    contender: &'static Contender,
+    costs: Costs,
+    agreement: Agreement,
+}
+
+/// Runs a script that has been checked.
+pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run, Problem> {
+    let (config, names) = (config(script, contender), script.names());
+    let run = config.begin(script.seed, true);
+    let mut workload = Workload { run, names, choices: Vec::new(), turns: 0 };
+    let mut observer = Observer { contender, costs: Costs::default(), agreement: Agreement::default() };
+    let mut injector = Injector::new(contender, names);
+    if contender.elects {
+        // Let n1 lead first, as in PBFT, so that a server's name means the same in every run.
+        workload.choices.push((Moment::START, first_election()));
+        workload.run.step(&workload.choices, Goal::Steps(1));
+    }
+    let (mut hits, mut phases) = (Vec::new(), Vec::new());
+    for (window, faults) in script.phases() {
+        injector.find_leader(&workload.run.world);
+        for (_, fault) in &script.faults[faults.clone()] {
+            let (hit, choices) = injector.resolve(fault, &workload.run.world).unwrap_or_default();
+            choices.into_iter().for_each(|choice| workload.act(choice, Some(&mut observer)));
+            hits.push(hit);
+        }
+        let machines = injector.machines(&workload.run.world);
+        workload.advance(window.to_us, Some(&mut observer))?;
+        let service = workload.service(window)?;
+        let disagreement = observer.agreement.disagreement.as_ref();
+        let verdict = disagreement.map_or(service, |it| Verdict::Disagrees { since_us: it.at_us });
+        phases.push(Phase { window, faults, machines, verdict, service, cost: None });
+    }
+    // A write may cause messages after the end of its phase.
+    for phase in &mut phases {
+        phase.cost = observer.costs.median(phase.window);
+    }
+    let writes = workload.clients().map(|client| workload.writes(client)).collect();
+    let digest = workload.run.world.digest().value();
+    let scenario = Scenario {
+        config,
+        seed: script.seed,
+        until_us: script.duration_us,
+        choices: workload.choices,
+        cursor: Some(Cursor { branch: 0, at: Moment::before(script.duration_us) }),
+        digest: Some(digest),
+        ..Scenario::default()
+    };
+    let disagreement = observer.agreement.disagreement;
+    Ok(Run { contender, scenario, digest, writes, hits, phases, disagreement })
+}
+
+fn config(script: &Script, contender: &Contender) -> LabConfig {
+    let mut config = LabConfig {
+        servers: script.machines,
+        clients: CONDITIONS.clients,
+        sync_min_us: CONDITIONS.sync_us,
+        sync_max_us: CONDITIONS.sync_us,
+        request_timeout_us: CONDITIONS.request_timeout_us,
+        rules: Rules::of(script.engine).min(Rules::TODAY),
+        ..LabConfig::usual(contender.lab)
+    };
+    config.network.delay_min_us = CONDITIONS.delay_us.low;
+    config.network.delay_max_us = CONDITIONS.delay_us.high;
+    (contender.configure)(&mut config, &CONDITIONS);
+    config
+}
+
+fn first_election() -> Choice {
+    Choice::Fire { node: NodeId(0), timer: Timer::Election.number() }
+}
+
+impl Workload {
+    fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.names.servers..self.names.count()).map(NodeId)
+    }
+
+    /// Lists the operations that a client has begun.
+    fn writes(&self, client: NodeId) -> Vec<Write> {
+        let record = self.run.world.node(client).process.client().map(Client::record);
+        let write = |Operated { invoked_us, completed_us, outcome, .. }: &Operated<_>| Write {
+            value: invoked_us / TURN_US,
+            begun_us: *invoked_us,
+            answered_us: completed_us.filter(|_| matches!(outcome, Outcome::Ok(_))),
+        };
+        record.into_iter().flat_map(|record| record.iter_from(0)).map(write).collect()
+    }
+
+    fn is_waiting(&self, client: NodeId) -> bool {
+        let record = self.run.world.node(client).process.client().map(Client::record);
+        record.and_then(|record| record.last()).is_some_and(|last| last.outcome == Outcome::Pending)
+    }
+
+    /// Takes one step before `goal`, if there is one.
+    fn step(&mut self, goal: Goal, observer: Option<&mut Observer>) -> bool {
+        let Some(stepped) = self.run.step(&self.choices, goal) else { return false };
+        let Some(Observer { contender, costs, agreement }) = observer else { return true };
+        let world = &mut self.run.world;
+        world.take_events().iter().for_each(|event| costs.observe(event));
+        if let Some(node) = stepped.node.filter(|node| !world.liars().contains(*node))
+            && let Some(replica) = (contender.replica)(&world.node(node).process)
+        {
+            agreement.observe(node, replica, world.now_us());
+        }
+        true
+    }
+
+    /// Makes a choice now.
+    fn act(&mut self, choice: Choice, observer: Option<&mut Observer>) {
+        self.choices.push((self.run.world.moment(), choice));
+        self.step(Goal::Steps(u64::MAX), observer);
+    }
+
+    /// Runs up to `time_us`. A turn at that very time is left for later.
+    fn advance(&mut self, time_us: u64, mut observer: Option<&mut Observer>) -> Result<(), Problem> {
+        loop {
+            let turn_us = (self.turns + 1) * TURN_US;
+            let goal = Goal::Moment(Moment::before(turn_us.min(time_us)));
+            while self.step(goal, observer.as_deref_mut()) {
+                self.check_limits()?;
+            }
+            self.run.settle(goal);
+            if turn_us >= time_us {
+                return Ok(());
+            }
+            self.take_turn(observer.as_deref_mut());
+        }
+    }
+
+    fn take_turn(&mut self, observer: Option<&mut Observer>) {
+        let turn = self.clients().zip(0..).find(|(_, index)| {
+            self.turns % u64::from(CONDITIONS.clients) == *index
+        });
+        self.turns += 1;
+        if let Some((node, _)) = turn.filter(|(client, _)| !self.is_waiting(*client)) {
+            let put = Operation::Put("x".into(), self.turns.to_string().into());
+            self.act(Choice::Operate { node, operation: Ask::Store(put) }, observer);
+        }
+    }
+
+    fn check_limits(&self) -> Result<(), Problem> {
+        if self.run.world.steps() >= MAX_STEPS {
+            return Err(Problem::new("run", Wrong::TooManySteps(MAX_STEPS)));
+        }
+        excess(&self.run).map_or(Ok(()), |excess| Err(Problem::of_excess(excess)))
+    }
+
+    /// Judges the clients' answers in the phase that ends now.
+    fn service(&self, phase: Window) -> Result<Verdict, Problem> {
+        let service = |client| Service::of(client, &self.writes(client), phase);
+        let services: Vec<Service> = self.clients().map(service).collect();
+        let stuck = self.stuck(services.iter().filter_map(Service::in_doubt).collect())?;
+        Ok(judge(&services, stuck))
+    }
+
+    /// Continues a copy of the run without further faults, and returns those of `clients` that get
+    /// no new write answered.
+    fn stuck(&self, mut clients: NodeSet) -> Result<NodeSet, Problem> {
+        let (mut copy, from_us) = (self.clone(), self.run.world.now_us());
+        copy.run.world.narrate(false);
+        let is_served = |write: &Write| write.begun_us >= from_us && write.answered_us.is_some();
+        let mut time_us = from_us;
+        while !clients.is_empty() && time_us < from_us + CONDITIONS.patience_us {
+            time_us += CONDITIONS.write_interval_us;
+            copy.advance(time_us, None)?;
+            clients = clients.iter().filter(|it| !copy.writes(*it).iter().any(is_served)).collect();
+        }
+        Ok(clients)
+    }
+}
