@@ -10,9 +10,21 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 13] = [
-    "encoding", "sim", "raft", "registry", "check", "format", "lab", "analysis", "labs",
-    "scenario", "exercise", "marking", "bench",
+pub const ORDER: [&str; 14] = [
+    "encoding",
+    "sim",
+    "raft",
+    "registry",
+    "check",
+    "format",
+    "lab",
+    "analysis",
+    "labs",
+    "scenario",
+    "comparison",
+    "exercise",
+    "marking",
+    "bench",
 ];
 
 /// The modules that may import upwards: the registry of labs, and the released paths.

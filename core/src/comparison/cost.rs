@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::figures::Spread;
+use super::{Spread, Write};
 use crate::lab::{Choice, Event, What};
-use crate::raft::note::Note;
 use crate::sim::event::EventId;
+use crate::sim::process::NodeId;
 use crate::sim::time::Window;
 
 /// The cost of a write.
@@ -25,53 +25,70 @@ pub struct Cost {
     pub latency_us: u64,
 }
 
-/// The progress of one write.
-#[derive(Clone, Copy, Debug)]
+/// The messages that follow from one write.
+#[derive(Clone, Debug)]
 struct Trace {
-    begun_us: u64,
+    client: NodeId,
     messages: u64,
-    /// The time of the answer, and the number of messages in the chain that led to it.
-    answer: Option<(u64, u64)>,
+    /// For each message that has reached the client: its time, and the length of its chain.
+    replies: Vec<(u64, u64)>,
 }
 
 /// The costs of all writes of a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Costs {
-    writes: Vec<Trace>,
-    /// For each event that follows from a write: the write's index, and the messages on the way.
-    chains: BTreeMap<EventId, (usize, u64)>,
+    /// The writes, by the time at which they began. No two begin at the same time.
+    traces: BTreeMap<u64, Trace>,
+    /// For each event that follows from a write: the write, and the messages on the way.
+    chains: BTreeMap<EventId, (u64, u64)>,
 }
 
 impl Costs {
     /// Extends the chains with the next event.
     pub(super) fn observe(&mut self, event: &Event) {
-        if let What::Chosen(Choice::Operate { .. }) = event.what {
-            self.chains.insert(event.id, (self.writes.len(), 0));
-            self.writes.push(Trace { begun_us: event.time_us, messages: 0, answer: None });
+        if let What::Chosen(Choice::Operate { node, .. }) = event.what {
+            self.chains.insert(event.id, (event.time_us, 0));
+            let trace = Trace { client: node, messages: 0, replies: Vec::new() };
+            self.traces.insert(event.time_us, trace);
+            return;
         }
         let chain = event.causes.first().and_then(|cause| self.chains.get(cause));
         let Some(&(write, mut delays)) = chain else { return };
+        let Some(trace) = self.traces.get_mut(&write) else { return };
         match event.what {
-            What::Sent { .. } => self.writes[write].messages += 1,
-            What::Delivered { .. } => delays += 1,
-            What::Persisted | What::Synced => {}
-            What::Noted(Note::Completed { .. }) => {
-                self.writes[write].answer = Some((event.time_us, delays));
-                return;
+            What::Sent { .. } => trace.messages += 1,
+            What::Delivered { .. } => {
+                delays += 1;
+                trace
+                    .replies
+                    .extend((event.node == trace.client).then_some((event.time_us, delays)));
             }
+            What::Persisted | What::Synced => {}
             _ => return,
         }
         self.chains.insert(event.id, (write, delays));
     }
 
+    /// Returns a write's cost, if an unbroken chain leads to its answer.
+    fn of(&self, write: &Write) -> Option<Cost> {
+        let (Trace { messages, replies, .. }, answered_us) =
+            (self.traces.get(&write.begun_us)?, write.answered_us?);
+        let (_, delays) = replies.iter().find(|(time_us, _)| *time_us == answered_us)?;
+        Some(Cost {
+            messages: *messages,
+            delays: *delays,
+            latency_us: answered_us - write.begun_us,
+        })
+    }
+
     /// Returns the medians over the writes that were begun and answered in `window`.
-    pub(super) fn median(&self, window: Window) -> Option<Cost> {
-        let cost = |&Trace { begun_us, messages, answer }: &Trace| {
-            let (answered_us, delays) = answer?;
-            let is_within = begun_us >= window.from_us && answered_us < window.to_us;
-            is_within.then(|| Cost { messages, delays, latency_us: answered_us - begun_us })
+    pub(super) fn median(&self, writes: &[Vec<Write>], window: Window) -> Option<Cost> {
+        let is_within = |write: &&Write| {
+            write.begun_us >= window.from_us
+                && write.answered_us.is_some_and(|it| it < window.to_us)
         };
-        let costs: Vec<Cost> = self.writes.iter().filter_map(cost).collect();
+        let within = writes.iter().flatten().filter(is_within);
+        let costs: Vec<Cost> = within.filter_map(|write| self.of(write)).collect();
         let median = |of: fn(&Cost) -> u64| Some(Spread::of(costs.iter().map(of))?.median);
         Some(Cost {
             messages: median(|cost| cost.messages)?,

@@ -31,7 +31,7 @@ struct Workload {
     names: Names,
     choices: Vec<Timed>,
     /// The number of turns so far. Turn `n` comes at `n` times [`TURN_US`], and writes `n`.
-    turns: u64,
+    turns: usize,
 }
 
 /// The measurements that are taken after every step.
@@ -46,12 +46,12 @@ pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run,
     let (config, names) = (config(script, contender), script.names());
     let run = config.begin(script.seed, true);
     let mut workload = Workload { run, names, choices: Vec::new(), turns: 0 };
-    let mut observer = Observer { contender, costs: Costs::default(), agreement: Agreement::default() };
+    let mut observer =
+        Observer { contender, costs: Costs::default(), agreement: Agreement::default() };
     let mut injector = Injector::new(contender, names);
     if contender.elects {
         // Let n1 lead first, as in PBFT, so that a server's name means the same in every run.
-        workload.choices.push((Moment::START, first_election()));
-        workload.run.step(&workload.choices, Goal::Steps(1));
+        workload.act(Choice::Fire { node: NodeId(0), timer: Timer::Election.number() }, None);
     }
     let (mut hits, mut phases) = (Vec::new(), Vec::new());
     for (window, faults) in script.phases() {
@@ -68,11 +68,11 @@ pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run,
         let verdict = disagreement.map_or(service, |it| Verdict::Disagrees { since_us: it.at_us });
         phases.push(Phase { window, faults, machines, verdict, service, cost: None });
     }
+    let writes: Vec<_> = workload.clients().map(|client| workload.writes(client)).collect();
     // A write may cause messages after the end of its phase.
     for phase in &mut phases {
-        phase.cost = observer.costs.median(phase.window);
+        phase.cost = observer.costs.median(&writes, phase.window);
     }
-    let writes = workload.clients().map(|client| workload.writes(client)).collect();
     let digest = workload.run.world.digest().value();
     let scenario = Scenario {
         config,
@@ -103,16 +103,12 @@ fn config(script: &Script, contender: &Contender) -> LabConfig {
     config
 }
 
-fn first_election() -> Choice {
-    Choice::Fire { node: NodeId(0), timer: Timer::Election.number() }
-}
-
 impl Workload {
-    fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+    fn clients(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         (self.names.servers..self.names.count()).map(NodeId)
     }
 
-    /// Lists the operations that a client has begun.
+    /// Lists the writes that a client has begun.
     fn writes(&self, client: NodeId) -> Vec<Write> {
         let record = self.run.world.node(client).process.client().map(Client::record);
         let write = |Operated { invoked_us, completed_us, outcome, .. }: &Operated<_>| Write {
@@ -149,9 +145,13 @@ impl Workload {
     }
 
     /// Runs up to `time_us`. A turn at that very time is left for later.
-    fn advance(&mut self, time_us: u64, mut observer: Option<&mut Observer>) -> Result<(), Problem> {
+    fn advance(
+        &mut self,
+        time_us: u64,
+        mut observer: Option<&mut Observer>,
+    ) -> Result<(), Problem> {
         loop {
-            let turn_us = (self.turns + 1) * TURN_US;
+            let turn_us = (self.turns as u64 + 1) * TURN_US;
             let goal = Goal::Moment(Moment::before(turn_us.min(time_us)));
             while self.step(goal, observer.as_deref_mut()) {
                 self.check_limits()?;
@@ -165,11 +165,9 @@ impl Workload {
     }
 
     fn take_turn(&mut self, observer: Option<&mut Observer>) {
-        let turn = self.clients().zip(0..).find(|(_, index)| {
-            self.turns % u64::from(CONDITIONS.clients) == *index
-        });
+        let client = self.clients().cycle().nth(self.turns);
         self.turns += 1;
-        if let Some((node, _)) = turn.filter(|(client, _)| !self.is_waiting(*client)) {
+        if let Some(node) = client.filter(|client| !self.is_waiting(*client)) {
             let put = Operation::Put("x".into(), self.turns.to_string().into());
             self.act(Choice::Operate { node, operation: Ask::Store(put) }, observer);
         }

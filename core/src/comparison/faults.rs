@@ -223,7 +223,8 @@ impl Injector {
             deal(nodes, &mut sides);
         }
         deal(self.nodes().minus(servers), &mut sides);
-        let twin = |node| Choice::Twin { node, sides: sides.map(|side| side.without(node)) };
+        let peers = |node| sides.map(|side| side.without(node).iter().collect());
+        let twin = |node| Choice::Twin { node, sides: peers(node) };
         liars.iter().map(twin).collect()
     }
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{CONTENDERS, Caption, Expectation, Fault, Script, Target, VerdictKind};
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
-use crate::format::word::plain;
+use crate::format::word::{plain, shortened};
 use crate::format::{Kind, Problem, Wrong};
 use crate::lab::NodeName;
 use crate::scenario::Wording;
@@ -56,7 +56,8 @@ impl Script {
             let lines: Vec<String> = items.iter().map(|item| format!("\n    {item}")).collect();
             format!("[{}\n  ]", lines.join(","))
         };
-        let mut fields = vec![("comparison", VERSION.to_string()), ("engine", self.engine.to_string())];
+        let mut fields =
+            vec![("comparison", VERSION.to_string()), ("engine", self.engine.to_string())];
         if !self.question.is_empty() {
             fields.push(("question", wording_json(&self.question).to_string()));
         }
@@ -90,13 +91,16 @@ fn script(fields: &Fields<'_>) -> Result<Script, Problem> {
     fields.read("faults", &mut script.faults, |list| {
         list.list()?.iter().map(|item| timed_fault(&item.fields()?, machines)).collect()
     })?;
-    fields.read("captions", &mut script.captions, |list| list.list()?.iter().map(caption).collect())?;
+    fields.read("captions", &mut script.captions, |list| {
+        list.list()?.iter().map(caption).collect()
+    })?;
     fields.finish()?;
     Ok(script)
 }
 
 fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), Problem> {
-    let at = fields.get("at");
+    // Named first, so that a mistyped verb is reported and not the fields beside it.
+    let (at, by) = (fields.get("at"), fields.get("by"));
     let (verb, what) = fields.only(&VERBS, Kind::Choice)?;
     let target = |reader: &Reader<'_>| target(reader, machines);
     let ends = || {
@@ -116,18 +120,22 @@ fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), Proble
             Fault::Partition(vec![group(&what)?])
         }
         "partition" => Fault::Partition(what.list()?.iter().map(group).collect::<Result<_, _>>()?),
-        "heal" => what.which(&["all"]).map(|_| Fault::Heal).map_err(only_all)?,
+        "heal" if what.is_word("all") => Fault::Heal,
+        "heal" => {
+            let wrong = |word: &str| Wrong::NoSuchName(shortened(word));
+            let wrong = what.text().map_or(Wrong::NotA(Kind::Text), wrong);
+            return Err(what.problem(wrong).instead(vec!["all".to_owned()]));
+        }
         "slow" if what.list().is_ok() => Fault::SlowLink(ends()?, by_us()?),
         "slow" => Fault::SlowServer(target(&what)?, by_us()?),
         "lie" => Fault::Lie(target(&what)?),
         _ => Fault::StopLying(target(&what)?),
     };
+    if let Some(by) = by.filter(|_| verb != "slow") {
+        return Err(by.problem(Wrong::UnknownField));
+    }
     fields.finish()?;
     Ok((at.map_or_else(|| fields.require("at"), Ok)?.duration()?, fault))
-}
-
-fn only_all(problem: Problem) -> Problem {
-    problem.instead(vec!["all".to_owned()])
 }
 
 /// Reads a target. [`Script::check`] decides whether its fault may name it.

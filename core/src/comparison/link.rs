@@ -83,7 +83,9 @@ impl Script {
     pub(super) fn decode(text: &str) -> Result<(Self, Digests), Problem> {
         let at_link = |wrong| Problem::new("link", wrong);
         let bytes = payload_in(text)?;
-        let Some((&VERSION, bytes)) = bytes.split_first() else { return Err(at_link(Wrong::Newer)) };
+        let Some((&VERSION, bytes)) = bytes.split_first() else {
+            return Err(at_link(Wrong::Newer));
+        };
         let payload: Payload = match postcard::take_from_bytes(bytes) {
             Ok((payload, [])) => payload,
             Ok(_) | Err(postcard::Error::DeserializeUnexpectedEnd) => {

@@ -64,7 +64,8 @@ pub struct Phase {
     pub verdict: Verdict,
     /// The verdict on the clients' answers alone. It is never [`Verdict::Disagrees`].
     pub service: Verdict,
-    /// The median cost of the writes that were begun and answered in the phase without a timeout.
+    /// The median cost of the writes that were begun and answered in the phase. Writes whose answer
+    /// needed a retransmission do not count.
     pub cost: Option<Cost>,
 }
 

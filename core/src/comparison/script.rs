@@ -144,7 +144,8 @@ impl Script {
         times.push(self.duration_us);
         times.dedup();
         let before = |time_us| self.faults.partition_point(|(at_us, _)| *at_us < time_us);
-        let phase = |ends: &[u64]| (Window::new(ends[0], ends[1]), before(ends[0])..before(ends[1]));
+        let phase =
+            |ends: &[u64]| (Window::new(ends[0], ends[1]), before(ends[0])..before(ends[1]));
         times.windows(2).map(phase).collect()
     }
 
@@ -172,7 +173,12 @@ impl Script {
         }
         self.question.check("question", LONGEST_TITLE)?;
         let times = self.faults.iter().map(|(at_us, _)| *at_us);
-        check_times("faults", times, (MAX_FAULTS, Unit::Choices), self.duration_us - MILLISECOND_US)?;
+        check_times(
+            "faults",
+            times,
+            (MAX_FAULTS, Unit::Choices),
+            self.duration_us - MILLISECOND_US,
+        )?;
         for (index, (_, fault)) in self.faults.iter().enumerate() {
             self.check_fault(&format!("faults[{index}]"), fault)?;
         }

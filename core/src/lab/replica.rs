@@ -5,7 +5,7 @@ use crate::raft::server::Server;
 use crate::raft::store::Operation;
 
 /// A server that applies a log of commands.
-pub trait Replica {
+pub(crate) trait Replica {
     /// Returns the server's term, round or view, if it takes itself for the leader.
     fn leads(&self) -> Option<u64>;
 
@@ -18,7 +18,7 @@ pub trait Replica {
 
 /// A command in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LogCommand<'a> {
+pub(crate) enum LogCommand<'a> {
     /// A command without effect on the store.
     NoOp,
     /// A client's operation.
@@ -27,8 +27,7 @@ pub enum LogCommand<'a> {
 
 impl<'a> LogCommand<'a> {
     /// Returns the operation, or `None` for a no-op.
-    #[must_use]
-    pub const fn operation(self) -> Option<&'a Operation> {
+    pub(crate) const fn operation(self) -> Option<&'a Operation> {
         if let Self::Store(operation) = self { Some(operation) } else { None }
     }
 }

@@ -10,6 +10,7 @@
 //! - [`checks`]: the checks of all labs, and each protocol's block of numbers.
 //! - [`commands`]: the commands and answers of state machines, and requests to nodes.
 //! - [`config`]: the lab-specific part of a configuration.
+//! - `contenders`: the protocols that a comparison runs.
 //! - `facts`: the items that a share link consists of.
 //! - `lab`: the enum of all labs.
 //! - [`landmarks`]: lab-specific events to jump to or to stop at.
@@ -23,6 +24,7 @@
 pub mod checks;
 pub mod commands;
 pub mod config;
+pub(crate) mod contenders;
 pub(crate) mod facts;
 mod lab;
 pub mod landmarks;

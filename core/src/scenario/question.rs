@@ -43,7 +43,7 @@ impl Wording {
     }
 
     /// Whether it has both texts or none, and neither is too long.
-    pub(super) fn check(&self, place: &str, longest: usize) -> Result<(), Problem> {
+    pub(crate) fn check(&self, place: &str, longest: usize) -> Result<(), Problem> {
         if self.english.is_empty() != self.indonesian.is_empty() {
             return Err(Problem::new(place, Wrong::Missing));
         }

@@ -5,6 +5,7 @@ mod faults;
 pub mod picture;
 pub mod protocol;
 mod quiz;
+mod replica;
 mod view;
 
 use crate::lab::declared::{

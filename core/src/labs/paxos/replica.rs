@@ -6,7 +6,7 @@ use crate::lab::replica::{LogCommand, Replica};
 impl Replica for Server {
     fn leads(&self) -> Option<u64> {
         let ballot = self.role.ballot().filter(|_| matches!(self.role, Role::Leading(_)))?;
-        Some(ballot.round.into())
+        Some(ballot.round)
     }
 
     fn applied(&self) -> u64 {

@@ -19,8 +19,11 @@ mod write;
 #[cfg(test)]
 mod tests;
 
+use jsonc_parser::ast::Value;
+
 use super::{Origin, Problem, Scenario, Unit, Wrong};
 use crate::encoding::decode;
+pub(crate) use read::{in_languages, wording};
 pub use write::choice_value as write_choice;
 
 /// The version of the format.
@@ -42,9 +45,7 @@ impl Scenario {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn from_bytes_with_origin(bytes: Vec<u8>) -> Result<(Self, Origin), Problem> {
-        check_size(bytes.len())?;
-        let text = decode(bytes).map_err(|wrong| Problem::new("file", Wrong::NotText(wrong)))?;
-        Self::from_json_with_origin(&text)
+        Self::from_json_with_origin(&file_text(bytes)?)
     }
 
     /// Reads the text of a scenario file.
@@ -56,18 +57,14 @@ impl Scenario {
     }
 
     fn from_json_with_origin(text: &str) -> Result<(Self, Origin), Problem> {
-        check_size(text.len())?;
-        let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-        let text = &*syntax::without_fence(text);
-        let tree = syntax::parse(text)?;
-        let scenario = read::scenario(&tree).and_then(|(scenario, origin)| {
+        read_text(text, |tree| {
+            let (scenario, origin) = read::scenario(tree)?;
             scenario.check()?;
             if scenario.exercise.is_some() {
                 scenario.goal()?;
             }
             Ok((scenario, origin))
-        });
-        scenario.map_err(|problem| place::located(problem, &tree, text))
+        })
     }
 
     /// Writes a scenario file, in its one canonical form.
@@ -77,6 +74,24 @@ impl Scenario {
         text.push('\n');
         text
     }
+}
+
+/// Decodes a file as it is on disk.
+pub(crate) fn file_text(bytes: Vec<u8>) -> Result<String, Problem> {
+    check_size(bytes.len())?;
+    decode(bytes).map_err(|wrong| Problem::new("file", Wrong::NotText(wrong)))
+}
+
+/// Parses a file's text and passes its tree to `read`. Adds the line and column to any problem.
+pub(crate) fn read_text<T>(
+    text: &str,
+    read: impl FnOnce(&Value<'_>) -> Result<T, Problem>,
+) -> Result<T, Problem> {
+    check_size(text.len())?;
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = &*syntax::without_fence(text);
+    let tree = syntax::parse(text)?;
+    read(&tree).map_err(|problem| place::located(problem, &tree, text))
 }
 
 fn check_size(bytes: usize) -> Result<(), Problem> {

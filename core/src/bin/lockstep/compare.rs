@@ -1,0 +1,103 @@
+//! `lockstep compare`: runs one script of faults under each protocol, and prints the results.
+
+mod json;
+mod table;
+
+use std::fmt::Display;
+use std::path::Path;
+use std::process::ExitCode;
+
+use lexopt::{Arg, Parser, ValueExt};
+use lockstep_core::comparison::{Address, DEFAULT_SEEDS, Digests, Figures, Replay, Script, Story};
+use lockstep_core::scenario::{Problem, text};
+
+use super::{Failure, print, read_file, say};
+
+/// The most seeds of one call.
+const MAX_SEEDS: u64 = 10_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Output {
+    Table,
+    Json,
+    Script,
+}
+
+pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
+    let (mut argument, mut seed, mut seeds, mut output) =
+        (None, None, DEFAULT_SEEDS, Output::Table);
+    while let Some(option) = parser.next()? {
+        match option {
+            Arg::Long("seed") => seed = Some(parser.value()?.parse()?),
+            Arg::Long("seeds") => seeds = parser.value()?.parse()?,
+            Arg::Long("json") if output == Output::Table => output = Output::Json,
+            Arg::Long("script") if output == Output::Table => output = Output::Script,
+            Arg::Value(value) if argument.is_none() => argument = Some(value.string()?),
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    if !(1..=MAX_SEEDS).contains(&seeds) {
+        return Err(Failure::Input(format!("--seeds: must lie between 1 and {MAX_SEEDS}")));
+    }
+    let Some(argument) = argument else { return print(&list()) };
+    let (mut script, mut digests) = read(&argument)?;
+    if let Some(seed) = seed {
+        (script.seed, digests) = (seed, None);
+    }
+    if output == Output::Script {
+        return print(&script.to_json());
+    }
+    let refused = |problem: Problem| Failure::Input(problem.to_string());
+    let comparison = script.run().map_err(refused)?;
+    let mut figures = Figures::default();
+    figures.add(comparison.sample());
+    for offset in 1..seeds {
+        figures.add(script.sample(offset).map_err(refused)?);
+    }
+    let replay = digests.map(|digests| comparison.replay(&digests));
+    if output == Output::Json {
+        say(&json::result(&comparison, &figures, replay))?;
+    } else {
+        print(&table::table(&comparison, &figures))?;
+    }
+    if replay.is_some_and(|replay| replay != Replay::Verified) {
+        eprintln!("lockstep: warning: the runs differ from those that the link's author saw");
+    }
+    let mut code = ExitCode::SUCCESS;
+    for caption in &script.captions {
+        for expected in comparison.unmet(caption) {
+            let title = comparison.runs[expected.contender].contender.title;
+            eprintln!(
+                "lockstep: the caption at {} is untrue of {title}",
+                text::duration(caption.at_us)
+            );
+            code = ExitCode::FAILURE;
+        }
+    }
+    Ok(code)
+}
+
+/// Reads a file if one of that name exists, else a story's name or a link.
+fn read(argument: &str) -> Result<(Script, Option<Digests>), Failure> {
+    let in_file = |problem: &dyn Display| Failure::Input(format!("{argument}: {problem}"));
+    if Path::new(argument).exists() {
+        let bytes = read_file(argument).map_err(|error| in_file(&error))?;
+        return Ok((Script::from_bytes(bytes).map_err(|problem| in_file(&problem))?, None));
+    }
+    match Story::named(argument).map(Address::Story).map(Ok).or_else(|| Address::read(argument)) {
+        Some(Ok(Address::Story(story))) => Ok((story.script(), None)),
+        Some(Ok(Address::Script(script, digests))) => Ok((script, Some(digests))),
+        Some(Err(problem)) => Err(Failure::Input(problem.to_string())),
+        None => {
+            Err(in_file(&"not a file, a built-in comparison or a link; see `lockstep compare`"))
+        }
+    }
+}
+
+/// Returns one line for each story: its name and question.
+fn list() -> String {
+    let width = Story::all().map(|story| story.name.len()).max().unwrap_or_default();
+    let line =
+        |story: Story| format!("{:width$}  {}\n", story.name, story.script().question.english);
+    Story::all().map(line).collect()
+}
