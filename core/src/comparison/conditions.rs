@@ -19,8 +19,11 @@ pub struct Conditions {
     pub leader_timeout_us: u64,
     /// The time between a leader's heartbeats, in the protocols that have them.
     pub heartbeat_us: u64,
-    /// The time after which a client turns to other servers. A longer wait counts as a gap.
+    /// The time after which a client gives a write up. A longer wait counts as a gap.
     pub request_timeout_us: u64,
+    /// The time after which PBFT's client sends its request again, to all servers. The other
+    /// protocols' clients try the next server with their next write.
+    pub resend_us: u64,
     /// The time for which a copy of the run continues beyond a phase, without further faults, to
     /// tell a protocol that has stopped from one that has not yet recovered.
     pub patience_us: u64,
@@ -35,5 +38,6 @@ pub const CONDITIONS: Conditions = Conditions {
     leader_timeout_us: 150 * MILLISECOND_US,
     heartbeat_us: 50 * MILLISECOND_US,
     request_timeout_us: 300 * MILLISECOND_US,
+    resend_us: 150 * MILLISECOND_US,
     patience_us: 5 * SECOND_US,
 };

@@ -3,10 +3,11 @@
 use super::agreement::Agreement;
 use super::cost::Costs;
 use super::faults::Injector;
-use super::verdict::{Service, judge};
+use super::verdict::{Outlook, Service, judge};
 use super::{CONDITIONS, Contender, Phase, Run, Script, Verdict, Write};
 use crate::format::{Problem, Wrong};
 use crate::lab::machine::Ask;
+use crate::lab::replica::Replica;
 use crate::lab::session::excess;
 use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, Timed};
 use crate::raft::client::{Client, Operated, Outcome};
@@ -27,6 +28,7 @@ const TURN_US: u64 = CONDITIONS.write_interval_us / CONDITIONS.clients as u64;
 /// A run whose clients keep writing.
 #[derive(Clone)]
 struct Workload {
+    contender: &'static Contender,
     run: run::Run<Node, LabMonitor>,
     names: Names,
     choices: Vec<Timed>,
@@ -35,8 +37,8 @@ struct Workload {
 }
 
 /// The measurements that are taken after every step.
+#[derive(Default)]
 struct Observer {
-    contender: &'static Contender,
     costs: Costs,
     agreement: Agreement,
 }
@@ -45,9 +47,8 @@ struct Observer {
 pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run, Problem> {
     let (config, names) = (config(script, contender), script.names());
     let run = config.begin(script.seed, true);
-    let mut workload = Workload { run, names, choices: Vec::new(), turns: 0 };
-    let mut observer =
-        Observer { contender, costs: Costs::default(), agreement: Agreement::default() };
+    let mut workload = Workload { contender, run, names, choices: Vec::new(), turns: 0 };
+    let mut observer = Observer::default();
     let mut injector = Injector::new(contender, names);
     if contender.elects {
         // Let n1 lead first, as in PBFT, so that a server's name means the same in every run.
@@ -127,11 +128,11 @@ impl Workload {
     /// Takes one step before `goal`, if there is one.
     fn step(&mut self, goal: Goal, observer: Option<&mut Observer>) -> bool {
         let Some(stepped) = self.run.step(&self.choices, goal) else { return false };
-        let Some(Observer { contender, costs, agreement }) = observer else { return true };
-        let world = &mut self.run.world;
-        world.take_events().iter().for_each(|event| costs.observe(event));
+        let Some(Observer { costs, agreement }) = observer else { return true };
+        self.run.world.take_events().iter().for_each(|event| costs.observe(event));
+        let world = &self.run.world;
         if let Some(node) = stepped.node.filter(|node| !world.liars().contains(*node))
-            && let Some(replica) = (contender.replica)(&world.node(node).process)
+            && let Some(replica) = self.replica(node)
         {
             agreement.observe(node, replica, world.now_us());
         }
@@ -184,22 +185,37 @@ impl Workload {
     fn service(&self, phase: Window) -> Result<Verdict, Problem> {
         let service = |client| Service::of(client, &self.writes(client), phase);
         let services: Vec<Service> = self.clients().map(service).collect();
-        let stuck = self.stuck(services.iter().filter_map(Service::in_doubt).collect())?;
-        Ok(judge(&services, stuck))
+        let outlook = self.outlook(services.iter().filter_map(Service::in_doubt).collect())?;
+        Ok(judge(&services, outlook))
     }
 
-    /// Continues a copy of the run without further faults, and returns those of `clients` that get
-    /// no new write answered.
-    fn stuck(&self, mut clients: NodeSet) -> Result<NodeSet, Problem> {
+    /// Continues a copy of the run without further faults, until each of `clients` has had a new
+    /// write answered or patience runs out.
+    fn outlook(&self, clients: NodeSet) -> Result<Outlook, Problem> {
         let (mut copy, from_us) = (self.clone(), self.run.world.now_us());
         copy.run.world.narrate(false);
         let is_served = |write: &Write| write.begun_us >= from_us && write.answered_us.is_some();
-        let mut time_us = from_us;
-        while !clients.is_empty() && time_us < from_us + CONDITIONS.patience_us {
-            time_us += CONDITIONS.write_interval_us;
-            copy.advance(time_us, None)?;
-            clients = clients.iter().filter(|it| !copy.writes(*it).iter().any(is_served)).collect();
+        let (mut stuck, mut waited_us, mut applied_early) = (clients, 0, 0);
+        while !stuck.is_empty() && waited_us < CONDITIONS.patience_us {
+            waited_us += CONDITIONS.write_interval_us;
+            copy.advance(from_us + waited_us, None)?;
+            stuck = stuck.iter().filter(|it| !copy.writes(*it).iter().any(is_served)).collect();
+            // In the first half, the servers may only be finishing earlier writes.
+            if waited_us <= CONDITIONS.patience_us / 2 {
+                applied_early = copy.applied();
+            }
         }
-        Ok(clients)
+        Ok(Outlook { stuck, is_applying: copy.applied() > applied_early })
+    }
+
+    /// Returns the last position that an honest server has applied.
+    fn applied(&self) -> u64 {
+        let honest = NodeSet::first(self.names.servers).minus(self.run.world.liars());
+        let replicas = honest.iter().filter_map(|server| self.replica(server));
+        replicas.map(Replica::applied).max().unwrap_or(0)
+    }
+
+    fn replica(&self, node: NodeId) -> Option<&dyn Replica> {
+        (self.contender.replica)(&self.run.world.node(node).process)
     }
 }

@@ -28,8 +28,10 @@ pub enum Verdict {
         /// The clients that are answered.
         answered: NodeSet,
     },
-    /// The answers end, and would not resume if the phase went on.
+    /// The answers end, and would not resume if the phase went on. No more writes are applied.
     Stops,
+    /// The servers go on applying writes, but no answer comes before its client has given up.
+    TimesOut,
     /// The phase ends before a client has begun and finished a write, which it would do later.
     TooShort,
     /// Honest servers have applied different commands: see
@@ -54,6 +56,8 @@ pub enum VerdictKind {
     OnlySome,
     /// [`Verdict::Stops`].
     Stops,
+    /// [`Verdict::TimesOut`].
+    TimesOut,
     /// [`Verdict::TooShort`].
     TooShort,
     /// [`Verdict::Disagrees`].
@@ -62,12 +66,13 @@ pub enum VerdictKind {
 
 impl VerdictKind {
     /// Every kind.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::KeepsGoing,
         Self::Resumes,
         Self::Intermittent,
         Self::OnlySome,
         Self::Stops,
+        Self::TimesOut,
         Self::TooShort,
         Self::Disagrees,
     ];
@@ -81,6 +86,7 @@ impl VerdictKind {
             Self::Intermittent => "intermittent",
             Self::OnlySome => "only_some",
             Self::Stops => "stops",
+            Self::TimesOut => "times_out",
             Self::TooShort => "too_short",
             Self::Disagrees => "disagrees",
         }
@@ -97,6 +103,7 @@ impl Verdict {
             Self::Intermittent { .. } => VerdictKind::Intermittent,
             Self::OnlySome { .. } => VerdictKind::OnlySome,
             Self::Stops => VerdictKind::Stops,
+            Self::TimesOut => VerdictKind::TimesOut,
             Self::TooShort => VerdictKind::TooShort,
             Self::Disagrees { .. } => VerdictKind::Disagrees,
         }
@@ -148,11 +155,20 @@ impl Service {
     }
 }
 
-/// Judges a phase. `stuck` holds the clients that would get no answer if the phase went on.
-pub(super) fn judge(services: &[Service], stuck: NodeSet) -> Verdict {
+/// The behaviour that a run would show if its phase went on.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Outlook {
+    /// The clients that would get no more answers.
+    pub(super) stuck: NodeSet,
+    /// Whether honest servers would still apply commands.
+    pub(super) is_applying: bool,
+}
+
+/// Judges a phase.
+pub(super) fn judge(services: &[Service], Outlook { stuck, is_applying }: Outlook) -> Verdict {
     let others = || services.iter().filter(|service| !stuck.contains(service.client));
     if others().next().is_none() {
-        return Verdict::Stops;
+        return if is_applying { Verdict::TimesOut } else { Verdict::Stops };
     }
     if others().any(|service| !service.is_answered) {
         return Verdict::TooShort;

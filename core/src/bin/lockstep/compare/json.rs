@@ -37,6 +37,7 @@ fn conditions() -> Value {
         "leader_timeout_us": CONDITIONS.leader_timeout_us,
         "heartbeat_us": CONDITIONS.heartbeat_us,
         "request_timeout_us": CONDITIONS.request_timeout_us,
+        "resend_us": CONDITIONS.resend_us,
         "patience_us": CONDITIONS.patience_us,
     })
 }

@@ -68,6 +68,7 @@ fn verdict_text(verdict: Verdict, names: Names) -> String {
         Verdict::Intermittent { .. } => "answers with gaps".to_owned(),
         Verdict::OnlySome { answered } => format!("answers only {}", named(answered, names)),
         Verdict::Stops => "stops".to_owned(),
+        Verdict::TimesOut => "every write times out".to_owned(),
         Verdict::TooShort => "too short to tell".to_owned(),
         Verdict::Disagrees { .. } => "logs disagree".to_owned(),
     }
@@ -129,7 +130,8 @@ fn conditions(script: &Script, seeds: u64) -> String {
          Equal for all: {machines} servers; {clients} clients that each write every {interval} and \
          time out after {request};\n\
          message delays of {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}.\n\
-         PBFT's backups suspect a silent primary only after a client has timed out.",
+         PBFT's backups suspect a silent primary only after a client's retry, which takes {resend}.",
+        resend = duration(CONDITIONS.resend_us),
         seed = script.seed,
         machines = script.machines,
         clients = CONDITIONS.clients,
