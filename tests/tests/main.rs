@@ -17,6 +17,7 @@ mod causality;
 mod checks;
 mod commit;
 mod commit_states;
+mod comparison;
 mod conditions;
 mod declared;
 mod digests;
