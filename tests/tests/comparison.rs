@@ -245,6 +245,20 @@ fn a_disagreement_names_two_honest_servers_and_lasts() {
     }
 }
 
+#[test]
+fn liars_split_a_protocol_exactly_when_both_sides_are_a_quorum() {
+    for (machines, liars) in (3..=7).flat_map(|n| (1..=3.min(n - 2)).map(move |it| (n, it))) {
+        let lie = |number| format!(r#"{{ "at": "0.5s", "lie": "n{number}" }}"#);
+        let faults: Vec<_> = (1..=liars).map(lie).collect();
+        for Run { contender, disagreement, .. } in compare(machines, "1.5s", &faults.join(",")).runs
+        {
+            let can_split = liars + (machines - liars) / 2 >= (contender.quorum)(machines);
+            let context = format!("{}, {liars} of {machines}", contender.title);
+            assert_eq!(disagreement.is_some(), can_split, "{context}");
+        }
+    }
+}
+
 /// Checks a run's verdicts against its writes, and against the checks of its lab.
 fn check_run(run: &Run, context: &str) {
     let scenario = Scenario::decode(&run.scenario_at(run.scenario.until_us / 2).encode()).unwrap();

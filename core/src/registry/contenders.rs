@@ -3,7 +3,8 @@
 use crate::comparison::Conditions;
 use crate::lab::replica::Replica;
 use crate::lab::{Lab, LabConfig, Node};
-use crate::labs::paxos;
+use crate::labs::pbft::protocol::Cluster;
+use crate::labs::{paxos, pbft};
 use crate::sim::time::MILLISECOND_US;
 
 /// A protocol in a comparison.
@@ -34,7 +35,7 @@ impl PartialEq for Contender {
 impl Eq for Contender {}
 
 /// The protocols. Links store their indexes: **the list is only appended.**
-pub static CONTENDERS: [Contender; 2] = [
+pub static CONTENDERS: [Contender; 3] = [
     Contender {
         lab: Lab::Raft,
         title: "Raft",
@@ -61,6 +62,19 @@ pub static CONTENDERS: [Contender; 2] = [
             set(config, Heartbeat, conditions.heartbeat_us / MILLISECOND_US);
         },
         replica: |node| Some(node.own::<paxos::protocol::Server>()?),
+    },
+    Contender {
+        lab: Lab::Pbft,
+        title: "PBFT",
+        quorum: |servers| Cluster::safe_quorum(servers).try_into().unwrap_or(servers),
+        tolerated_liars: Cluster::tolerated_by,
+        elects: false,
+        configure: |config, conditions| {
+            use pbft::Parameter::{Resend, ViewTimeout};
+            set(config, ViewTimeout, conditions.leader_timeout_us / MILLISECOND_US);
+            set(config, Resend, conditions.resend_us / MILLISECOND_US);
+        },
+        replica: |node| Some(node.own::<pbft::protocol::Replica>()?),
     },
 ];
 

@@ -7,6 +7,7 @@ pub mod picture;
 pub mod protocol;
 mod queries;
 mod quiz;
+mod replica;
 mod view;
 
 use crate::lab::declared::{
