@@ -102,7 +102,7 @@ fn the_built_in_links_are_those_of_the_files() {
 }
 
 #[test]
-fn the_captions_are_true_for_any_seed() {
+fn the_captions_are_true_for_several_seeds() {
     for (name, seed) in STORIES.into_iter().flat_map(|name| (1..=5).map(move |it| (name, it))) {
         let comparison = Script { seed, ..story(name) }.run().unwrap();
         for caption in &comparison.script.captions {
