@@ -43,7 +43,6 @@ fn conditions() -> Value {
 }
 
 fn run(run: &Run, names: Names, summary: impl Fn(usize) -> Summary) -> Value {
-    let write = |&Write { value, begun_us, answered_us }: &Write| json!({ "value": value, "begun_us": begun_us, "answered_us": answered_us });
     let of_client = |(number, writes): (u8, &Vec<Write>)| {
         (format!("c{number}"), writes.iter().map(write).collect::<Value>())
     };
@@ -66,6 +65,10 @@ fn run(run: &Run, names: Names, summary: impl Fn(usize) -> Summary) -> Value {
         })),
         "writes": (1..).zip(&run.writes).map(of_client).collect::<Value>(),
     })
+}
+
+fn write(&Write { value, begun_us, answered_us }: &Write) -> Value {
+    json!({ "value": value, "begun_us": begun_us, "answered_us": answered_us })
 }
 
 fn phase(phase: &Phase, names: Names, summary: &Summary) -> Value {

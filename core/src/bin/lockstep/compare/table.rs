@@ -130,7 +130,7 @@ fn conditions(script: &Script, seeds: u64) -> String {
          Equal for all: {machines} servers; {clients} clients that each write every {interval} and \
          time out after {request};\n\
          message delays of {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}.\n\
-         PBFT's backups suspect a silent primary only after a client's retry, which takes {resend}.",
+         PBFT's backups suspect a silent primary only after a client's retry at {resend}.",
         resend = duration(CONDITIONS.resend_us),
         seed = script.seed,
         machines = script.machines,
