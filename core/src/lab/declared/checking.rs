@@ -50,7 +50,7 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
         self.node.process.own().expect("all nodes of a declared lab have one type")
     }
 
-    /// Returns the process of the second copy, if the node is split into twins.
+    /// Returns the process of the node's second copy, if it is [split](crate::sim::liar).
     #[must_use]
     pub fn twin(&self) -> Option<&'a P> {
         self.node.twin()?.process.own()

@@ -74,7 +74,7 @@ declare! {
         /// A client accepts only the right result, and only from enough replicas.
         ResultRight = Property::always("result_right"),
         /// Once faults stop, clients are answered, even while up to f replicas lie.
-        ClientsAnswered = Property::within("clients_answered"),
+        RequestsServed = Property::within("requests_served"),
     }
     /// A replica's timer.
     Timer: TimerRole {
@@ -123,7 +123,20 @@ declare! {
 
 stories! {
     questions: [],
-    bugs: [],
+    bugs: [
+        "pbft-bug-repeated-votes-count",
+        "pbft-bug-quorum-ignores-size",
+        "pbft-bug-votes-match-any-request",
+        "pbft-bug-future-view-accepted",
+        "pbft-bug-view-change-drops-prepared",
+        "pbft-bug-new-view-unchecked",
+        "pbft-bug-bad-certificate-hides-good",
+        "pbft-bug-view-change-sent-once",
+        "pbft-bug-view-timer-starts-early",
+        "pbft-bug-view-timeout-never-grows",
+        "pbft-bug-decisions-not-forwarded",
+        "pbft-bug-first-reply-believed",
+    ],
 }
 
 /// The answer that there is no such request.
