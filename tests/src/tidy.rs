@@ -39,10 +39,11 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 32] = [
+pub const PAGE_ORDER: [&str; 33] = [
     "root",
     "browser",
     "app",
+    "comparison",
     "marking",
     "exercise_editor",
     "practice",

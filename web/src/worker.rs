@@ -12,6 +12,7 @@
 //!
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
+mod comparison;
 pub mod exercise;
 pub mod futures;
 pub mod marking;
@@ -32,9 +33,9 @@ const MAX_WRITTEN: u64 = 1_000_000;
 /// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
-    /// Read a scenario file, whose bytes these are; the answer is its link's fragment.
+    /// Read a scenario file or a comparison's script; the answer is its link's fragment.
     Read(Vec<u8>),
-    /// Write a scenario file; the answer is its text.
+    /// Write a scenario file or a comparison's script; the answer is its text.
     Write {
         /// The file's name.
         name: String,
@@ -67,6 +68,12 @@ pub enum Errand {
         /// The [question](futures::Question), packed.
         question: String,
     },
+    /// Run a comparison of protocols with many seeds. The packed sample of each seed comes before
+    /// the answer, which is empty.
+    Figures {
+        /// The comparison's link.
+        link: String,
+    },
     /// Do a job for the draft of an exercise, whose link this is. Its pieces are empty.
     Exercise(exercise::Job, String),
     /// Do a step of marking hand-ins.
@@ -93,6 +100,7 @@ impl Errand {
             Self::Futures { link, question } => {
                 vec!["futures", link, question]
             }
+            Self::Figures { link } => vec!["figures", link],
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
             Self::Marking(job) => job.parts(),
         }
@@ -131,11 +139,22 @@ pub fn carry_out(
     give: &mut dyn FnMut(Piece),
 ) -> Answer {
     match parts {
-        ["read"] => match Scenario::from_bytes(file) {
+        ["read"] => match Scenario::from_bytes(file.clone()) {
             Ok(scenario) => Ok(scenario.encode()),
-            Err(problem) => Err(language.file_problem(&problem)),
+            Err(problem) => {
+                let link = comparison::read(file).unwrap_or(Err(problem));
+                link.map_err(|problem| language.file_problem(&problem))
+            }
         },
-        ["write", link] => scenario(language, link).map(|scenario| scenario.to_json()),
+        ["write", link] => match comparison::script(link) {
+            Some(script) => Ok(script.to_json()),
+            None => scenario(language, link).map(|scenario| scenario.to_json()),
+        },
+        ["figures", link] => {
+            let script = comparison::script(link).ok_or_else(String::new)?;
+            comparison::figures(&script, give).map_err(|problem| language.problem(&problem))?;
+            Ok(String::new())
+        }
         ["export", format, link, intent] => {
             let known = Format::ALL.into_iter().find(|known| known.name() == *format);
             let format = known.ok_or_else(String::new)?;

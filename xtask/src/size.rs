@@ -7,10 +7,10 @@
 //!
 //! Three loads have a budget. A first visit loads index.html and the files that it names, which is
 //! enough to play the first run. Opening a lab loads its part of the program, and the code that it
-//! shares only with other labs. Exercises, marking and practice load the classroom chunk. The rest
-//! loads in the background or on demand: the lazy UI chunk, one file with the program's small
-//! parts, the labs' styles, the history checkers, the web worker, and the sources that the page
-//! shows.
+//! shares only with other labs. Exercises, marking and practice load the classroom chunk, and the
+//! comparison of protocols has a chunk too. The rest loads in the background or on demand: the lazy
+//! UI chunk, one file with the program's small parts, the labs' styles, the history checkers, the
+//! web worker, and the sources that the page shows.
 
 use crate::tools::library;
 use anyhow::{Context, Result, bail};
@@ -31,6 +31,9 @@ const FOR_ALL: [&str; 2] = ["lazy_ui", "judge"];
 
 /// The part for exercises, marking and practice. It loads on first use, with a lab's budget.
 const CLASSROOM: &str = "classroom";
+
+/// The part for the comparison of protocols, with a lab's budget. Its labs are counted apart.
+const COMPARISON: &str = "comparison";
 
 /// The lab that is made of others and loads them first: what it shares is counted with them.
 const COMPOSED: &str = "system";
@@ -124,6 +127,7 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
     loads.extend(labs(loader).into_iter().map(|(lab, files)| Load {
         what: match &*lab {
             CLASSROOM => "exercises, marking and practice, on first use".to_string(),
+            COMPARISON => "the comparison of protocols, without its labs".to_string(),
             _ => format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
         },
         files,

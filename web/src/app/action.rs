@@ -9,6 +9,7 @@ use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::author;
 use crate::branches;
+use crate::comparison;
 use crate::exercise;
 use crate::exercise_editor;
 use crate::film;
@@ -105,6 +106,8 @@ pub enum Action {
     NewRun(new_run::Action),
     /// Something about the bug that is to be found.
     Quiz(quiz::Action),
+    /// An input to the comparison of protocols.
+    Comparison(comparison::Action),
     /// An input to practice.
     Practice(practice::Action),
     /// An input of a student who works on an exercise.

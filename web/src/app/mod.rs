@@ -6,6 +6,7 @@
 
 pub mod action;
 pub mod classroom;
+pub mod comparing;
 pub mod effect;
 pub(crate) mod features;
 pub mod keys;

@@ -12,6 +12,7 @@ use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
 use crate::branches::Branches;
+use crate::comparison::Board;
 use crate::exercise::Solving;
 use crate::exercise_editor::Editor;
 use crate::film::Film;
@@ -80,6 +81,8 @@ pub struct Model {
     pub quiz: Option<Quiz>,
     /// The practice questions, once they have been opened.
     pub practice: Option<Box<Practice>>,
+    /// The comparison of protocols. It stays while one of its runs is open.
+    pub comparison: Option<Box<Board>>,
     /// The hand-ins that are being marked. They stay when another run is opened.
     pub marking: Option<Box<Marking>>,
     /// The exercise that a student works on. The run is then that of the attempt.
@@ -309,6 +312,7 @@ impl Model {
             new_run: NewRun::default(),
             quiz: None,
             practice: None,
+            comparison: None,
             marking: None,
             exercise: None,
             film: Film::default(),

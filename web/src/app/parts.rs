@@ -4,7 +4,8 @@
 //! chunk](crate::app::lazy_ui) loads as soon as the page is drawn, and each lab loads when one of
 //! its runs is opened. A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
-//! The classroom chunk, with exercises, marking and practice, is such a part too.
+//! The classroom chunk, with exercises, marking and practice, is such a part too, and so is
+//! the comparison of protocols.
 //! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
@@ -21,6 +22,7 @@ use lockstep_core::lab::parts::{
 };
 
 use crate::app::classroom::Classroom;
+use crate::app::comparing::Comparing;
 use crate::app::lazy_ui::LazyUi;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
@@ -40,6 +42,8 @@ pub enum Part {
     Judge,
     /// The views and updates of exercises, marking and practice.
     Classroom,
+    /// The view and updates of the comparison of protocols.
+    Comparison,
     /// A lab besides Raft's.
     Lab(Lab),
 }
@@ -74,6 +78,7 @@ pub type Judges = &'static [&'static dyn Histories];
 
 static JUDGES: OnceLock<()> = OnceLock::new();
 static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
+static COMPARING: OnceLock<&'static dyn Comparing> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 
 /// Installs the lazy UI chunk once it has loaded.
@@ -97,6 +102,11 @@ pub fn install_judges(judges: &Judges) {
 /// Installs the classroom chunk once it has loaded.
 pub fn install_classroom(classroom: &'static dyn Classroom) {
     let _ = CLASSROOM.set(classroom);
+}
+
+/// Installs the comparison chunk once it has loaded.
+pub fn install_comparing(comparing: &'static dyn Comparing) {
+    let _ = COMPARING.set(comparing);
 }
 
 /// A lab has come.
@@ -127,12 +137,21 @@ pub fn classroom() -> Option<&'static dyn Classroom> {
     CLASSROOM.get().copied()
 }
 
+/// Returns the comparison chunk, if it has loaded.
+#[must_use]
+pub fn comparing() -> Option<&'static dyn Comparing> {
+    #[cfg(not(target_family = "wasm"))]
+    COMPARING.get_or_init(|| &crate::app::comparing::WholeComparing);
+    COMPARING.get().copied()
+}
+
 /// Whether a part is there.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
         Part::LazyUi => lazy_ui().is_some(),
         Part::Classroom => classroom().is_some(),
+        Part::Comparison => comparing().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab),

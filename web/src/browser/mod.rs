@@ -5,6 +5,7 @@
 pub mod api;
 pub(crate) mod calls;
 pub(crate) mod camera;
+pub(crate) mod comparison;
 pub(crate) mod embedder;
 pub mod files;
 pub(crate) mod finder;
@@ -34,7 +35,7 @@ pub trait Chores: Debug + Sync {
     /// Performs an effect that only the lazy UI chunk requests.
     fn perform(&self, runner: &mut Runner, effect: Effect);
 
-    /// Answers a key that is pressed while a story is looked for. `false`: it is for the page.
+    /// Answers a key that is pressed while the run is hidden. `false`: it is for the page.
     fn takes(&self, event: &KeyboardEvent) -> bool;
 
     /// Reads dropped files as hand-ins if marking is shown. `false`: it is not.
@@ -57,7 +58,7 @@ impl Chores for AllChores {
     }
 
     fn takes(&self, event: &KeyboardEvent) -> bool {
-        finder::takes(event)
+        finder::takes(event) || comparison::takes(event)
     }
 
     fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool {

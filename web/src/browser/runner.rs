@@ -48,6 +48,8 @@ pub struct Runner {
     worker: Option<WebWorker>,
     /// A separate web worker for counting futures, so that other requests do not wait for it.
     counter: Option<WebWorker>,
+    /// Another one for the figures of a comparison, which go on while one of its runs is open.
+    sampler: Option<WebWorker>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -70,6 +72,7 @@ impl Runner {
             scroll: None,
             worker: None,
             counter: None,
+            sampler: None,
             measures,
             _listeners: listeners,
         }
@@ -206,9 +209,12 @@ impl Runner {
 
     /// Sends a request to a web worker, starting the worker on first use.
     fn ask(&mut self, errand: Errand, language: Language) {
-        let counts = matches!(errand, Errand::Futures { .. } | Errand::Exercise(..));
-        let worker = if counts { &mut self.counter } else { &mut self.worker };
-        // Of futures and trials, only the last question is still asked.
+        let (worker, counts) = match errand {
+            Errand::Futures { .. } | Errand::Exercise(..) => (&mut self.counter, true),
+            Errand::Figures { .. } => (&mut self.sampler, true),
+            _ => (&mut self.worker, false),
+        };
+        // Of futures, trials and figures, only the last question is still asked.
         let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
         if worker.as_ref().is_none_or(is_gone) {
             *worker = WebWorker::call(self.dispatch.clone()).ok();

@@ -13,6 +13,7 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::browser::files;
+use crate::comparison;
 use crate::exercise_editor;
 use crate::futures;
 use crate::labs;
@@ -126,6 +127,9 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
             Some((_, Errand::Futures { .. }, _)) => {
                 Action::Futures(futures::Action::Part(text(), percent))
             }
+            Some((_, Errand::Figures { .. }, _)) => {
+                Action::Comparison(comparison::Action::Sample(text()))
+            }
             Some((_, Errand::Exercise(..), _)) => {
                 Action::ExerciseEditor(exercise_editor::Action::Progress(percent))
             }
@@ -166,6 +170,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Futures { .. }, answer) => {
             page.emit(Action::Futures(futures::Action::Done(answer.is_ok())));
+        }
+        (Errand::Figures { .. }, answer) => {
+            page.emit(Action::Comparison(comparison::Action::Counted(answer)));
         }
         (Errand::Exercise(..), answer) => {
             page.emit(Action::ExerciseEditor(exercise_editor::Action::Answered(answer)));

@@ -27,6 +27,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
+use lockstep_core::comparison;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
@@ -58,6 +59,8 @@ pub struct Find {
     hits: Hits,
     /// The names of the exercises that it has found.
     exercises: Vec<&'static str>,
+    /// The comparisons of protocols that it has found.
+    comparisons: Vec<comparison::Story>,
     /// The hit that is previewed, and that Enter plays.
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.
@@ -81,6 +84,8 @@ pub enum Shown {
     Practice,
     /// The marking of hand-ins.
     Marking,
+    /// The comparison of protocols whose address has this fragment.
+    Comparison(String),
 }
 
 impl Shown {
@@ -108,6 +113,7 @@ impl Shown {
             Self::Exercises => "exercises".to_owned(),
             Self::Practice => "practice".to_owned(),
             Self::Marking => "marking".to_owned(),
+            Self::Comparison(fragment) => fragment.clone(),
         }
     }
 
@@ -121,6 +127,7 @@ impl Shown {
             "exercises" => Some(Self::Exercises),
             "practice" => Some(Self::Practice),
             "marking" => Some(Self::Marking),
+            "compare" => Some(Self::Comparison(fragment.to_owned())),
             _ => None,
         }
     }

@@ -6,7 +6,7 @@ use crate::exercise::list;
 use crate::find::hits::Hits;
 use crate::find::progress::Progress;
 use crate::find::register::WEEKS;
-use crate::find::view::exercises;
+use crate::find::view::{comparisons, exercises};
 use crate::find::{Action, BODY, Find, Request, Shown, catalogue};
 use crate::words::Language;
 
@@ -42,6 +42,10 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             find.played = Some(story);
             vec![Request::Play(story)]
         }
+        Action::PlayChosen if find.chosen.is_none() && !find.comparisons.is_empty() => {
+            show(find, Shown::Comparison(find.comparisons[0].short_link()));
+            Vec::new()
+        }
         Action::PlayChosen => {
             find.played = find.chosen;
             find.chosen.map(Request::Play).into_iter().collect()
@@ -63,6 +67,10 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
                 lines.push((format!("{number}. {}", language.both(week.name)), None));
                 let line = |story| (format!("   {}", language.in_list(story)), fragment(story));
                 lines.extend(week.stories().map(line));
+                for story in comparisons::of_week(week) {
+                    let line = format!("   {}", language.text(&story.script().question));
+                    lines.push((line, Some(story.short_link())));
+                }
                 for entry in list::entries().iter().filter(|it| exercises::is_of(week, it)) {
                     let (heading, title) = (list::heading(language), language.text(&entry.title));
                     lines.push((format!("   {heading}: {title}"), Some(entry.fragment())));
@@ -91,6 +99,7 @@ fn show(find: &mut Find, shown: Shown) {
         _ => Hits::default(),
     };
     find.exercises = exercises::found(&find.hits.query);
+    find.comparisons = comparisons::found(&find.hits.query);
     find.chosen = find.hits.first();
     find.shown = Some(shown);
 }

@@ -90,13 +90,15 @@ pub enum View {
     Practice,
     /// The marking of hand-ins.
     Marking,
+    /// The comparison of protocols.
+    Comparison,
     /// A dialog, over any other.
     Dialog,
 }
 
 impl View {
     /// The views by their names in an entry's state. The first page has no state.
-    const NAMES: [(Self, &'static str); 10] = [
+    const NAMES: [(Self, &'static str); 11] = [
         (Self::Story, "story"),
         (Self::Laboratory, "laboratory"),
         (Self::TimelineData, "sheet"),
@@ -106,6 +108,7 @@ impl View {
         (Self::Exercises, "exercises"),
         (Self::Practice, "practice"),
         (Self::Marking, "marking"),
+        (Self::Comparison, "comparison"),
         (Self::Dialog, "dialog"),
     ];
 }

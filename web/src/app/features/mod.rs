@@ -6,6 +6,7 @@
 
 pub(crate) mod author;
 pub(crate) mod branches;
+pub(crate) mod comparison;
 pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod film;

@@ -41,6 +41,7 @@ fn view(model: &Model) -> View {
         (Some(Shown::Exercises), _) => View::Exercises,
         (Some(Shown::Practice), _) => View::Practice,
         (Some(Shown::Marking), _) => View::Marking,
+        (Some(Shown::Comparison(_)), _) => View::Comparison,
         (None, Some(telling)) if telling.is_home => View::Welcome,
         (None, Some(telling)) if !telling.from_laboratory => View::Story,
         _ if model.sheet_open && is_narrow => View::TimelineData,
@@ -182,7 +183,9 @@ fn change_view(model: &mut Model, was: View, view: View) -> Vec<Step> {
 fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
     let revision = model.run.session.revision();
     let trail = &mut model.trail;
-    let is_urgent = trail.revision != revision || trail.is_behind && view != View::Search;
+    // The addresses of these views change with every key.
+    let is_typed = matches!(view, View::Search | View::Comparison);
+    let is_urgent = trail.revision != revision || trail.is_behind && !is_typed;
     // The page that welcomes has no run of its own yet. A cursor that follows a finger is on its
     // way.
     let is_on_its_way = model.run.session.is_travelling()

@@ -23,6 +23,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Page};
 use crate::app::classroom;
+use crate::app::comparing;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
@@ -117,6 +118,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(classroom::settle(model));
+    effects.extend(comparing::settle(model, before.frame_ms));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
@@ -188,6 +190,9 @@ fn told(model: &Model, play: &Play) -> Option<story::Action> {
 
 /// What a person does besides playing.
 pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
+    if let Some(effects) = comparing::intercept(model, &action) {
+        return effects;
+    }
     if let Some(effects) = features::exercise::intercept(model, &action) {
         return effects;
     }
@@ -266,6 +271,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         | Action::Practice(_) => {
             parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
         }
+        Action::Comparison(action) => comparing::act(model, action),
         Action::Film(action) => features::film::update(model, action),
     }
 }

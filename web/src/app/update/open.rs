@@ -123,6 +123,9 @@ pub(super) fn show(
 
 /// Opens the story or exercise that a short link names; `None` if the link is no short one.
 pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
+    if let Some(effects) = of_comparison(model, link) {
+        return Some(effects);
+    }
     if let Some(name) = exercise::list::name_in(link) {
         return Some(match BuiltIn::named(name) {
             Some(exercise) => install(model, &exercise.scenario(), Origin::Link),
@@ -151,6 +154,16 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     })
 }
 
+/// Shows the comparison of protocols that a link leads to; `None` if it leads to none.
+fn of_comparison(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
+    let shown = Shown::of_fragment(link.rsplit('#').next()?)?;
+    let is_shown = matches!(shown, Shown::Comparison(_)) && model.run.window.embed.is_none();
+    is_shown.then(|| {
+        model.dialog = None;
+        features::find::update(model, find::Action::Show(shown))
+    })
+}
+
 fn search(model: &mut Model, text: &str) -> Vec<Effect> {
     features::find::update(model, find::Action::Show(Shown::search(text)))
 }
@@ -171,6 +184,9 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
     let Some(then) = model.opening.then.take() else { return Vec::new() };
     match answer {
         Ok(link) => {
+            if let Some(effects) = of_comparison(model, &link) {
+                return effects;
+            }
             let mut effects = decoded(model, &link, Origin::File);
             effects.extend(then.into_iter().flat_map(|play| playing::play(model, play)));
             effects

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::classroom;
+use crate::app::comparing;
 use crate::app::model::Model;
 use crate::app::view::{Context, notice, stage_card};
 use crate::find;
@@ -15,6 +16,9 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
     if matches!(shown, find::Shown::Marking | find::Shown::Practice) {
         return Some(classroom::view(model, page));
+    }
+    if comparing::address(model).is_some() {
+        return Some(comparing::view(model, page));
     }
     let play = own.dispatch.reform(find::Action::Play);
     let added = Additions {

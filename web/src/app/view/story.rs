@@ -190,6 +190,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
     let is_list = model.find.shown.is_some();
     let is_home = telling.is_some_and(|telling| telling.is_home) && !is_list;
     let has_tools = telling.is_some_and(|telling| !telling.is_home) && !is_list;
+    let is_shared = has_tools || matches!(model.find.shown, Some(Shown::Comparison(_)));
     let in_exercises =
         matches!(model.find.shown, Some(Shown::Exercises | Shown::Practice | Shown::Marking));
     let current = |is_current: bool| is_current.then_some("page");
@@ -221,7 +222,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
                     { page.language.telling(TellWord::All) }
                 </button>
                 <button
-                    class={classes!("lab", has_tools.then_some("wide-only"))}
+                    class={classes!("lab", is_shared.then_some("wide-only"))}
                     aria-current={current(in_exercises)}
                     onclick={page.click(|| Action::Find(find::Action::Show(Shown::Exercises)))}
                 >
@@ -240,7 +241,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
                     { lazy_ui().map(|lazy_ui| lazy_ui.tools(model, page)).unwrap_or_default() }
                 }
                 { tool(page.word(theme), paths::THEME, Page::OtherTheme) }
-                if has_tools {
+                if is_shared {
                     <span class="wide-only">
                         { tool(projector, paths::PROJECTOR, Page::ToggleProjector) }
                     </span>

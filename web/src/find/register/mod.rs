@@ -3,6 +3,7 @@
 //! none.
 
 mod agreement;
+pub(super) mod comparisons;
 mod course;
 mod exercises;
 mod pictures;

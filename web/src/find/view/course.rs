@@ -9,7 +9,7 @@ use crate::find::catalogue::Week;
 use crate::find::progress::Progress;
 use crate::find::register::{BOOKS, WEEKS};
 use crate::find::view::progress::mark;
-use crate::find::view::{address, button, exercises, item, to_story};
+use crate::find::view::{address, button, comparisons, exercises, item, to_story};
 use crate::find::words::FindWord;
 use crate::ui::Page;
 
@@ -56,6 +56,9 @@ fn row(number: usize, week: &Week, progress: &Progress, page: &Page<Action>) -> 
     let printed = |story: &Story| {
         item(story.name(), html! { <a href={address(*story)}>{ language.in_list(*story) }</a> })
     };
+    let compared = |class| comparisons::of_week(week).map(move |it| comparisons::link(it, class, page));
+    let more = more.iter().map(|story| item(story.name(), link(story)));
+    let more: Vec<Html> = more.chain(compared("week-story")).collect();
     let chapter = |nth: usize| {
         let chapters = Some(week.chapters[nth]).filter(|chapters| !chapters.is_empty());
         html! { <td class="chapter" data-book={BOOKS[nth].0}>{ chapters.unwrap_or("–") }</td> }
@@ -68,9 +71,9 @@ fn row(number: usize, week: &Week, progress: &Progress, page: &Page<Action>) -> 
                 { link(first) }
                 <details>
                     <summary>{ language.and_more(more.len()) }</summary>
-                    <ul>{ for more.iter().map(|story| item(story.name(), link(story))) }</ul>
+                    <ul>{ for more }</ul>
                 </details>
-                <ul class="printed">{ for stories.iter().map(printed) }</ul>
+                <ul class="printed">{ for stories.iter().map(printed).chain(compared("")) }</ul>
             </td>
             <td class="week-exercises" data-book={list::heading(language)}>
                 { exercises::of_week(week, progress, language) }

@@ -8,7 +8,7 @@ use crate::find::hints::hints;
 use crate::find::hits::{Hits, Listed, count, nearest};
 use crate::find::query::Query;
 use crate::find::view::progress::mark;
-use crate::find::view::{address, button, exercises, follow, item, overview, to_search};
+use crate::find::view::{address, button, comparisons, exercises, follow, item, overview, to_search};
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
 use crate::ui::Page;
@@ -28,6 +28,7 @@ pub(super) fn hits(find: &Find, text: &str, page: &Page<Action>, picture: Option
         <div class="results">
             <div class="hit-list">
                 { groups(find, best, page) }
+                { comparisons::hits(&find.comparisons, page) }
                 { exercises::hits(&find.exercises, &find.progress, language) }
                 { fold(mentions, language.more_mentions(count(mentions))) }
                 { fold(rules, language.more_rules(count(rules))) }
@@ -116,9 +117,10 @@ fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {
 
 fn nothing(find: &Find, text: &str, page: &Page<Action>) -> Html {
     let language = page.language;
-    if !find.exercises.is_empty() {
+    if !find.exercises.is_empty() || !find.comparisons.is_empty() {
+        let compared = comparisons::hits(&find.comparisons, page);
         let found = exercises::hits(&find.exercises, &find.progress, language);
-        return html! { <div class="overview">{ found }</div> };
+        return html! { <div class="overview">{ compared }{ found }</div> };
     }
     let hints = hints(text, language);
     let hint = |hint: &String| item(hint, to_search(page, "button strong", hint));

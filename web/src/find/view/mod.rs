@@ -4,6 +4,7 @@
 //! Whatever leads somewhere is a link with that place's address, so it can be opened in another
 //! tab, and works in a page that was saved as PDF.
 
+pub(super) mod comparisons;
 mod course;
 pub(super) mod exercises;
 mod hits;
@@ -47,7 +48,7 @@ pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Add
         Shown::Course => (course::head(page), course::table(&find.progress, page)),
         Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
         // Other features draw these.
-        Shown::Practice | Shown::Marking => (Html::default(), Html::default()),
+        Shown::Practice | Shown::Marking | Shown::Comparison(_) => (Html::default(), Html::default()),
     };
     html! {
         <main class="finder">
@@ -74,7 +75,8 @@ fn head(find: &Find, text: &str, page: &Page<Action>, tour: Html) -> Html {
     });
     let [clear, course] = [FindWord::Clear, FindWord::ForCourse].map(|word| language.find(word));
     let is_typed = !text.is_empty();
-    let found = if is_typed { language.found(count(&find.hits.best)) } else { String::new() };
+    let stories = count(&find.hits.best) + find.comparisons.len();
+    let found = if is_typed { language.found(stories) } else { String::new() };
     html! {
         <div class="finder-head">
             <h2><label for={FIELD}>{ language.find(FindWord::Ask) }</label></h2>

@@ -7,7 +7,7 @@ use crate::find::catalogue::{Group, Shelf};
 use crate::find::progress::Progress;
 use crate::find::register::SHELVES;
 use crate::find::view::progress::{mark, summary};
-use crate::find::view::{address, item, to_search, to_story, to_view};
+use crate::find::view::{address, comparisons, item, to_search, to_story, to_view};
 use crate::find::words::FindWord;
 use crate::find::{Action, Shown};
 use crate::story::reports::report;
@@ -56,11 +56,12 @@ fn card(shelf: &'static Shelf, page: &Page<Action>) -> Html {
     let label = language.break_one_of(rules.stories().len());
     let rules =
         to_view(page, "topic rules-link", Shown::search(&language.group(rules)), label.into());
+    let topics = shelf.groups().map(topic).chain(comparisons::on_shelf(shelf, page));
     html! {
         <>
             <h3>{ to_search(page, "shelf-name", language.shelf(shelf)) }</h3>
             { to_story(page, "shelf-opening", shelf.opening, opening) }
-            <ul class="topics">{ for shelf.groups().map(topic).chain([item("rules", rules)]) }</ul>
+            <ul class="topics">{ for topics.chain([item("rules", rules)]) }</ul>
         </>
     }
 }

@@ -1,0 +1,210 @@
+//! One protocol in one phase: a tick for each answered write, and the verdict.
+
+use lockstep_core::comparison::{Disagreement, Machine, Phase, Power, Run, Verdict, VerdictKind};
+use lockstep_core::lab::Names;
+use lockstep_core::raft::store::Operation;
+use lockstep_core::sim::time::Window;
+use yew::prelude::*;
+
+use crate::comparison::cursor::Cursor;
+use crate::comparison::view::{machines, percent};
+use crate::comparison::{Board, words};
+use crate::ui::icons::icon;
+use crate::words::number::{fraction, tenths};
+use crate::words::{Language, choose, say};
+
+/// The width of a strip in its own units. It is stretched to the cell.
+const WIDTH: f64 = 200.0;
+/// The width of the fork's curves.
+const FORK_WIDTH: f64 = 14.0;
+/// The class and the height of the branch of each client, once the logs disagree.
+const BRANCHES: [(&str, i32); 2] = [("first-side", -12), ("second-side", 12)];
+
+const TICK: &str = "M10 0a10 10 0 1 0 0 20 10 10 0 0 0 0-20zM4 10.6l1.6-1.5 2.8 2.8 6-6.7\
+                    L16 6.7l-7.5 8.4z";
+const PAUSE: &str = "M3 0h14l3 3v14l-3 3H3l-3-3V3zm2.5 5v10h3V5zm6 0v10h3V5z";
+const CROSS: &str = "m3 1 7 7 7-7 2 2-7 7 7 7-2 2-7-7-7 7-2-2 7-7-7-7z";
+
+pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
+    let (key, names, cursor) = (format!("{run} {phase}"), board.script().names(), board.cursor);
+    let has_machines = !machines::are_alike(&board.comparison, phase);
+    let has_cursor = board.script().phase_at(cursor.time_us) == phase;
+    let run = &board.comparison.runs[run];
+    let phase = &run.phases[phase];
+    let Window { from_us, to_us } = phase.window;
+    let is_known = to_us <= cursor.known_us;
+    let x = percent(fraction(from_us, to_us, cursor.time_us) * 100.0);
+    let unknown = choose!(language, "Not reached yet.", "Belum tercapai.");
+    html! {
+        <td {key} class={is_known.then(|| look(phase.verdict.kind()).0)}>
+            <div class="phase-cell">
+                { strip(run, phase.window, cursor, language) }
+                <div class="outcome">
+                    if is_known {
+                        { outcome(run, phase, names, language) }
+                    } else {
+                        <span class="unseen">{ unknown }</span>
+                    }
+                </div>
+                if has_machines && from_us < cursor.known_us {
+                    { machines::row(names, &phase.machines, language) }
+                }
+            </div>
+            if has_cursor {
+                <svg class="time-cursor" aria-hidden="true">
+                    <line x1={x.clone()} x2={x} y2="100%" />
+                </svg>
+            }
+        </td>
+    }
+}
+
+/// Returns a verdict's class and icon.
+pub(super) const fn look(kind: VerdictKind) -> (&'static str, Option<&'static str>) {
+    match kind {
+        VerdictKind::KeepsGoing | VerdictKind::Resumes => ("copes", Some(TICK)),
+        VerdictKind::Intermittent | VerdictKind::OnlySome | VerdictKind::Stops => {
+            ("stalls", Some(PAUSE))
+        }
+        VerdictKind::TooShort => ("undecided", None),
+        VerdictKind::Disagrees => ("diverges", Some(CROSS)),
+    }
+}
+
+/// Draws the answered writes on a line, which forks where honest servers disagree. From there on,
+/// each client has its own branch.
+fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html {
+    let x = |time_us| fraction(window.from_us, window.to_us, time_us) * WIDTH;
+    let end_us = window.to_us.min(cursor.known_us);
+    let fork_us = run.disagreement.as_ref().map(|it| it.at_us).filter(|at_us| *at_us < end_us);
+    let (mut marks, mut count) = (Vec::new(), 0);
+    for (writes, (side, y)) in run.writes.iter().zip(BRANCHES) {
+        if let Some(fork_us) = fork_us {
+            let [from, to] = [fork_us, end_us].map(x);
+            let [bend, end] = [0.5, 1.0].map(|part| tenths(FORK_WIDTH.min(to - from) * part));
+            let start = match fork_us < window.from_us {
+                true => format!("M0 {y}"),
+                false => format!("M{} 0c{bend} 0 {bend} {y} {end} {y}", tenths(from)),
+            };
+            marks.push((classes!("prong", side), format!("{start}H{}", tenths(to))));
+        }
+        let answers = writes.iter().filter_map(|write| write.answered_us);
+        for time_us in answers.filter(|time_us| (window.from_us..end_us).contains(time_us)) {
+            let side = fork_us.is_some_and(|fork_us| fork_us <= time_us).then_some(side);
+            let (top, height) = if side.is_some() { (y - 6, 12) } else { (-9, 18) };
+            let class = classes!("answered", side, (time_us > cursor.time_us).then_some("ahead"));
+            let tick = format!("M{} {top}v{height}", tenths(x(time_us)));
+            // Ticks of one look share a path, which keeps a long run cheap to draw.
+            match marks.iter_mut().find(|(other, _)| *other == class) {
+                Some((_, path)) => path.push_str(&tick),
+                None => marks.push((class, tick)),
+            }
+            count += 1;
+        }
+    }
+    let mark = |(key, (class, d)): (usize, (Classes, String))| html! { <path {key} {class} {d} /> };
+    html! {
+        <svg
+            class="writes"
+            viewBox={format!("0 -22 {} 44", tenths(WIDTH))}
+            preserveAspectRatio="none"
+            role="img"
+            aria-label={say!(language, "Writes answered: {count}.", "Penulisan dijawab: {count}.")}
+        >
+            <path class="stem" d={format!("M0 0H{}", tenths(fork_us.map_or(WIDTH, x)))} />
+            <g>{ for marks.into_iter().enumerate().map(mark) }</g>
+        </svg>
+    }
+}
+
+/// Draws the verdict and a line of detail. Before the first fault, the cost of a write matters most.
+fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
+    let kind = phase.verdict.kind();
+    let (verdict, picture) = (words::verdict(language, kind), look(kind).1);
+    if let (0, Verdict::KeepsGoing, Some(cost)) = (phase.faults.end, phase.verdict, phase.cost) {
+        let (delays, latency) = (cost.delays, language.duration(cost.latency_us));
+        let detail = say!(
+            language,
+            "per write, {delays} message delays, {latency}",
+            "per penulisan, {delays} delay pesan, {latency}",
+        );
+        return html! {
+            <>
+                <span class="unseen">{ verdict }</span>
+                <p class="write-cost">
+                    <b>{ cost.messages }</b>{ choose!(language, " messages", " pesan") }
+                </p>
+                <small>{ detail }</small>
+            </>
+        };
+    }
+    let has_liar = phase.machines.iter().any(|machine| machine.sides.is_some());
+    let verdict = match kind {
+        VerdictKind::KeepsGoing | VerdictKind::Resumes if has_liar => {
+            choose!(language, "still agrees", "tetap sepakat")
+        }
+        _ => verdict,
+    };
+    html! {
+        <>
+            <p class="phase-verdict">{ picture.map(icon) }<b>{ verdict }</b></p>
+            <small>{ detail(run, phase, names, language) }</small>
+        </>
+    }
+}
+
+fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
+    let gap = language.duration(phase.verdict.gap().map_or(0, Window::length_us));
+    let (servers, quorum) = (names.servers, (run.contender.quorum)(names.servers));
+    let liars = phase.machines.iter().filter(|machine| machine.sides.is_some()).count();
+    Html::from(match phase.verdict {
+        Verdict::KeepsGoing | Verdict::Resumes { .. }
+            if liars > (run.contender.tolerated_liars)(servers).into() =>
+        {
+            say!(language, "in this run, with no guarantee", "di simulasi ini, tanpa jaminan")
+        }
+        Verdict::KeepsGoing => phase.cost.map(|it| words::cost(language, it)).unwrap_or_default(),
+        Verdict::Resumes { .. } => say!(language, "after a gap of {gap}", "setelah jeda {gap}"),
+        Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}", "jeda hingga {gap}"),
+        Verdict::OnlySome { answered } => {
+            let clients = words::nodes(names, answered);
+            say!(language, "answers only {clients}", "hanya menjawab {clients}")
+        }
+        Verdict::Stops if largest_group(&phase.machines) < quorum.into() => {
+            say!(language, "needs {quorum} of the {servers}", "butuh {quorum} dari {servers}")
+        }
+        Verdict::Stops => say!(language, "the answers end", "jawaban tidak datang lagi"),
+        Verdict::TooShort => say!(language, "for a verdict", "untuk dinilai"),
+        Verdict::Disagrees { .. } => {
+            return run.disagreement.iter().map(|it| commands(run, it, language)).collect();
+        }
+    })
+}
+
+/// Returns the most running servers that one running server can reach, counting itself.
+fn largest_group(machines: &[Machine]) -> usize {
+    let running = || (0..).zip(machines).filter(|(_, machine)| machine.power == Power::Up);
+    let reached = |(_, machine): (u8, &Machine)| {
+        running().filter(|(peer, _)| !machine.cut_from.iter().any(|cut| cut.0 == *peer)).count()
+    };
+    running().map(reached).max().unwrap_or(0)
+}
+
+/// Names the two commands at one log position, each in the colour of its client's branch.
+fn commands(run: &Run, disagreement: &Disagreement, language: Language) -> Html {
+    let [first, second] = disagreement.applied.each_ref().map(|applied| {
+        let is_written = |value: u64| {
+            matches!(&applied.operation, Some(Operation::Put(_, it)) if it.parse() == Ok(value))
+        };
+        let mut clients = run.writes.iter().zip(BRANCHES);
+        let client = clients.find(|(writes, _)| writes.iter().any(|write| is_written(write.value)));
+        html! { <b class={client.map(|(_, (side, _))| side)}>{ words::command(applied) }</b> }
+    });
+    let position = disagreement.position;
+    html! {
+        <>
+            { say!(language, "entry {position}: ", "entri {position}: ") }
+            { first }{ choose!(language, " or ", " atau ") }{ second }
+        </>
+    }
+}

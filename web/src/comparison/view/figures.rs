@@ -1,0 +1,110 @@
+//! The figures over many seeds, and the conditions under which they hold.
+
+use lockstep_core::comparison::{DEFAULT_SEEDS, Spread, VerdictKind};
+use yew::prelude::*;
+
+use crate::comparison::view::cell::look;
+use crate::comparison::{Action, Board, Counting, words};
+use crate::ui::Page;
+use crate::words::{Language, Word, choose, say};
+
+pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
+    let (language, seeds, seed) = (page.language, board.figures.seeds(), board.script().seed);
+    let heading = say!(
+        language,
+        "The same faults with {DEFAULT_SEEDS} seeds",
+        "Gangguan yang sama dengan {DEFAULT_SEEDS} seed",
+    );
+    let about = say!(
+        language,
+        "The picture shows seed {seed}. The table counts each verdict, and gives medians over all \
+         seeds with their range.",
+        "Gambar menunjukkan seed {seed}. Tabel menghitung tiap hasil, dan memberi median dari \
+         semua seed beserta rentangnya.",
+    );
+    html! {
+        <section aria-labelledby="seeds">
+            <header>
+                <h2 id="seeds">{ heading }</h2>
+                if matches!(board.counting, Counting::Due | Counting::Running) {
+                    <progress
+                        aria-labelledby="seeds"
+                        max={DEFAULT_SEEDS.to_string()}
+                        value={seeds.to_string()}
+                    />
+                    <span>{ say!(language, "{seeds} so far", "baru {seeds}") }</span>
+                }
+                <button class="button" onclick={page.click(|| Action::Print)}>
+                    { choose!(language, "Print", "Cetak") }
+                </button>
+            </header>
+            if let Counting::Failed(reason) = &board.counting {
+                <p class="protocols-error" role="alert">
+                    { choose!(language, "The figures are incomplete. ", "Angkanya belum lengkap. ") }
+                    { reason }{ " " }
+                    <button class="button" onclick={page.click(|| Action::Recount)}>
+                        { page.word(Word::TryAgain) }
+                    </button>
+                </p>
+            }
+            if seeds > 0 {
+                { table(board, language) }
+            }
+            <p>{ about }{ " " }{ words::conditions(language, board.script()) }</p>
+        </section>
+    }
+}
+
+fn table(board: &Board, language: Language) -> Html {
+    let runs = &board.comparison.runs;
+    let names = runs.iter().map(|run| run.contender.title);
+    let names = [choose!(language, "Phase", "Fase")].into_iter().chain(names);
+    let column = |name: &'static str| html! { <th key={name} scope="col">{ name }</th> };
+    let row = |phase: usize| {
+        let heading = html! {
+            <th key="phase" scope="row">
+                { words::heading(language, &board.comparison, phase) }{ " " }
+                <small>{ words::window(language, runs[0].phases[phase].window) }</small>
+            </th>
+        };
+        let cells = (0..runs.len()).map(|run| cell(board, run, phase, language));
+        html! { <tr key={phase}>{ for [heading].into_iter().chain(cells) }</tr> }
+    };
+    html! {
+        <table aria-labelledby="seeds">
+            <thead><tr>{ for names.map(column) }</tr></thead>
+            <tbody>{ for (0..runs[0].phases.len()).map(row) }</tbody>
+        </table>
+    }
+}
+
+fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
+    let (summary, seeds) = (board.figures.summary(run, phase), board.figures.seeds());
+    let verdict = |&(kind, count): &(VerdictKind, u64)| {
+        html! {
+            <li key={kind.name()} class={look(kind).0}>
+                <b>{ words::verdict(language, kind) }</b>
+                { say!(language, " in {count} of {seeds}", " pada {count} dari {seeds}") }
+            </li>
+        }
+    };
+    let count = |count: u64| count.to_string();
+    let time = |time_us| language.duration(time_us);
+    let facts = [
+        (choose!(language, "Messages per write", "Pesan per penulisan"), spread(summary.messages, count)),
+        (choose!(language, "Latency", "Latensi"), spread(summary.latency_us, time)),
+        (choose!(language, "Longest gap", "Jeda terlama"), spread(summary.gap_us, time)),
+    ];
+    let fact = |(name, value): (&'static str, Option<String>)| {
+        Some(html! { <li key={name}>{ format!("{name}: {}", value?) }</li> })
+    };
+    let lines = summary.verdicts.iter().map(verdict).chain(facts.into_iter().filter_map(fact));
+    html! { <td key={run}><ul>{ for lines }</ul></td> }
+}
+
+/// Writes the median, and the range if there is one.
+fn spread(spread: Option<Spread>, write: impl Fn(u64) -> String) -> Option<String> {
+    let Spread { min, median, max } = spread?;
+    let [min, median, max] = [min, median, max].map(|it| write(it).replace(' ', "\u{a0}"));
+    Some(if min == max { median } else { format!("{median} ({min}–{max})") })
+}

@@ -1,0 +1,276 @@
+//! The texts of the comparison, in English and Indonesian.
+
+use lockstep_core::comparison::{
+    Applied, CONDITIONS, Comparison, Cost, DURATION_US, Machine, Power, Replay, SLOWDOWN_US,
+    Script, Target, VerdictKind,
+};
+use lockstep_core::lab::Names;
+use lockstep_core::raft::store::Operation;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::time::{MILLISECOND_US, Window};
+
+use crate::comparison::Kind;
+use crate::comparison::draft::Mistake;
+use crate::words::{Language, choose, say};
+
+/// Names a verdict.
+pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static str {
+    match kind {
+        VerdictKind::KeepsGoing => choose!(language, "keeps going", "tetap jalan"),
+        VerdictKind::Resumes => choose!(language, "recovers", "pulih"),
+        VerdictKind::Intermittent => choose!(language, "stop and go", "tersendat"),
+        VerdictKind::OnlySome => choose!(language, "serves some", "hanya sebagian"),
+        VerdictKind::Stops => choose!(language, "stops", "berhenti"),
+        VerdictKind::TooShort => choose!(language, "too short", "terlalu singkat"),
+        VerdictKind::Disagrees => choose!(language, "logs disagree", "log berbeda"),
+    }
+}
+
+/// Sums up each protocol by its worst verdict.
+pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
+    let sentences = comparison.runs.iter().map(|run| {
+        let kinds = run.phases.iter().map(|phase| phase.verdict.kind());
+        let worst = kinds.filter(|kind| *kind != VerdictKind::TooShort).max();
+        let name = run.contender.title;
+        match worst.unwrap_or(VerdictKind::TooShort) {
+            VerdictKind::KeepsGoing => say!(language, "{name} keeps going.", "{name} tetap jalan."),
+            VerdictKind::Resumes => {
+                say!(language, "{name} recovers after a gap.", "{name} pulih setelah jeda.")
+            }
+            VerdictKind::Intermittent => {
+                say!(language, "{name} answers with gaps.", "{name} menjawab tersendat-sendat.")
+            }
+            VerdictKind::OnlySome => say!(
+                language,
+                "{name} leaves a client unanswered.",
+                "{name} tidak menjawab salah satu klien.",
+            ),
+            VerdictKind::Stops => say!(language, "{name} stops.", "{name} berhenti."),
+            VerdictKind::TooShort => {
+                say!(language, "{name} has no verdict.", "{name} belum bisa dinilai.")
+            }
+            VerdictKind::Disagrees => {
+                say!(language, "{name}’s logs disagree.", "Log {name} berbeda.")
+            }
+        }
+    });
+    sentences.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the script's question, or a title if it has none.
+pub(super) fn title(language: Language, script: &Script) -> String {
+    let machines = script.machines;
+    match language.text(&script.question) {
+        "" => say!(
+            language,
+            "{machines} machines, the same faults. Each protocol’s worst phase:",
+            "{machines} mesin, gangguan yang sama. Fase terburuk tiap protokol:",
+        ),
+        question => question.to_owned(),
+    }
+}
+
+/// Warns that the runs are not those of the link's author.
+pub(super) const fn replay(language: Language, replay: Replay) -> Option<&'static str> {
+    Some(match replay {
+        Replay::Verified => return None,
+        Replay::OtherEngine => choose!(
+            language,
+            "A newer Lockstep made this link. The runs here differ from its author’s.",
+            "Tautan ini dibuat Lockstep yang lebih baru. Simulasi di sini berbeda dari aslinya.",
+        ),
+        Replay::Differs => choose!(
+            language,
+            "These runs differ from the ones that the link’s author saw.",
+            "Simulasi ini berbeda dari yang dilihat pembuat tautan.",
+        ),
+    })
+}
+
+/// Names a kind of fault.
+pub(super) const fn kind(language: Language, kind: Kind) -> &'static str {
+    match kind {
+        Kind::Crash => "Crash",
+        Kind::Restart => choose!(language, "Restart", "Hidup lagi"),
+        Kind::Pause => choose!(language, "Pause", "Jeda"),
+        Kind::Resume => choose!(language, "Resume", "Aktif lagi"),
+        Kind::Cut => choose!(language, "Cut link", "Jalur putus"),
+        Kind::Partition => choose!(language, "Partition", "Partisi"),
+        Kind::SlowServer => choose!(language, "Slow server", "Server lambat"),
+        Kind::SlowLink => choose!(language, "Slow link", "Jalur lambat"),
+        Kind::Heal => choose!(language, "Heal links", "Jalur pulih"),
+        Kind::Lie => choose!(language, "Lie", "Berbohong"),
+        Kind::StopLying => choose!(language, "Stop lying", "Jujur lagi"),
+    }
+}
+
+/// Names a target.
+pub(super) fn target(language: Language, target: Target) -> String {
+    match target {
+        Target::All => choose!(language, "all", "semua").to_owned(),
+        _ => target.to_string(),
+    }
+}
+
+/// Lists the names of some nodes.
+pub(super) fn nodes(names: Names, nodes: NodeSet) -> String {
+    nodes.iter().map(|node| names.name(node).to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// Lists the faults that are in force. `liar` is the target of the last lie.
+fn state(language: Language, machines: &[Machine], liar: Option<Target>) -> Vec<String> {
+    let count = |test: fn(&Machine) -> bool| machines.iter().filter(|it| test(it)).count();
+    let mut parts = Vec::new();
+    let mut add = |count: usize, one: &str, many: &str| {
+        let numbers = choose!(
+            language,
+            ["two", "three", "four", "five", "six", "seven"],
+            ["dua", "tiga", "empat", "lima", "enam", "tujuh"],
+        );
+        match count {
+            0 => {}
+            1 => parts.push(one.to_owned()),
+            _ => parts.push(format!("{} {many}", numbers[count - 2])),
+        }
+    };
+    let [one, many] = choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]);
+    add(count(|it| it.power == Power::Down), one, many);
+    let [one, many] = choose!(language, ["one paused", "paused"], ["satu dijeda", "dijeda"]);
+    add(count(|it| it.power == Power::Paused), one, many);
+    let one = match liar {
+        Some(Target::Leader) => choose!(language, "the leader lies", "leader berbohong"),
+        _ => choose!(language, "one liar", "satu pembohong"),
+    };
+    add(count(|it| it.sides.is_some()), one, choose!(language, "liars", "pembohong"));
+    if count(|it| !it.cut_from.is_empty()) > 0 {
+        parts.push(choose!(language, "network cut", "jaringan terputus").to_owned());
+    }
+    if count(|it| !it.slow_to.is_empty()) > 0 {
+        parts.push(choose!(language, "slow links", "jalur lambat").to_owned());
+    }
+    parts
+}
+
+/// Lists the kinds of the faults that begin a phase.
+pub(super) fn events(language: Language, comparison: &Comparison, phase: usize) -> Vec<&'static str> {
+    let faults = &comparison.script.faults[comparison.runs[0].phases[phase].faults.clone()];
+    let mut kinds: Vec<_> = faults.iter().map(|(_, it)| kind(language, Kind::of(it))).collect();
+    kinds.dedup();
+    kinds
+}
+
+/// Heads a phase with the faults that are in force. Where there are none, or the runs differ, it
+/// names the events that begin the phase.
+pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize) -> String {
+    let faults = &comparison.script.faults[..comparison.runs[0].phases[phase].faults.end];
+    let lie = faults.iter().rfind(|(_, fault)| Kind::of(fault) == Kind::Lie);
+    let liar = lie.map(|(_, fault)| fault.targets()[0]);
+    let of_runs = comparison.runs.iter().map(|run| &run.phases[phase].machines);
+    let mut states: Vec<_> = of_runs.map(|machines| state(language, machines, liar)).collect();
+    states.dedup();
+    let mut heading = match &states[..] {
+        [parts] if !parts.is_empty() => parts.join(", "),
+        _ if faults.is_empty() => choose!(language, "no faults", "tanpa gangguan").to_owned(),
+        _ => events(language, comparison, phase).join(", ").to_ascii_lowercase(),
+    };
+    heading[..1].make_ascii_uppercase();
+    heading
+}
+
+/// Describes the servers that are not plain followers.
+pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -> String {
+    let describe = |((_, name), machine): (_, &Machine)| {
+        let [cut, slow] = [machine.cut_from, machine.slow_to].map(|peers| nodes(names, peers));
+        let facts = [
+            (machine.is_leader, say!(language, "leads", "memimpin")),
+            (machine.power == Power::Down, say!(language, "is down", "mati")),
+            (machine.power == Power::Paused, say!(language, "is paused", "dijeda")),
+            (machine.sides.is_some(), say!(language, "lies", "berbohong")),
+            (!cut.is_empty(), say!(language, "is cut off from {cut}", "terputus dari {cut}")),
+            (!slow.is_empty(), say!(language, "is slow towards {slow}", "lambat ke {slow}")),
+        ];
+        facts.into_iter().filter(|(holds, _)| *holds).map(move |(_, fact)| format!("{name} {fact}."))
+    };
+    let facts: Vec<String> = names.nodes().zip(machines).flat_map(describe).collect();
+    if facts.is_empty() { say!(language, "No server leads.", "Tidak ada leader.") } else { facts.join(" ") }
+}
+
+/// Gives the times of a phase.
+pub(super) fn window(language: Language, window: Window) -> String {
+    format!("{}–{} s", language.brief(window.from_us), language.brief(window.to_us))
+}
+
+/// Gives the messages and the latency of a write.
+pub(super) fn cost(language: Language, cost: Cost) -> String {
+    let (messages, latency) = (cost.messages, language.duration(cost.latency_us));
+    say!(language, "{messages} messages, {latency}", "{messages} pesan, {latency}")
+}
+
+/// Names the command that a server has applied.
+pub(super) fn command(applied: &Applied) -> String {
+    match &applied.operation {
+        Some(Operation::Put(key, value)) => format!("{key} = {value}"),
+        // The clients only write.
+        _ => "no-op".to_owned(),
+    }
+}
+
+/// Explains a mistake in the editor.
+pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
+    match mistake {
+        Mistake::Duration => {
+            let [low, high] = [DURATION_US.low, DURATION_US.high].map(|it| language.brief(it));
+            say!(
+                language,
+                "The duration must be a number from {low} to {high} seconds.",
+                "Durasi harus berupa angka dari {low} sampai {high} detik.",
+            )
+        }
+        Mistake::At(_, end_us) => {
+            let end = language.brief(*end_us);
+            say!(
+                language,
+                "The time must be a number of seconds before the end at {end} s.",
+                "Waktu harus berupa angka detik sebelum akhir pada {end} s.",
+            )
+        }
+        Mistake::By(_) => {
+            let [low, high] = [SLOWDOWN_US.low, SLOWDOWN_US.high].map(|it| it / MILLISECOND_US);
+            say!(
+                language,
+                "The extra delay must be a number from {low} to {high} ms.",
+                "Tambahan delay harus berupa angka dari {low} sampai {high} ms.",
+            )
+        }
+        Mistake::Refused(_, problem) => {
+            let wrong = language.wrong(&problem.wrong);
+            say!(language, "Not possible: {wrong}.", "Tidak bisa: {wrong}.")
+        }
+    }
+}
+
+/// States the conditions that are equal for all protocols.
+pub(super) fn conditions(language: Language, script: &Script) -> String {
+    let (machines, clients, delay_us) = (script.machines, CONDITIONS.clients, CONDITIONS.delay_us);
+    let [interval, low, high, sync, leader, request] = [
+        CONDITIONS.write_interval_us,
+        delay_us.low,
+        delay_us.high,
+        CONDITIONS.sync_us,
+        CONDITIONS.leader_timeout_us,
+        CONDITIONS.request_timeout_us,
+    ]
+    .map(|time_us| language.duration(time_us));
+    say!(
+        language,
+        "Equal conditions: {machines} servers; {clients} clients that each write every {interval} \
+         and wait for the answer; message delays of {low} to {high}; disk syncs of {sync}; a leader \
+         timeout of {leader}; a client retry after {request}. A longer wait counts as a gap. PBFT’s \
+         backups suspect the primary only after a client’s retry. Heartbeats are not counted.",
+        "Kondisi yang sama: {machines} server; {clients} klien yang masing-masing menulis tiap \
+         {interval} dan menunggu jawabannya; delay pesan {low} sampai {high}; sync disk {sync}; \
+         timeout leader {leader}; retry klien setelah {request}. Menunggu lebih lama dihitung \
+         sebagai jeda. Backup PBFT baru mencurigai primary setelah klien melakukan retry. Heartbeat \
+         tidak dihitung.",
+    )
+}

@@ -1,0 +1,20 @@
+//! The place of the comparisons of protocols in the overview, the search and the course.
+
+use lockstep_core::lab::Lab;
+
+use crate::find::catalogue::{Both, Topic};
+use crate::find::register::agreement::MULTI_PAXOS;
+
+pub(in crate::find) const NAME: Both = ["Compare protocols", "Bandingkan protokol"];
+
+/// The terms that find every comparison.
+pub(in crate::find) const TERMS: Both = [
+    "comparison, versus, difference, Raft, Multi-Paxos, PBFT, Byzantine, BFT, consensus, faults",
+    "perbandingan, perbedaan, Bizantium, konsensus, gangguan",
+];
+
+/// The labs whose shelves lead to the comparisons.
+pub(in crate::find) const LABS: [Lab; 1] = [Lab::Paxos];
+
+/// The topic in whose week the course lists them.
+pub(in crate::find) static TOPIC: &Topic = &MULTI_PAXOS;
