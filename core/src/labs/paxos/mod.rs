@@ -5,6 +5,7 @@ mod faults;
 pub mod picture;
 pub mod protocol;
 mod quiz;
+mod replica;
 mod view;
 
 use crate::lab::declared::{
@@ -187,6 +188,7 @@ pub static MANIFEST: Manifest = Manifest {
     clients: Count::new(0, 0, 4),
     narrow,
     has_store: true,
+    can_lie: true,
     has_disks: true,
     parameters: Parameter::ROWS,
     settings: Setting::ROWS,
