@@ -275,7 +275,8 @@ impl Draft {
         let order = self.order();
         let faults: Vec<(u64, Fault)> = order.iter().map(timed).collect::<Result<_, _>>()?;
         let (machines, seed) = (self.machines, before.seed);
-        if (machines, duration_us, &faults) == (before.machines, before.duration_us, &before.faults) {
+        if (machines, duration_us, &faults) == (before.machines, before.duration_us, &before.faults)
+        {
             return Ok(None);
         }
         // The question and the captions were about other faults.

@@ -128,7 +128,10 @@ impl Board {
             Some(Address::Story(story)) => Self::of(story.short_link(), story.script().run()?),
             Some(Address::Script(script, digests)) => {
                 let comparison = script.run()?;
-                Self { replay: comparison.replay(&digests), ..Self::of(comparison.link(), comparison) }
+                Self {
+                    replay: comparison.replay(&digests),
+                    ..Self::of(comparison.link(), comparison)
+                }
             }
         };
         board.show_step(step.parse::<usize>().unwrap_or(1).saturating_sub(1));

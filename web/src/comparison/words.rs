@@ -152,7 +152,11 @@ fn state(language: Language, machines: &[Machine], liar: Option<Target>) -> Vec<
 }
 
 /// Lists the kinds of the faults that begin a phase.
-pub(super) fn events(language: Language, comparison: &Comparison, phase: usize) -> Vec<&'static str> {
+pub(super) fn events(
+    language: Language,
+    comparison: &Comparison,
+    phase: usize,
+) -> Vec<&'static str> {
     let faults = &comparison.script.faults[comparison.runs[0].phases[phase].faults.clone()];
     let mut kinds: Vec<_> = faults.iter().map(|(_, it)| kind(language, Kind::of(it))).collect();
     kinds.dedup();
@@ -189,10 +193,17 @@ pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -
             (!cut.is_empty(), say!(language, "is cut off from {cut}", "terputus dari {cut}")),
             (!slow.is_empty(), say!(language, "is slow towards {slow}", "lambat ke {slow}")),
         ];
-        facts.into_iter().filter(|(holds, _)| *holds).map(move |(_, fact)| format!("{name} {fact}."))
+        facts
+            .into_iter()
+            .filter(|(holds, _)| *holds)
+            .map(move |(_, fact)| format!("{name} {fact}."))
     };
     let facts: Vec<String> = names.nodes().zip(machines).flat_map(describe).collect();
-    if facts.is_empty() { say!(language, "No server leads.", "Tidak ada leader.") } else { facts.join(" ") }
+    if facts.is_empty() {
+        say!(language, "No server leads.", "Tidak ada leader.")
+    } else {
+        facts.join(" ")
+    }
 }
 
 /// Gives the times of a phase.

@@ -92,7 +92,7 @@ fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html 
         for time_us in answers.filter(|time_us| (window.from_us..end_us).contains(time_us)) {
             let side = fork_us.is_some_and(|fork_us| fork_us <= time_us).then_some(side);
             let (top, height) = if side.is_some() { (y - 6, 12) } else { (-9, 18) };
-            let class = classes!("answered", side, (time_us > cursor.time_us).then_some("ahead"));
+            let class = classes!("answered", side, (time_us > cursor.time_us).then_some("to-come"));
             let tick = format!("M{} {top}v{height}", tenths(x(time_us)));
             // Ticks of one look share a path, which keeps a long run cheap to draw.
             match marks.iter_mut().find(|(other, _)| *other == class) {

@@ -127,7 +127,12 @@ fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
 }
 
 /// Draws a list. Each option has its text, whether it is chosen, and the edit that chooses it.
-fn select(page: &Page<Edit>, key: &str, label: &'static str, options: Vec<(String, bool, Edit)>) -> Html {
+fn select(
+    page: &Page<Edit>,
+    key: &str,
+    label: &'static str,
+    options: Vec<(String, bool, Edit)>,
+) -> Html {
     let option = |(text, selected, _): &(String, bool, Edit)| {
         html! { <option key={text.clone()} selected={*selected}>{ text }</option> }
     };
@@ -181,7 +186,12 @@ fn error(draft: &Draft, row: Option<usize>, language: Language) -> Html {
 }
 
 /// Names the runs in which a row's fault found no target, such as a server to restart.
-fn without_effect(draft: &Draft, index: usize, comparison: &Comparison, language: Language) -> Html {
+fn without_effect(
+    draft: &Draft,
+    index: usize,
+    comparison: &Comparison,
+    language: Language,
+) -> Html {
     let fault = draft.order().iter().position(|row| *row == index);
     let Some(fault) = fault.filter(|_| draft.mistake.is_none()) else { return Html::default() };
     let missed = comparison.runs.iter().filter(|run| run.hits[fault].is_empty());

@@ -91,7 +91,10 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
     let count = |count: u64| count.to_string();
     let time = |time_us| language.duration(time_us);
     let facts = [
-        (choose!(language, "Messages per write", "Pesan per penulisan"), spread(summary.messages, count)),
+        (
+            choose!(language, "Messages per write", "Pesan per penulisan"),
+            spread(summary.messages, count),
+        ),
         (choose!(language, "Latency", "Latensi"), spread(summary.latency_us, time)),
         (choose!(language, "Longest gap", "Jeda terlama"), spread(summary.gap_us, time)),
     ];

@@ -31,7 +31,8 @@ pub(super) const ADD: &str = "add-fault";
 pub(crate) fn view(board: &Board, window: Surroundings, page: &Page<Action>, notice: Html) -> Html {
     let scale = Scale::of(board.script());
     let is_stacked = scale.widths().count() > max_columns(board, window);
-    let table = if is_stacked { table::stacked(board, page) } else { table::wide(board, &scale, page) };
+    let table =
+        if is_stacked { table::stacked(board, page) } else { table::wide(board, &scale, page) };
     let is_stale = board.draft.as_ref().is_some_and(|draft| draft.mistake.is_some());
     let class = classes!(
         "protocols",

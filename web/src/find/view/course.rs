@@ -56,7 +56,8 @@ fn row(number: usize, week: &Week, progress: &Progress, page: &Page<Action>) -> 
     let printed = |story: &Story| {
         item(story.name(), html! { <a href={address(*story)}>{ language.in_list(*story) }</a> })
     };
-    let compared = |class| comparisons::of_week(week).map(move |it| comparisons::link(it, class, page));
+    let compared =
+        |class| comparisons::of_week(week).map(move |it| comparisons::link(it, class, page));
     let more = more.iter().map(|story| item(story.name(), link(story)));
     let more: Vec<Html> = more.chain(compared("week-story")).collect();
     let chapter = |nth: usize| {

@@ -8,7 +8,9 @@ use crate::find::hints::hints;
 use crate::find::hits::{Hits, Listed, count, nearest};
 use crate::find::query::Query;
 use crate::find::view::progress::mark;
-use crate::find::view::{address, button, comparisons, exercises, follow, item, overview, to_search};
+use crate::find::view::{
+    address, button, comparisons, exercises, follow, item, overview, to_search,
+};
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
 use crate::ui::Page;

@@ -48,7 +48,9 @@ pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Add
         Shown::Course => (course::head(page), course::table(&find.progress, page)),
         Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
         // Other features draw these.
-        Shown::Practice | Shown::Marking | Shown::Comparison(_) => (Html::default(), Html::default()),
+        Shown::Practice | Shown::Marking | Shown::Comparison(_) => {
+            (Html::default(), Html::default())
+        }
     };
     html! {
         <main class="finder">
