@@ -39,7 +39,7 @@ pub(crate) fn update(board: &mut Board, action: Action, reduced_motion: bool) ->
             return Some(Request::Focus(EDITOR));
         }
         Action::Edit(edit) => return change(board, edit),
-        Action::Share => return Some(Request::Copy(board.current_address())),
+        Action::Share => return Some(Request::Copy(board.address.clone())),
         Action::Save => return Some(Request::Save(board.link.clone())),
         Action::Read(bytes) => return Some(Request::Read(bytes)),
         Action::Print => return Some(Request::Print),

@@ -21,6 +21,7 @@ pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static s
         VerdictKind::Intermittent => choose!(language, "stop and go", "tersendat"),
         VerdictKind::OnlySome => choose!(language, "serves some", "hanya sebagian"),
         VerdictKind::Stops => choose!(language, "stops", "berhenti"),
+        VerdictKind::TimesOut => choose!(language, "too slow", "terlalu lambat"),
         VerdictKind::TooShort => choose!(language, "too short", "terlalu singkat"),
         VerdictKind::Disagrees => choose!(language, "logs disagree", "log berbeda"),
     }
@@ -46,6 +47,9 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
                 "{name} tidak menjawab salah satu klien.",
             ),
             VerdictKind::Stops => say!(language, "{name} stops.", "{name} berhenti."),
+            VerdictKind::TimesOut => {
+                say!(language, "{name} is too slow.", "{name} terlalu lambat.")
+            }
             VerdictKind::TooShort => {
                 say!(language, "{name} has no verdict.", "{name} belum bisa dinilai.")
             }
@@ -276,11 +280,11 @@ pub(super) fn conditions(language: Language, script: &Script) -> String {
         language,
         "Equal conditions: {machines} servers; {clients} clients that each write every {interval} \
          and wait for the answer; message delays of {low} to {high}; disk syncs of {sync}; a leader \
-         timeout of {leader}; a client retry after {request}. A longer wait counts as a gap. PBFT’s \
+         timeout of {leader}; clients that give a write up after {request}. A longer wait counts as a gap. PBFT’s \
          backups suspect the primary only after a client’s retry. Heartbeats are not counted.",
         "Kondisi yang sama: {machines} server; {clients} klien yang masing-masing menulis tiap \
          {interval} dan menunggu jawabannya; delay pesan {low} sampai {high}; sync disk {sync}; \
-         timeout leader {leader}; retry klien setelah {request}. Menunggu lebih lama dihitung \
+         timeout leader {leader}; klien menyerah setelah {request}. Menunggu lebih lama dihitung \
          sebagai jeda. Backup PBFT baru mencurigai primary setelah klien melakukan retry. Heartbeat \
          tidak dihitung.",
     )

@@ -57,7 +57,11 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             effects.extend(open::install(model, &scenario, Origin::Own));
             effects
         }
-        Request::Copy(address) => vec![Effect::Copy(format!("{}#{address}", model.saved.address))],
+        Request::Copy(address) => {
+            // The address bar is brought up to date too: it has the link if the clipboard refuses.
+            model.trail.rests = false;
+            vec![Effect::Copy(format!("{}#{address}", model.saved.address))]
+        }
         Request::Save(link) => {
             vec![Effect::Ask(Errand::Write { name: FILE_NAME.to_owned(), link }, language)]
         }

@@ -63,9 +63,10 @@ pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) 
 pub(super) const fn look(kind: VerdictKind) -> (&'static str, Option<&'static str>) {
     match kind {
         VerdictKind::KeepsGoing | VerdictKind::Resumes => ("copes", Some(TICK)),
-        VerdictKind::Intermittent | VerdictKind::OnlySome | VerdictKind::Stops => {
-            ("stalls", Some(PAUSE))
-        }
+        VerdictKind::Intermittent
+        | VerdictKind::OnlySome
+        | VerdictKind::Stops
+        | VerdictKind::TimesOut => ("stalls", Some(PAUSE)),
         VerdictKind::TooShort => ("undecided", None),
         VerdictKind::Disagrees => ("diverges", Some(CROSS)),
     }
@@ -174,6 +175,9 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
             say!(language, "needs {quorum} of the {servers}", "butuh {quorum} dari {servers}")
         }
         Verdict::Stops => say!(language, "the answers end", "jawaban tidak datang lagi"),
+        Verdict::TimesOut => {
+            say!(language, "the clients give up first", "klien lebih dulu menyerah")
+        }
         Verdict::TooShort => say!(language, "for a verdict", "untuk dinilai"),
         Verdict::Disagrees { .. } => {
             return run.disagreement.iter().map(|it| commands(run, it, language)).collect();

@@ -1,0 +1,64 @@
+// The comparison of protocols: a story by keyboard, one of its runs and the way back, and the editor on a phone.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, shoot, started, state, waitFor, withPage } from "./harness.mjs";
+
+const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
+const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const picture = (page) => page.getByRole("table", { name: "Each protocol in each phase" });
+const verdicts = (within) => within.locator(".phase-verdict").allInnerTexts();
+
+test("a story shows its verdicts step by step, and Back returns from one of its runs", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#find", told: true });
+    await page.getByRole("link", { name: "Compare protocols" }).first().click();
+    await picture(page).waitFor();
+    assert.deepEqual(await verdicts(page), []);
+    for (const step of [2, 3, 4, 5]) {
+      await page.keyboard.press("PageDown");
+      await page.locator(`.dot.now[aria-label="${step}"]`).waitFor();
+    }
+    const row = (name) => picture(page).getByRole("row", { name: new RegExp(`^${name}`) });
+    assert.deepEqual(await verdicts(row("Raft")), ["keeps going", "keeps going", "keeps going", "logs disagree"]);
+    assert.deepEqual(await verdicts(row("PBFT")), ["keeps going", "stops", "recovers", "still agrees"]);
+    const clock = await page.locator(".protocols-clock").boundingBox();
+    assert.ok(clock.y + clock.height <= laptop.height, "the picture fits a projector");
+    await page.getByRole("table", { name: "The same faults with 100 seeds" }).waitFor();
+    await assertAccessible(page);
+    await shoot(page, "comparison");
+
+    const slider = page.getByRole("slider", { name: "Time" });
+    await slider.fill("100");
+    await button(page, "Open this run: PBFT").click();
+    await page.locator(".stage-card").waitFor();
+    await waitFor(page, () => !globalThis.lockstep.state().travelling);
+    const { lab, time_us } = await state(page);
+    assert.ok(lab === "pbft" && time_us > 3_400_000 && time_us < 5_000_000, "PBFT, while two servers are down");
+    await page.goBack();
+    assert.equal(await slider.inputValue(), "100");
+  }));
+
+test("changed faults give a new table, which a reload brings back", () =>
+  withPage(phone, async (page) => {
+    await open(page, { fragment: "#compare", told: true });
+    await button(page, "Change the faults").click();
+    const time = page.getByRole("group", { name: "Fault 1" }).getByLabel("Time in seconds");
+    await time.fill("9");
+    await page.getByRole("alert").getByText("before the end at 8 s").waitFor();
+    await assertAccessible(page);
+    await time.fill("1");
+    await page.getByRole("combobox", { name: "Machines" }).selectOption("3");
+    const stops = picture(page).getByText("needs 2 of the 3");
+    await stops.first().waitFor();
+    const changed = await verdicts(page);
+    assert.ok(await page.locator(".protocols").evaluate((view) => view.scrollWidth <= view.clientWidth));
+    await button(page, "Share").click();
+    await page.getByText("Copied.").waitFor();
+    await page.reload();
+    await started(page);
+    await stops.first().waitFor();
+    assert.deepEqual(await verdicts(page), changed);
+  }));
