@@ -5,6 +5,7 @@
 //!
 //! - `cursor`: the time that is shown, and its motion;
 //! - `draft`: the script as it is typed in the editor;
+//! - `heading`: the name of each phase;
 //! - `scale`: the width of each phase;
 //! - `update`: action handling;
 //! - `view`: rendering;
@@ -12,6 +13,7 @@
 
 mod cursor;
 mod draft;
+mod heading;
 mod scale;
 #[cfg(test)]
 mod tests;

@@ -8,7 +8,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, open_file, page};
 use crate::comparison::draft::Mistake;
 use crate::comparison::scale::Scale;
-use crate::comparison::{Action, Board, Counting, Edit, Kind, words};
+use crate::comparison::{Action, Board, Counting, Edit, Kind, heading};
 use crate::find::{self, Shown};
 use crate::words::Language;
 use crate::worker::futures::pack;
@@ -53,9 +53,9 @@ fn the_bare_address_shows_the_whole_first_story_and_leads_on_to_the_next() {
     let mut model = visited("compare");
     let shown = board(&model);
     assert_eq!(shown.cursor.known_us, shown.script().duration_us);
-    let heading = |phase| words::heading(Language::English, &shown.comparison, phase);
+    let named = |phase| heading::heading(Language::English, &shown.comparison, phase);
     let headings = ["No faults", "One crash", "Two crashes", "Restart", "The leader lies"];
-    assert_eq!([0, 1, 2, 3, 4].map(heading), headings);
+    assert_eq!([0, 1, 2, 3, 4].map(named), headings);
     send(&mut model, Action::Next);
     assert_eq!(Some(address(&model)), Story::all().nth(1).map(Story::short_link));
 }

@@ -54,7 +54,7 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
                 say!(language, "{name} has no verdict.", "{name} belum bisa dinilai.")
             }
             VerdictKind::Disagrees => {
-                say!(language, "{name}’s logs disagree.", "Log {name} berbeda.")
+                say!(language, "In {name}, the logs disagree.", "Di {name}, log berbeda.")
             }
         }
     });
@@ -121,70 +121,6 @@ pub(super) fn nodes(names: Names, nodes: NodeSet) -> String {
     nodes.iter().map(|node| names.name(node).to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// Lists the faults that are in force. `liar` is the target of the last lie.
-fn state(language: Language, machines: &[Machine], liar: Option<Target>) -> Vec<String> {
-    let count = |test: fn(&Machine) -> bool| machines.iter().filter(|it| test(it)).count();
-    let mut parts = Vec::new();
-    let mut add = |count: usize, one: &str, many: &str| {
-        let numbers = choose!(
-            language,
-            ["two", "three", "four", "five", "six", "seven"],
-            ["dua", "tiga", "empat", "lima", "enam", "tujuh"],
-        );
-        match count {
-            0 => {}
-            1 => parts.push(one.to_owned()),
-            _ => parts.push(format!("{} {many}", numbers[count - 2])),
-        }
-    };
-    let [one, many] = choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]);
-    add(count(|it| it.power == Power::Down), one, many);
-    let [one, many] = choose!(language, ["one paused", "paused"], ["satu dijeda", "dijeda"]);
-    add(count(|it| it.power == Power::Paused), one, many);
-    let one = match liar {
-        Some(Target::Leader) => choose!(language, "the leader lies", "leader berbohong"),
-        _ => choose!(language, "one liar", "satu pembohong"),
-    };
-    add(count(|it| it.sides.is_some()), one, choose!(language, "liars", "pembohong"));
-    if count(|it| !it.cut_from.is_empty()) > 0 {
-        parts.push(choose!(language, "network cut", "jaringan terputus").to_owned());
-    }
-    if count(|it| !it.slow_to.is_empty()) > 0 {
-        parts.push(choose!(language, "slow links", "jalur lambat").to_owned());
-    }
-    parts
-}
-
-/// Lists the kinds of the faults that begin a phase.
-pub(super) fn events(
-    language: Language,
-    comparison: &Comparison,
-    phase: usize,
-) -> Vec<&'static str> {
-    let faults = &comparison.script.faults[comparison.runs[0].phases[phase].faults.clone()];
-    let mut kinds: Vec<_> = faults.iter().map(|(_, it)| kind(language, Kind::of(it))).collect();
-    kinds.dedup();
-    kinds
-}
-
-/// Heads a phase with the faults that are in force. Where there are none, or the runs differ, it
-/// names the events that begin the phase.
-pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize) -> String {
-    let faults = &comparison.script.faults[..comparison.runs[0].phases[phase].faults.end];
-    let lie = faults.iter().rfind(|(_, fault)| Kind::of(fault) == Kind::Lie);
-    let liar = lie.map(|(_, fault)| fault.targets()[0]);
-    let of_runs = comparison.runs.iter().map(|run| &run.phases[phase].machines);
-    let mut states: Vec<_> = of_runs.map(|machines| state(language, machines, liar)).collect();
-    states.dedup();
-    let mut heading = match &states[..] {
-        [parts] if !parts.is_empty() => parts.join(", "),
-        _ if faults.is_empty() => choose!(language, "no faults", "tanpa gangguan").to_owned(),
-        _ => events(language, comparison, phase).join(", ").to_ascii_lowercase(),
-    };
-    heading[..1].make_ascii_uppercase();
-    heading
-}
-
 /// Describes the servers that are not plain followers.
 pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -> String {
     let describe = |((_, name), machine): (_, &Machine)| {
@@ -215,9 +151,14 @@ pub(super) fn window(language: Language, window: Window) -> String {
     format!("{}–{} s", language.brief(window.from_us), language.brief(window.to_us))
 }
 
+/// Writes a duration that is not broken across lines.
+pub(super) fn duration(language: Language, time_us: u64) -> String {
+    language.duration(time_us).replace(' ', "\u{a0}")
+}
+
 /// Gives the messages and the latency of a write.
 pub(super) fn cost(language: Language, cost: Cost) -> String {
-    let (messages, latency) = (cost.messages, language.duration(cost.latency_us));
+    let (messages, latency) = (cost.messages, duration(language, cost.latency_us));
     say!(language, "{messages} messages, {latency}", "{messages} pesan, {latency}")
 }
 
@@ -275,17 +216,18 @@ pub(super) fn conditions(language: Language, script: &Script) -> String {
         CONDITIONS.leader_timeout_us,
         CONDITIONS.request_timeout_us,
     ]
-    .map(|time_us| language.duration(time_us));
+    .map(|time_us| duration(language, time_us));
     say!(
         language,
-        "Equal conditions: {machines} servers; {clients} clients that each write every {interval} \
-         and wait for the answer; message delays of {low} to {high}; disk syncs of {sync}; a leader \
-         timeout of {leader}; clients that give a write up after {request}. A longer wait counts as a gap. PBFT’s \
-         backups suspect the primary only after a client’s retry. Heartbeats are not counted.",
-        "Kondisi yang sama: {machines} server; {clients} klien yang masing-masing menulis tiap \
-         {interval} dan menunggu jawabannya; delay pesan {low} sampai {high}; sync disk {sync}; \
-         timeout leader {leader}; klien menyerah setelah {request}. Menunggu lebih lama dihitung \
-         sebagai jeda. Backup PBFT baru mencurigai primary setelah klien melakukan retry. Heartbeat \
-         tidak dihitung.",
+        "Equal conditions: {machines} servers; {clients} clients, which each write every \
+         {interval} unless they still wait, and give a write up after {request}; messages that \
+         take {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}. PBFT’s backups \
+         suspect the primary only after a client’s retry. A gap is a wait of more than {request}. \
+         A write’s delays are the messages in a row that it waits for; heartbeats are not counted.",
+        "Kondisi yang sama: {machines} server; {clients} klien, yang masing-masing menulis tiap \
+         {interval} kecuali masih menunggu, dan menyerah setelah {request}; pesan butuh {low} \
+         sampai {high}; sync disk {sync}; timeout leader {leader}. Backup PBFT baru mencurigai \
+         primary setelah klien melakukan retry. Jeda berarti menunggu lebih dari {request}. Delay \
+         adalah pesan berturut-turut yang ditunggu satu penulisan; heartbeat tidak dihitung.",
     )
 }

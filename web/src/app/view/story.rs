@@ -246,7 +246,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
                         { tool(projector, paths::PROJECTOR, Page::ToggleProjector) }
                     </span>
                     <button
-                        class={classes!("primary", "share", asks.then_some("quiet"))}
+                        class={classes!("primary", "share", (asks && !is_list).then_some("quiet"))}
                         onclick={page.click(|| Action::Share)}
                     >
                         { page.word(Word::Share) }

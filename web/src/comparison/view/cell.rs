@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::comparison::cursor::Cursor;
 use crate::comparison::view::{machines, percent};
-use crate::comparison::{Board, words};
+use crate::comparison::{Board, heading, words};
 use crate::ui::icons::icon;
 use crate::words::number::{fraction, tenths};
 use crate::words::{Language, choose, say};
@@ -123,11 +123,11 @@ fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     let kind = phase.verdict.kind();
     let (verdict, picture) = (words::verdict(language, kind), look(kind).1);
     if let (0, Verdict::KeepsGoing, Some(cost)) = (phase.faults.end, phase.verdict, phase.cost) {
-        let (delays, latency) = (cost.delays, language.duration(cost.latency_us));
+        let (delays, latency) = (cost.delays, words::duration(language, cost.latency_us));
         let detail = say!(
             language,
-            "per write, {delays} message delays, {latency}",
-            "per penulisan, {delays} delay pesan, {latency}",
+            "per write: {delays}\u{a0}delays, {latency}",
+            "per tulis: {delays}\u{a0}delay, {latency}",
         );
         return html! {
             <>
@@ -155,7 +155,7 @@ fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
 }
 
 fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
-    let gap = language.duration(phase.verdict.gap().map_or(0, Window::length_us));
+    let gap = words::duration(language, phase.verdict.gap().map_or(0, Window::length_us));
     let (servers, quorum) = (names.servers, (run.contender.quorum)(names.servers));
     let liars = phase.machines.iter().filter(|machine| machine.sides.is_some()).count();
     Html::from(match phase.verdict {
@@ -186,12 +186,11 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
 }
 
 /// Returns the most running servers that one running server can reach, counting itself.
-fn largest_group(machines: &[Machine]) -> usize {
-    let running = || (0..).zip(machines).filter(|(_, machine)| machine.power == Power::Up);
-    let reached = |(_, machine): (u8, &Machine)| {
-        running().filter(|(peer, _)| !machine.cut_from.iter().any(|cut| cut.0 == *peer)).count()
-    };
-    running().map(reached).max().unwrap_or(0)
+fn largest_group(machines: &[Machine]) -> u32 {
+    let runs = |machine: &Machine| machine.power == Power::Up;
+    let running = heading::servers(machines, runs);
+    let reached = |machine: &Machine| running.minus(machine.cut_from).len();
+    machines.iter().filter(|machine| runs(machine)).map(reached).max().unwrap_or(0)
 }
 
 /// Names the two commands at one log position, each in the colour of its client's branch.

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::comparison::scale::Scale;
 use crate::comparison::view::percent;
-use crate::comparison::{Action, Board, Kind, words};
+use crate::comparison::{Action, Board, Kind, heading};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
 use crate::words::choose;
@@ -24,9 +24,9 @@ pub(super) fn clock(board: &Board, scale: Scale, page: &Page<Action>) -> Html {
     let mark = |(key, phase): (usize, &Phase)| {
         let faults = &comparison.script.faults[phase.faults.clone()];
         let class = faults.iter().all(|(_, it)| Kind::of(it).is_repair()).then_some("repair");
-        let events = words::events(language, comparison, key);
+        let events = heading::events(language, comparison, key);
         let more = if events.len() > 1 { "…" } else { "" };
-        let text = format!("{}{more}", events.first()?.to_ascii_lowercase());
+        let text = format!("{}{more}", events.first()?);
         let x = percent(scale.position(phase.window.from_us));
         Some(html! {
             <g {key} {class}>

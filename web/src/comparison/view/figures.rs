@@ -4,7 +4,7 @@ use lockstep_core::comparison::{DEFAULT_SEEDS, Spread, VerdictKind};
 use yew::prelude::*;
 
 use crate::comparison::view::cell::look;
-use crate::comparison::{Action, Board, Counting, words};
+use crate::comparison::{Action, Board, Counting, heading, words};
 use crate::ui::Page;
 use crate::words::{Language, Word, choose, say};
 
@@ -63,7 +63,7 @@ fn table(board: &Board, language: Language) -> Html {
     let row = |phase: usize| {
         let heading = html! {
             <th key="phase" scope="row">
-                { words::heading(language, &board.comparison, phase) }{ " " }
+                { heading::heading(language, &board.comparison, phase) }{ " " }
                 <small>{ words::window(language, runs[0].phases[phase].window) }</small>
             </th>
         };
@@ -89,7 +89,7 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
         }
     };
     let count = |count: u64| count.to_string();
-    let time = |time_us| language.duration(time_us);
+    let time = |time_us| words::duration(language, time_us);
     let facts = [
         (
             choose!(language, "Messages per write", "Pesan per penulisan"),
@@ -108,6 +108,9 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
 /// Writes the median, and the range if there is one.
 fn spread(spread: Option<Spread>, write: impl Fn(u64) -> String) -> Option<String> {
     let Spread { min, median, max } = spread?;
-    let [min, median, max] = [min, median, max].map(|it| write(it).replace(' ', "\u{a0}"));
-    Some(if min == max { median } else { format!("{median} ({min}–{max})") })
+    let [min, median, max] = [min, median, max].map(write);
+    // A common unit is written once.
+    let low = min.split_once('\u{a0}').filter(|(_, unit)| max.ends_with(&format!("\u{a0}{unit}")));
+    let low = low.map_or(&*min, |(number, _)| number);
+    Some(if min == max { median } else { format!("{median} ({low}–{max})") })
 }

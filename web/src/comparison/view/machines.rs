@@ -26,10 +26,10 @@ pub(super) fn row(names: Names, machines: &[Machine], language: Language) -> Htm
         html! {
             <g {key} transform={format!("translate({} 15)", key * PITCH + PITCH / 2)}>
                 { body(machine) }
-                if cut[key] {
+                if cut[key] && machine.power != Power::Down {
                     <path class="is-cut" d="M-12 12 12-12" />
                 }
-                if slow[key] {
+                if slow[key] && machine.power != Power::Down {
                     <path class="is-slow" d="M0-7v7l5 4" />
                 }
             </g>

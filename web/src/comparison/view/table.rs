@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::comparison::scale::Scale;
 use crate::comparison::view::cell::cell;
 use crate::comparison::view::{machines, percent};
-use crate::comparison::{Action, Board, words};
+use crate::comparison::{Action, Board, heading, words};
 use crate::ui::Page;
 use crate::words::{Language, choose};
 
@@ -96,7 +96,7 @@ fn phase_heading(board: &Board, phase: usize, language: Language) -> Html {
     let first = &comparison.runs[0].phases[phase];
     html! {
         <div class="phase-heading">
-            <b>{ words::heading(language, comparison, phase) }</b>
+            <b>{ heading::heading(language, comparison, phase) }</b>
             <small>{ words::window(language, first.window) }</small>
             if machines::are_alike(comparison, phase) {
                 { machines::row(comparison.script.names(), &first.machines, language) }

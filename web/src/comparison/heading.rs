@@ -1,0 +1,107 @@
+//! The heading of a phase, in English and Indonesian, derived from the state of its servers.
+
+use lockstep_core::comparison::{Comparison, Machine, Power};
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::comparison::{Kind, words};
+use crate::words::{Language, choose, say};
+
+/// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where there
+/// are none, or the runs differ, it names the events that begin the phase.
+pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize) -> String {
+    let common = |with_roles| {
+        let of_runs = comparison.runs.iter().map(|run| &run.phases[phase].machines);
+        let mut states = of_runs.map(|machines| faults(language, machines, with_roles));
+        let first = states.next().filter(|first| !first.is_empty())?;
+        states.all(|state| state == first).then_some(first)
+    };
+    let mut heading = common(true).or_else(|| common(false)).unwrap_or_else(|| {
+        match &events(language, comparison, phase)[..] {
+            [] => say!(language, "no faults", "tanpa gangguan"),
+            events => events.join(", "),
+        }
+    });
+    heading[..1].make_ascii_uppercase();
+    heading
+}
+
+/// Lists the kinds of the faults that begin a phase, in lower case.
+pub(super) fn events(language: Language, comparison: &Comparison, phase: usize) -> Vec<String> {
+    let faults = &comparison.script.faults[comparison.runs[0].phases[phase].faults.clone()];
+    let names = faults.iter().map(|(_, fault)| words::kind(language, Kind::of(fault)));
+    let mut names: Vec<String> = names.map(str::to_ascii_lowercase).collect();
+    names.dedup();
+    names
+}
+
+/// Lists the faults that are in force. `with_roles`: it says whether they affect the leader.
+fn faults(language: Language, machines: &[Machine], with_roles: bool) -> String {
+    let count = |test: fn(&Machine) -> bool, [one, many]: [&str; 2]| {
+        let numbers = choose!(
+            language,
+            ["two", "three", "four", "five", "six", "seven"],
+            ["dua", "tiga", "empat", "lima", "enam", "tujuh"],
+        );
+        match machines.iter().filter(|machine| test(machine)).count() {
+            0 => None,
+            1 => Some(one.to_owned()),
+            count => Some(format!("{} {many}", numbers[count - 2])),
+        }
+    };
+    let crashes = choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]);
+    let paused = choose!(language, ["one paused", "paused"], ["satu dijeda", "dijeda"]);
+    let liars = match with_roles && machines.iter().any(|it| it.is_leader && it.sides.is_some()) {
+        true => choose!(language, ["the leader lies", "liars"], ["leader berbohong", "pembohong"]),
+        false => choose!(language, ["one liar", "liars"], ["satu pembohong", "pembohong"]),
+    };
+    let parts = [
+        count(|it| it.power == Power::Down, crashes),
+        count(|it| it.power == Power::Paused, paused),
+        count(|it| it.sides.is_some(), liars),
+        cuts(language, machines),
+        slowdowns(language, machines, with_roles).map(str::to_owned),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+}
+
+/// Returns the servers that pass a test.
+pub(super) fn servers(machines: &[Machine], test: impl Fn(&Machine) -> bool) -> NodeSet {
+    (0..).zip(machines).filter(|(_, machine)| test(machine)).map(|(id, _)| NodeId(id)).collect()
+}
+
+/// Gives the sizes of a partition's groups, or says that links are cut.
+fn cuts(language: Language, machines: &[Machine]) -> Option<String> {
+    machines.iter().find(|machine| !machine.cut_from.is_empty())?;
+    let (all, mut groups) = (servers(machines, |_| true), Vec::new());
+    for reached in machines.iter().map(|machine| all.minus(machine.cut_from)) {
+        if !groups.contains(&reached) {
+            groups.push(reached);
+        }
+    }
+    let sizes = groups.iter().map(|group| group.len());
+    if groups.len() == 1 || sizes.clone().sum::<u32>() > all.len() {
+        return Some(say!(language, "cut links", "jalur putus"));
+    }
+    let sizes = sizes.map(|size| size.to_string()).collect::<Vec<_>>().join("\u{a0}:\u{a0}");
+    Some(say!(language, "split {sizes}", "partisi {sizes}"))
+}
+
+/// Names the slow server if there is just one, or says that links are slow.
+fn slowdowns(language: Language, machines: &[Machine], with_roles: bool) -> Option<&'static str> {
+    let down = servers(machines, |machine| machine.power == Power::Down);
+    let living = || machines.iter().filter(|machine| machine.power != Power::Down);
+    let slow_links = |machine: &Machine| machine.slow_to.minus(down).len() as usize;
+    living().find(|machine| slow_links(machine) > 0)?;
+    // A slow server is slow towards the clients too, and the others only towards it.
+    let mut slow = living().filter(|machine| slow_links(machine) > 1);
+    Some(match (slow.next(), slow.next()) {
+        (Some(it), None) if with_roles && slow_links(it) >= living().count() => {
+            match it.is_leader {
+                true => choose!(language, "slow leader", "leader lambat"),
+                false => choose!(language, "slow follower", "follower lambat"),
+            }
+        }
+        _ => choose!(language, "slow links", "jalur lambat"),
+    })
+}
