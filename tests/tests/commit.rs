@@ -27,13 +27,16 @@ fn read(protocol: &str, config: &str, choices: &str) -> Result<Scenario, String>
     Scenario::from_json(&file).map_err(|problem| problem.to_string())
 }
 
-/// Plays such a run to its end. No check may fail.
 fn play(protocol: &str, config: &str, choices: &str) -> Session {
-    let scenario = read(protocol, config, choices).expect("the file is valid");
+    played(&read(protocol, config, choices).expect("the file is valid"))
+}
+
+/// Plays a run to its end. No check may fail.
+fn played(scenario: &Scenario) -> Session {
     let mut session = scenario.open();
     session.go(Goal::Moment(Moment::after(scenario.until_us)));
     let failed = session.checks().into_iter().find(|check| check.verdict.name() == "fails");
-    assert!(failed.is_none(), "{protocol}, {choices}: {failed:?}");
+    assert!(failed.is_none(), "{failed:?} in #{}", scenario.encode());
     session
 }
 
@@ -211,6 +214,29 @@ fn refusals_pile_up_behind_a_lock_and_the_doubt_outlasts_a_restart() {
     let doubt = n2.doubt.as_ref().expect("n2 is in doubt");
     assert_eq!((n2.transfer, doubt.since_us), (Some((TransactionId(1), 20)), 152_000));
     assert_eq!(doubt.refused.last, [TransactionId(2), TransactionId(3)]);
+}
+
+#[test]
+fn a_read_that_passes_a_lock_is_not_a_refusal() {
+    let choices = r#"{at: "180ms", crash: "coordinator"},
+        {at: "1s", client: "c1", read: {account: "n2"}}, {at: "2s", client: "c1", pay: {}}"#;
+    let session = play("two_phase", r#"bugs: ["read_passes_prepared"]"#, choices);
+    assert_eq!(answers(&session, ["told 2", "refused n2", "refusals"]), ["balance", "0", "1"]);
+}
+
+#[test]
+fn a_duel_that_ends_late_stays_excused_while_the_decision_is_on_its_way() {
+    // A ballot takes longer than the decision timeout, so the participants preempt each other.
+    let file = r#"{lockstep: 1, lab: "commit", until: "6s",
+        config: {protocol: "replicated", decision_timeout: "52ms",
+            network: {delay: ["5ms", "7ms"]}, disk: {sync: ["13ms", "27ms"]}},
+        choices: [{at: 0, client: "c1", spread: {}}]}"#;
+    let scenario = Scenario::from_json(file).expect("the file is valid");
+    let ends_late = |seed: &u64| {
+        let session = played(&Scenario { seed: *seed, ..scenario.clone() });
+        excuses(&session) == ["network_slow"] && session.answer("in_doubt") == "nobody"
+    };
+    assert_ne!((0..200).filter(ends_late).count(), 0);
 }
 
 #[test]

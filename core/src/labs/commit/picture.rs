@@ -169,15 +169,6 @@ impl Money {
     }
 }
 
-/// Removes the reads that met a lock and still returned a balance, as they do with a planted bug.
-fn refused(checks: &Checks, mut met: Recent<TransactionId>) -> Recent<TransactionId> {
-    let before = met.last.len();
-    let told = |id: &TransactionId| checks.records.get(id)?.told;
-    met.last.retain(|id| !matches!(told(id), Some(Answer::Balance(_))));
-    met.count -= (before - met.last.len()) as u64;
-    met
-}
-
 impl ParticipantView {
     fn new(node: &ObservedNode<'_, Node>, participant: &Participant, checks: &Checks) -> Self {
         let (Participant { account, doubt }, ledger) =
@@ -194,7 +185,7 @@ impl ParticipantView {
             transfer: transfer.map(|transfer| (transfer.id, transfer.change(node.id))),
             doubt: account.lock.map(|_| DoubtView {
                 since_us: ledger.in_doubt_since_us,
-                refused: refused(checks, ledger.refused.clone()),
+                refused: ledger.refused.clone(),
                 step: doubt.step,
                 unsure: doubt.unsure.iter().map(|(peer, standing)| (*peer, *standing)).collect(),
             }),

@@ -37,6 +37,9 @@ impl Checks {
         }
         let Some(before) = before else { return };
         let id = before.transaction.id;
+        if memory.lock_of(id).is_none() {
+            ledger.released_us = judge.world.now_us();
+        }
         let is_kept = match (memory.lock_of(id), memory.outcome(id)) {
             (Some(lock), None) if lock == before => true,
             (Some(Lock { is_precommitted: true, .. }), None) => {

@@ -1,10 +1,10 @@
 //! The checks of delivered messages: each must be backed by what its sender had on disk.
 
 use super::{Checks, Delivery, Judge, Record};
-use crate::labs::commit::Check;
 use crate::labs::commit::protocol::{
     Answer, Body, Disk, Message, Outcome, Standing, Transaction, Variant,
 };
+use crate::labs::commit::{Bug, Check};
 use crate::sim::process::NodeId;
 
 impl Checks {
@@ -23,7 +23,7 @@ impl Checks {
                 ledger.heard.hear(from, body);
             }
             if matches!(body, Body::Begin | Body::Prepare) {
-                self.meet_account(transaction, to);
+                self.meet_account(transaction, to, judge);
             }
         } else if to == self.setup.coordinator {
             // The coordinator may turn away a transaction that a later one has overtaken.
@@ -59,7 +59,7 @@ impl Checks {
     }
 
     /// Records the lock and the balance that a transaction finds at a participant.
-    fn meet_account(&mut self, transaction: Transaction, node: NodeId) {
+    fn meet_account(&mut self, transaction: Transaction, node: NodeId, judge: &Judge<'_, '_>) {
         let (id, ledger) = (transaction.id, &mut self.ledgers[node.index()]);
         let holder = ledger.lock.map(|lock| lock.transaction.id).filter(|holder| *holder != id);
         let is_covered = ledger.balance.checked_add_signed(transaction.change(node)).is_some();
@@ -75,7 +75,10 @@ impl Checks {
         }
         let is_repeated = record.committed.union(record.aborted).contains(node)
             || ledger.refused.last.contains(&id);
-        if holder.is_some() && !is_repeated {
+        // Only queries and the picture use these counts, so they may know about a planted bug.
+        let bugs = judge.world.node(node).process().setup.bugs;
+        let passes = transaction.is_read() && bugs.has(Bug::ReadPassesLock);
+        if holder.is_some() && !is_repeated && !passes {
             ledger.refused.push(id);
             self.refusals += 1;
         }

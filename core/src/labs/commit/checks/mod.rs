@@ -43,7 +43,7 @@ pub struct Checks {
     pub records: SharedMap<TransactionId, Record>,
     /// The history of each participant.
     pub ledgers: Vec<Ledger>,
-    /// The transactions that have met a lock, once for each lock.
+    /// The number of transactions that a lock has refused, once for each lock.
     pub refusals: u64,
     /// The last transactions that were answered.
     pub answered: Recent<TransactionId>,

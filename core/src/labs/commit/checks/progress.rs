@@ -1,6 +1,6 @@
 //! The liveness checks.
 
-use super::{COMMIT_DELAYS, Checks, Judge};
+use super::{COMMIT_DELAYS, Checks, Judge, Ledger};
 use crate::lab::declared::Assumption;
 use crate::labs::commit::Check;
 use crate::labs::commit::protocol::{Answer, Outcome, Transaction, Variant};
@@ -69,15 +69,8 @@ impl Checks {
         let transaction = self.ledgers[node.index()].lock?.transaction;
         let members = transaction.participants();
         let ledgers = || members.intersection(up).iter().map(|peer| &self.ledgers[peer.index()]);
-        let asks_peers = self.setup.variant == Variant::ThreePhase
-            || judge.world.node(node).process().setup.is_cooperative;
-        // A peer that is not in doubt knows the decision, or is free to abort.
-        if asks_peers && ledgers().any(|it| it.lock.is_none_or(|it| it.transaction != transaction))
-        {
-            return None;
-        }
         let is_slow = |delays: u64| self.setup.decision_timeout_us <= delays * judge.hop_us();
-        match self.setup.variant {
+        let excuse = match self.setup.variant {
             Variant::TwoPhase => {
                 (!up.contains(self.setup.coordinator)).then_some(Assumption::CoordinatorDown)
             }
@@ -93,6 +86,16 @@ impl Checks {
                 is_slow(BALLOT_DELAYS * u64::from(members.len())).then_some(Assumption::NetworkSlow)
             }
             _ => Some(Assumption::TooManyFaults),
-        }
+        };
+        // A peer that is not in doubt knows the decision, or is free to abort. But if timeouts are
+        // too short, it may have decided only just now, and its announcement needs time to arrive.
+        let can_help = |peer: &Ledger| {
+            let is_recent = judge.world.now_us() <= peer.released_us + judge.hop_us();
+            peer.lock.is_none_or(|lock| lock.transaction != transaction)
+                && !(is_recent && excuse == Some(Assumption::NetworkSlow))
+        };
+        let asks_peers = self.setup.variant == Variant::ThreePhase
+            || judge.world.node(node).process().setup.is_cooperative;
+        excuse.filter(|_| !(asks_peers && ledgers().any(can_help)))
     }
 }

@@ -85,8 +85,10 @@ impl Record {
 pub struct Ledger {
     /// The true time at which it took its current lock.
     pub in_doubt_since_us: u64,
-    /// The last transactions that have met its current lock.
+    /// The last transactions that its current lock has refused.
     pub refused: Recent<TransactionId>,
+    /// The true time at which it last released a lock.
+    pub(super) released_us: u64,
     /// Whether it has been down since it took its current lock.
     pub(super) has_crashed: bool,
     pub(super) heard: Heard,

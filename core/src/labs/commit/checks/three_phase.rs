@@ -84,15 +84,13 @@ impl Checks {
         if self.ledgers.iter().any(is_opposed) {
             judge.blame_unless(judge.wrong_suspicion(), Check::VoteKept, NodeSet::of(node));
         }
-        if !is_commit {
-            return self.may_lead(node, lock, outcome);
-        }
-        // A peer that is merely prepared must be pre-committed first, or fail to answer in time.
+        // Before a commit, each peer must be pre-committed, or fail to answer in time.
         let Ledger { heard, has_crashed, .. } = &self.ledgers[node.index()];
         let is_timeout = heard.is_closed && self.delivery.is_none();
         let behind = heard.peers(|is_precommitted, has_restarted| {
             !is_precommitted && has_restarted == *has_crashed
         });
-        lock.is_precommitted && (is_timeout || behind.is_empty())
+        let is_ready = lock.is_precommitted && (is_timeout || behind.is_empty());
+        self.may_lead(node, lock, outcome) && (!is_commit || is_ready)
     }
 }

@@ -63,7 +63,7 @@ impl Participant {
             }
             // Another proposer is ahead. The next attempt must exceed its ballot.
             (Body::Nack(promised), _) => {
-                self.account.round = self.account.round.max(promised.round)
+                self.account.round = self.account.round.max(promised.round);
             }
             _ => {}
         }
