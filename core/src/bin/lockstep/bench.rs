@@ -101,7 +101,21 @@ fn measure() -> io::Result<()> {
     detectors(&mut output)?;
     locks(&mut output)?;
     caches(&mut output)?;
-    queues(&mut output, with_checks)
+    queues(&mut output, with_checks)?;
+    declared_labs(&mut output, with_checks)
+}
+
+/// Measures the steps of each declared lab, beside Raft's in the same run.
+fn declared_labs(output: &mut impl Write, of_raft: f64) -> io::Result<()> {
+    for lab in Lab::manifests().map(|manifest| manifest.lab) {
+        let work = |steps| bench::steps(lab, steps, true).digest().value();
+        let with_checks = median((0..RUNS).map(|_| steps_a_second(work)).collect());
+        let servers = bench::workload(lab).servers;
+        writeln!(output, "{}: {servers} servers under load", lab.name())?;
+        writeln!(output, "steps a second, checks on   {with_checks:>12.0}")?;
+        writeln!(output, "checks on / Raft's          {:>12.2}", with_checks / of_raft)?;
+    }
+    Ok(())
 }
 
 /// How long Raft is without a leader, in simulated time, beside what was published.
@@ -254,7 +268,7 @@ fn lock_costs(clients: u32) -> [f64; PHASES.len()] {
     costs.map(median)
 }
 
-fn steps_a_second(work: fn(u64) -> u64) -> f64 {
+fn steps_a_second(work: impl Fn(u64) -> u64) -> f64 {
     let start = Instant::now();
     std::hint::black_box(work(STEPS));
     STEPS as f64 / start.elapsed().as_secs_f64()

@@ -164,6 +164,15 @@ impl Setup for Manifest {
         self.queries.iter().chain(of_clients.filter(|_| self.has_store)).collect()
     }
 
+    fn check_answer(
+        &self,
+        config: &LabConfig,
+        word: &str,
+        answer: &str,
+    ) -> Result<(), Vec<String>> {
+        (self.check_answer)(config, word, answer)
+    }
+
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         within("servers", config.servers.into(), self.servers.bounds())?;
         within("clients", config.clients.into(), self.clients.bounds())?;

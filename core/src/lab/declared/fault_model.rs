@@ -12,9 +12,10 @@ use crate::lab::faults::{
 };
 use crate::lab::machine::Ask;
 use crate::lab::parts::Setup;
-use crate::lab::{Choice, LabConfig, NodeName};
+use crate::lab::{Choice, LabConfig, Names, NodeName};
+use crate::raft::participant::Timer;
 use crate::sim::bounds::Bounds;
-use crate::sim::process::NodeId;
+use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::time::MILLISECOND_US;
 
 /// A change of a setting.
@@ -23,6 +24,9 @@ const SET: Fault = Fault::Own(0);
 const CRASH_OTHER: Fault = Fault::Own(1);
 /// The loss of the disk of a node that is neither a server nor a client.
 const DESTROY_OTHER: Fault = Fault::Own(2);
+/// Two servers lose their link and compete: each gets a request, or its election timer expires.
+/// Separate faults seldom coincide like this, so a lab with rival proposers favours it in its bias.
+pub(crate) const RIVALRY: Fault = Fault::Own(3);
 
 /// The faults that break bounds on delays and clocks, or lose or duplicate messages.
 const ASYNCHRONY: [Fault; 12] = [
@@ -60,6 +64,45 @@ impl Manifest {
         let values = parameters.chain(self.settings.iter().zip(&config.settings));
         let times_ms = values.filter(|(row, _)| row.is_time).map(|(_, value)| *value);
         (4 * times_ms.max().unwrap_or(0) * MILLISECOND_US).max(10 * self.delay_us.high)
+    }
+
+    /// Injects [`RIVALRY`].
+    fn start_rivalry(&self, nemesis: &mut Nemesis, run: &mut LabRun) {
+        let Names { servers, clients, .. } = nemesis.profile.config.names();
+        if servers < 2 {
+            return;
+        }
+        let from = NodeId(nemesis.rng.small(0, servers - 1));
+        let to = NodeId((from.0 + nemesis.rng.small(1, servers - 1)) % servers);
+        let both_ways = nemesis.rng.once_in(2);
+        nemesis.act(run, Choice::Cut { from, to, both_ways });
+        nemesis.passes(run, Choice::Heal { from, to, both_ways });
+        for node in [from, to] {
+            if clients == 0
+                && let Some(operation) =
+                    self.draw_request(&nemesis.profile.config, &mut nemesis.rng)
+            {
+                nemesis.act(run, Choice::Operate { node, operation });
+            } else if run.world.timer(node, Timer::Election).is_some() {
+                nemesis.act(run, Choice::Fire { node, timer: Timer::Election.number() });
+            }
+        }
+    }
+
+    /// Draws a request and its arguments, if the lab has any.
+    fn draw_request(&self, config: &LabConfig, rng: &mut Rng) -> Option<Ask> {
+        let kind = rng.small(0, u8::try_from(self.requests.len()).ok()?.checked_sub(1)?);
+        let rows = self.requests[usize::from(kind)].arguments.iter();
+        let rows: Vec<_> = rows.map(|row| self.argument(row, config)).collect();
+        let arguments = draw_values(&rows, rng);
+        Some(Ask::Declared(Request { lab: self.lab as u8, kind, arguments }))
+    }
+
+    /// Draws a request, and the client that gets it. Without clients, a server gets it.
+    pub(crate) fn random_request(&self, config: &LabConfig, rng: &mut Rng) -> Option<Choice> {
+        let Names { servers, clients, .. } = config.names();
+        let node = NodeId(rng.small(if clients == 0 { 0 } else { servers }, servers + clients - 1));
+        Some(Choice::Operate { node, operation: self.draw_request(config, rng)? })
     }
 }
 
@@ -132,6 +175,9 @@ impl FaultModel for Manifest {
         if Fault::Own(fault) == SET {
             return nemesis.set_own(run);
         }
+        if Fault::Own(fault) == RIVALRY {
+            return self.start_rivalry(nemesis, run);
+        }
         let (names, destroys) =
             (nemesis.profile.config.names(), Fault::Own(fault) == DESTROY_OTHER);
         let first = names.servers + if destroys { names.clients } else { 0 };
@@ -149,24 +195,16 @@ impl FaultModel for Manifest {
     }
 
     fn family(&self, fault: u8) -> Option<Family> {
-        (Fault::Own(fault) != SET).then_some(Family::Crashes)
+        matches!(Fault::Own(fault), CRASH_OTHER | DESTROY_OTHER).then_some(Family::Crashes)
     }
 
-    /// Makes a random request of a client, or of a server if there are no clients.
     fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {
         if nemesis.profile.config.asks_store() {
             return false;
         }
-        let Some(last) = self.requests.len().checked_sub(1) else { return true };
-        let (names, rng) = (nemesis.profile.config.names(), &mut nemesis.rng);
-        let first = if names.clients == 0 { 0 } else { names.servers };
-        let node = NodeId(rng.small(first, names.servers + names.clients - 1));
-        let kind = rng.small(0, u8::try_from(last).unwrap_or(u8::MAX));
-        let rows = self.requests[usize::from(kind)].arguments.iter();
-        let rows: Vec<_> = rows.map(|row| self.argument(row, &nemesis.profile.config)).collect();
-        let arguments = draw_values(&rows, rng);
-        let operation = Ask::Declared(Request { lab: self.lab as u8, kind, arguments });
-        nemesis.act(run, Choice::Operate { node, operation });
+        if let Some(request) = self.random_request(&nemesis.profile.config, &mut nemesis.rng) {
+            nemesis.act(run, request);
+        }
         true
     }
 

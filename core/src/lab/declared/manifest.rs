@@ -8,16 +8,17 @@
 use super::Config;
 use super::looks::{Label, Shape, Tone};
 use crate::check::{Check, Kind};
-use crate::lab::Lab;
-use crate::lab::Names;
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
 use crate::lab::query::Topic;
+use crate::lab::{Lab, LabConfig, Names};
 use crate::raft::participant::Timer;
 use crate::registry::numbered::{AnyBug, AnySetting};
 use crate::registry::numbering::Listed;
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
+
+type AnswerCheck = fn(&LabConfig, &str, &str) -> Result<(), Vec<String>>;
 
 /// Everything that is known of a lab without running it.
 #[derive(Debug)]
@@ -59,6 +60,9 @@ pub struct Manifest {
     /// The queries. The node's field or the run's fact of the same name answers each, unless
     /// [`Protocol::answer`](super::Protocol::answer) does; `state` is the node's state.
     pub queries: &'static [Topic],
+    /// Checks the answer that a condition expects of a query with [`Values::Name`](super::Values).
+    /// It gets the query's word and the answer. The error lists valid answers, or examples.
+    pub check_answer: AnswerCheck,
     /// The metrics of each node, each with the name of the field that it samples.
     pub gauges: &'static [(Metric, &'static str)],
     /// The names of the lab's stories.
@@ -67,6 +71,8 @@ pub struct Manifest {
     /// this index. The flag is set in half of the quizzes: use it to make the same change for some
     /// other bugs, or the configuration gives the answer away.
     pub quiz: fn(u16, bool, &mut Config),
+    /// Changes the default configuration into the one that `lockstep bench` measures.
+    pub workload: fn(&mut LabConfig),
     /// The number of steps during which a random run injects faults.
     pub fault_steps: Bounds,
     /// Adjusts the fault profile of a random run, where uniform draws would waste most runs.
@@ -95,9 +101,11 @@ impl Manifest {
             messages: &[],
             states: &[],
             queries: &[],
+            check_answer: |_, _, _| Ok(()),
             gauges: &[],
             stories: Stories { questions: &[], bugs: &[] },
             quiz: |_, _, _| {},
+            workload: |_| {},
             fault_steps: Bounds::new(50, 500),
             bias: |_, _| {},
         }

@@ -28,6 +28,7 @@ pub use adapter::Adapter;
 pub use checking::{Observed, ObservedNode, Report};
 pub use config::Config;
 pub use erased::{Packet, Request, TraceEvent};
+pub(crate) use fault_model::RIVALRY;
 pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
 pub(crate) use macros::{declare, stories};

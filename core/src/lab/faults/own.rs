@@ -47,7 +47,7 @@ pub(crate) trait FaultModel: Sync {
     /// Injects the lab-specific fault with this number.
     fn inject(&self, _: &mut Nemesis, _: &mut Run, _fault: u8) {}
 
-    /// Returns the family of a lab-specific fault, or `None` if the fault changes a setting.
+    /// Returns the family of a lab-specific fault, or `None` if it belongs to no single one.
     fn family(&self, _fault: u8) -> Option<Family> {
         None
     }

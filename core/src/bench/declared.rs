@@ -1,0 +1,42 @@
+//! The workload of every declared lab.
+
+use crate::lab::LabConfig;
+use crate::lab::declared::Manifest;
+use crate::lab::faults::Rng;
+use crate::lab::machine::Machine;
+use crate::raft::Participant;
+use crate::sim::monitor::Monitor;
+use crate::sim::run::{Goal, Run};
+use crate::sim::world::World;
+
+/// Returns a lab's configuration. Clients of the key-value store are as busy as in Raft's workload.
+pub(super) fn config(manifest: &Manifest) -> LabConfig {
+    let mut config = manifest.lab.setup().usual();
+    (manifest.workload)(&mut config);
+    manifest.clamp(&mut config);
+    if config.asks_store() {
+        let raft = super::config();
+        (config.clients, config.load_us) = (raft.clients, raft.load_us);
+        manifest.clamp(&mut config);
+    }
+    config
+}
+
+/// Takes `steps` steps. Whenever the run comes to rest, it gets a random request.
+pub(super) fn keep_busy<M: Monitor<Participant<Machine>>>(
+    mut run: Run<Participant<Machine>, M>,
+    manifest: &Manifest,
+    config: &LabConfig,
+    steps: u64,
+) -> World<Participant<Machine>> {
+    let (mut rng, mut choices) = (Rng::new(1), Vec::new());
+    while run.step(&choices, Goal::Steps(steps)).is_some() {}
+    while run.world.steps() < steps
+        && run.applied() == choices.len()
+        && let Some(request) = manifest.random_request(config, &mut rng)
+    {
+        choices.push((run.world.moment(), request));
+        while run.step(&choices, Goal::Steps(steps)).is_some() {}
+    }
+    run.world
+}
