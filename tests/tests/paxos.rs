@@ -166,6 +166,15 @@ fn disjoint_quorums_void_the_checks_that_a_second_value_breaks() {
 }
 
 #[test]
+fn a_condition_about_a_slot_needs_a_value_that_a_log_can_hold() {
+    let file = r#"{lockstep: 1, lab: "paxos", config: {log: true}}"#;
+    let scenario = Scenario::from_json(file).expect("the file is valid");
+    let accepts = |value| scenario.scope().condition(&format!("slot 1 is {value}")).is_ok();
+    assert_eq!(["put k 7", "no-op", "none"].map(accepts), [true; 3]);
+    assert_eq!(["putt k 7", "noop", "X"].map(accepts), [false; 3]);
+}
+
+#[test]
 fn a_configuration_that_cannot_run_is_refused_with_its_place() {
     for (config, place) in [
         ("phase1_quorum: 4", "config.phase1_quorum"),

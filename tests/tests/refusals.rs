@@ -17,7 +17,7 @@ fn default_run(lab: Lab) -> Scenario {
 
 #[test]
 fn what_cannot_be_meant_is_refused_with_what_is_possible() {
-    use Lab::{Brokers, Cache, Detectors, Generals, Locks, Raft, System};
+    use Lab::{Brokers, Cache, Detectors, Generals, Locks, Paxos, Raft, System};
     for (lab, text, said) in [
         // Names.
         (Raft, "value k is 1", r#"unknown name "k"; possible: x, y, z"#),
@@ -56,6 +56,9 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
         (Detectors, "silence n1 n2 is 150ms", "possible: 0.1 s, 0.2 s"),
         (Generals, "attacks n1 is true", "possible: yes, no, nothing"),
         (System, "shipped c1 is 3", "possible: 0, 1, 2, more"),
+        (Paxos, "promised n1 is 2.4", "2.3"),
+        (Paxos, "voted_in n1 is X", "1.1"),
+        (Paxos, "slot 1 is severl", r#"did you mean "several"?"#),
         // Comparisons.
         (Raft, "role n1 at least 2", "is not a number; possible: role n1 is follower"),
         (Raft, "committed at least 5s", "must be a whole number"),

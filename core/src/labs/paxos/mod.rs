@@ -4,12 +4,16 @@ pub mod checks;
 mod faults;
 pub mod picture;
 pub mod protocol;
+mod queries;
 mod quiz;
 mod view;
 
+pub use queries::{NONE, SEVERAL};
+
+use crate::lab::LabConfig;
 use crate::lab::declared::{
-    Adapter, Answers, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Property,
-    RequestKind, Shape, Subject, TimerRole, Tone, Topic, Values, declare, stories,
+    Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Property,
+    RequestKind, Shape, TimerRole, Tone, declare, stories,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
@@ -147,34 +151,6 @@ stories! {
     ],
 }
 
-/// The answer that there is no such value.
-pub const NONE: &str = "none";
-/// The answer that more than one value is chosen.
-pub const SEVERAL: &str = "several";
-
-const SERVER: &[Subject] = &[Subject::Server];
-const LETTER: Answers = Answers::OneOf(&["X", "Y", "Z", NONE]);
-
-const QUERIES: &[Topic] = &[
-    Topic::new("chosen", &[], Answers::OneOf(&["X", "Y", "Z", NONE, SEVERAL])).optional(),
-    Topic::new("chosen_values", &[], Answers::OneOf(&["0", "1", "2"])).giving(Values::Count),
-    Topic::new("learned", SERVER, LETTER).optional(),
-    Topic::new("voted", SERVER, LETTER).optional(),
-    Topic::new("proposed", SERVER, LETTER).optional(),
-    Topic::new("informed", &[], Answers::Open).optional(),
-    Topic::open("promised", SERVER, Values::Name).optional(),
-    Topic::open("voted_in", SERVER, Values::Name).optional(),
-    Topic::new("state", SERVER, Answers::OneOf(State::NAMES)).optional(),
-    Topic::new("leader", &[], Answers::Server),
-    Topic::new("ballots", &[], Answers::Open),
-    Topic::open("slot", &[Subject::Request], Values::Name),
-    Topic::new("slot_kind", &[Subject::Request], Answers::OneOf(&["command", "no-op", NONE])),
-    Topic::new("log_length", &[], Answers::Open).optional(),
-    Topic::new("entries", SERVER, Answers::Open).optional(),
-    Topic::new("applied", SERVER, Answers::Open).optional(),
-    Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
-];
-
 const GAUGES: &[(Metric, &str)] = &[
     (Metric::level("paxos_round", "The round of a server's promise.").by_node(), "round"),
     (Metric::level("paxos_entries", "The last slot that a server holds.").by_node(), "entries"),
@@ -199,10 +175,12 @@ pub static MANIFEST: Manifest = Manifest {
     timers: Timer::ROWS,
     messages: MessageKind::ROWS,
     states: State::ROWS,
-    queries: QUERIES,
+    queries: queries::TOPICS,
+    check_answer: queries::check_answer,
     gauges: GAUGES,
     stories: STORIES,
     quiz: quiz::configure,
+    workload,
     fault_steps: Bounds::new(50, 800),
     bias: faults::bias,
     ..Manifest::of(Lab::Paxos)
@@ -218,6 +196,14 @@ fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {
         "clients" => Some(Bounds::new(0, 0)),
         "phase1_quorum" | "phase2_quorum" => Some(Bounds::new(0, names.servers.into())),
         _ => None,
+    }
+}
+
+/// Sets up the benchmark like Raft's: five servers replicate a log.
+fn workload(config: &mut LabConfig) {
+    config.servers = 5;
+    if let Some(own) = config.declared_mut() {
+        own.parameters[usize::from(Parameter::Log)] = 1;
     }
 }
 

@@ -133,7 +133,12 @@ impl Checks {
         let own = || own.and_then(|ballot| self.ledger.proposals.get(&(slot, ballot)));
         let has_proof =
             self.is_told || own().is_some_and(|own| own.heard.len() >= self.cluster.quorums.phase2);
-        self.require(has_proof && self.ledger.is_chosen(slot, value), Check::LearnedWasChosen, id);
+        // A leader's prefix vouches for its own proposals, so one that goes on must not have lost.
+        let current = self.watches[id.index()].ballot;
+        let proposal = current.and_then(|ballot| self.ledger.proposals.get(&(slot, ballot)));
+        let has_lost = proposal.is_some_and(|proposal| proposal.value != *value);
+        let holds = has_proof && !has_lost && self.ledger.is_chosen(slot, value);
+        self.require(holds, Check::LearnedWasChosen, id);
     }
 
     /// Starts over where a crash has discarded a server's memory, or its disk.
