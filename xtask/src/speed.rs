@@ -16,13 +16,15 @@ use std::fs;
 /// measures that and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
-const BUDGETS: [(&str, u64); 7] = [
+const BUDGETS: [(&str, u64); 9] = [
     ("raft", 2_330),
     ("locks", 3_624),
     ("cache", 2_878),
     ("queue", 3_167),
     ("detectors", 2_740),
     ("system", 4_503),
+    ("paxos", 0),
+    ("commit", 0),
     (COMMITS, 37_321),
 ];
 
