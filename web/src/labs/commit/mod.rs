@@ -4,13 +4,15 @@
 //! - `participant`, `cards`: the participants' cards, and those of the other nodes;
 //! - `backdrop`: the links, the explanations and the sum of the money;
 //! - `situation`: the sentences that are derived from the run;
-//! - `dictionary`: the words for the lab's table.
+//! - `dictionary`, `checks`, `sentences`: the words for the lab's table.
 
 mod backdrop;
 mod cards;
+mod checks;
 mod dictionary;
 mod geometry;
 mod participant;
+mod sentences;
 mod situation;
 #[cfg(test)]
 mod tests;

@@ -71,6 +71,24 @@ pub const fn event(name: &'static str, english: &'static str, indonesian: &'stat
     Entry { kind: Kind::Event, ..entry(name, english, indonesian) }
 }
 
+/// Joins the entries of several files.
+///
+/// # Panics
+///
+/// Panics, at compile time in a constant, unless the parts have `N` entries in all.
+#[must_use]
+pub const fn joined<const N: usize>(mut parts: &[&[Entry]]) -> [Entry; N] {
+    let (mut all, mut count) = ([entry("", "", ""); N], 0);
+    while let [part, later @ ..] = parts {
+        let (_, free) = all.split_at_mut(count);
+        free.split_at_mut(part.len()).0.copy_from_slice(part);
+        count += part.len();
+        parts = later;
+    }
+    assert!(count == N, "the parts have fewer entries than the whole");
+    all
+}
+
 impl Entry {
     /// Adds the explanation of a parameter, setting, bug or check, or the question of a story.
     #[must_use]

@@ -1,11 +1,13 @@
 //! The page of the Paxos lab: a grid of ballots for a single decree, and aligned logs for
 //! Multi-Paxos. Both tell a vote from a chosen value, and a chosen value from a learned one.
 
+mod checks;
 mod decree;
 mod dictionary;
 mod geometry;
 mod log;
 mod notes;
+mod sentences;
 mod shapes;
 #[cfg(test)]
 mod tests;

@@ -1,0 +1,171 @@
+//! The sentences for the queries, requests and trace events of the commit lab.
+
+use crate::labs::declared::dictionary::{Entry, event, question, statement};
+
+pub(super) const SENTENCES: &[Entry] = &[
+    // Queries
+    question("disk", "What state is on {1}'s disk?", "Status apa yang ada di disk {1}?"),
+    statement("disk", "{1}'s disk says {answer}", "disk {1} mencatat {answer}"),
+    question("balance", "What is {1}'s balance?", "Berapa saldo {1}?"),
+    statement("balance", "{1}'s balance is {answer}", "saldo {1} adalah {answer}"),
+    question("locked", "Is {1}'s account locked?", "Apakah rekening {1} terkunci?"),
+    statement("locked yes", "{1}'s account is locked", "rekening {1} terkunci"),
+    statement("locked no", "{1}'s account is not locked", "rekening {1} tidak terkunci"),
+    question(
+        "refused",
+        "How many transactions has {1}'s lock refused?",
+        "Berapa transaksi yang ditolak lock {1}?",
+    ),
+    statement("refused", "refusals at {1}'s lock: {answer}", "penolakan oleh lock {1}: {answer}"),
+    question("vote", "What has {1} voted for?", "Apa suara {1}?"),
+    statement("vote", "{1}'s vote: {answer}", "suara {1}: {answer}"),
+    question("outcome", "What is the outcome of T{1}?", "Apa hasil T{1}?"),
+    statement("outcome", "T{1} has {answer}", "T{1} {answer}"),
+    statement(
+        "outcome undecided",
+        "no participant has ended T{1}",
+        "belum ada partisipan yang mengakhiri T{1}",
+    ),
+    statement(
+        "outcome split",
+        "T{1} has both committed and aborted",
+        "T{1} di-commit sekaligus di-abort",
+    ),
+    question("decision", "What is the decision on T{1}?", "Apa keputusan untuk T{1}?"),
+    statement("decision", "the decision on T{1}: {answer}", "keputusan untuk T{1}: {answer}"),
+    question(
+        "logged",
+        "Is T{1}'s commit on the coordinator's disk?",
+        "Apakah commit T{1} ada di disk koordinator?",
+    ),
+    statement(
+        "logged yes",
+        "the coordinator has a record of T{1}",
+        "koordinator punya catatan T{1}",
+    ),
+    statement(
+        "logged no",
+        "the coordinator has no record of T{1}",
+        "koordinator tak punya catatan T{1}",
+    ),
+    question(
+        "told",
+        "What is the client told about T{1}?",
+        "Apa jawaban yang diterima klien untuk T{1}?",
+    ),
+    statement("told", "the answer to T{1}: {answer}", "jawaban untuk T{1}: {answer}"),
+    question("read", "Which balance does T{1} read?", "Saldo berapa yang dibaca T{1}?"),
+    statement("read", "T{1} reads {answer}", "T{1} membaca {answer}"),
+    statement("read nothing", "T{1} has read no balance", "T{1} belum membaca saldo"),
+    question("in_doubt", "Who is in doubt?", "Siapa yang ragu?"),
+    question("doubters", "How many participants are in doubt?", "Berapa partisipan yang ragu?"),
+    question(
+        "refusals",
+        "How many refusals have locks caused?",
+        "Berapa penolakan yang disebabkan lock?",
+    ),
+    question("total", "How much money is there in all?", "Berapa total uangnya?"),
+    question("adds_up", "Does the money add up?", "Apakah jumlah uangnya cocok?"),
+    statement("adds_up yes", "the money adds up", "jumlah uangnya cocok"),
+    statement("adds_up no", "the money does not add up", "jumlah uangnya tidak cocok"),
+    // Requests and trace events
+    event(
+        "spread",
+        "{node} is asked to move {amount} from {from} to all other accounts.",
+        "{node} diminta memindahkan {amount} dari {from} ke semua rekening lain.",
+    ),
+    event(
+        "pay",
+        "{node} is asked to move {amount} from {from} to {to}.",
+        "{node} diminta memindahkan {amount} dari {from} ke {to}.",
+    ),
+    event(
+        "read",
+        "{node} is asked to read the balance of {account}.",
+        "{node} diminta membaca saldo {account}.",
+    ),
+    event(
+        "voted_yes",
+        "{node} locks its account and votes yes on {transaction}.",
+        "{node} mengunci rekeningnya dan bersuara ya untuk {transaction}.",
+    ),
+    event(
+        "refused_at_lock",
+        "{node} refuses {transaction}, because {holder} holds its lock.",
+        "{node} menolak {transaction}, karena lock-nya dipegang {holder}.",
+    ),
+    event(
+        "refused_for_funds",
+        "{node} refuses {transaction}, because its balance is too low.",
+        "{node} menolak {transaction}, karena saldonya kurang.",
+    ),
+    event(
+        "all_voted_yes",
+        "The coordinator has every yes vote on {transaction}, and sends pre-commit.",
+        "Koordinator punya semua suara ya untuk {transaction}, dan mengirim pre-commit.",
+    ),
+    event(
+        "decided",
+        "The coordinator decides that {transaction} is {outcome}.",
+        "Koordinator memutuskan bahwa {transaction} {outcome}.",
+    ),
+    event(
+        "commit_point",
+        "The commit of {transaction} reaches the coordinator's disk: no crash can undo \
+         it.",
+        "Commit {transaction} sampai di disk koordinator: crash tak bisa lagi \
+         membatalkannya.",
+    ),
+    event(
+        "presumed_abort",
+        "The coordinator has no record of {transaction}, so it answers abort.",
+        "Koordinator tak punya catatan {transaction}, jadi ia menjawab abort.",
+    ),
+    event(
+        "gave_up",
+        "The coordinator times out, and leaves {transaction} to the participants.",
+        "Koordinator mengalami timeout, dan menyerahkan {transaction} kepada partisipan.",
+    ),
+    event(
+        "record_dropped",
+        "The coordinator drops its record of {transaction}.",
+        "Koordinator membuang catatan {transaction}.",
+    ),
+    event(
+        "decision_overdue",
+        "{node} has waited too long for the decision on {transaction}.",
+        "{node} sudah terlalu lama menunggu keputusan untuk {transaction}.",
+    ),
+    event(
+        "terminated",
+        "{node} decides from the states that it knows that {transaction} is {outcome}.",
+        "Dari status yang diketahuinya, {node} memutuskan bahwa {transaction} {outcome}.",
+    ),
+    event(
+        "took_over",
+        "{node} takes over {transaction}, and starts ballot {ballot}.",
+        "{node} mengambil alih {transaction}, dan memulai ballot {ballot}.",
+    ),
+    event(
+        "decision_proposed",
+        "In ballot {ballot}, {node} proposes that {transaction} is {outcome}.",
+        "Pada ballot {ballot}, {node} mengusulkan agar {transaction} {outcome}.",
+    ),
+    event(
+        "decision_chosen",
+        "A majority has accepted ballot {ballot}, so {node} learns that {transaction} is \
+         {outcome}.",
+        "Mayoritas menerima ballot {ballot}, jadi {node} tahu bahwa {transaction} \
+         {outcome}.",
+    ),
+    event(
+        "finished",
+        "{transaction} has {outcome} at {node}.",
+        "{transaction} {outcome} di {node}.",
+    ),
+    event(
+        "client_told",
+        "{node} gets its answer to {transaction}: {answer}.",
+        "{node} menerima jawaban untuk {transaction}: {answer}.",
+    ),
+];
