@@ -34,7 +34,7 @@ pub(crate) fn of_event(
         return html! { <div class="inspect">{ title(String::new(), "") }</div> };
     };
     let at = format!("{} s", language.seconds(event.time_us));
-    let members = reason.members.iter().filter_map(|chain| member(page, names, chain));
+    let members = reason.members.iter().filter_map(|chain| member(page, run, chain));
     let visit = Action::Visit(id);
     html! {
         <div class="inspect">
@@ -64,7 +64,7 @@ pub(crate) fn of_event(
             { cone(search, page) }
             { clocks(search, run, page) }
             <h3 class="section">{ language.search(SearchWord::Why) }</h3>
-            { chain_of(page, names, &reason.chain) }
+            { chain_of(page, run, &reason.chain) }
             <div class="members">
                 if !reason.members.is_empty() {
                     <h3 class="section">{ language.search(SearchWord::Majority) }</h3>
@@ -88,15 +88,16 @@ pub(crate) fn role(page: &Page<Action>, node: NodeId) -> Html {
 }
 
 /// A chain, what began it first.
-fn chain_of(page: &Page<Action>, names: Names, chain: &Chain) -> Html {
+fn chain_of(page: &Page<Action>, run: &Run, chain: &Chain) -> Html {
+    let names = run.session.names();
     let item = |link: &Link| {
         let further = link.notes.iter().chain(&link.also);
         html! {
             <li key={key(link.event.id)}>
-                { line(page, names, &link.event) }
+                { line(page, run, &link.event) }
                 <ul>
                     { for further.map(|event| html! {
-                        <li key={key(event.id)}>{ line(page, names, event) }</li>
+                        <li key={key(event.id)}>{ line(page, run, event) }</li>
                     }) }
                 </ul>
                 { link.silence.as_ref().map(|one| silence(page, names, link.event.node, one)) }
@@ -135,10 +136,10 @@ fn silence(page: &Page<Action>, names: Names, node: NodeId, silence: &Silence) -
     }
 }
 
-/// An event of a chain: when, what, and which section of the paper it belongs to.
-fn line(page: &Page<Action>, names: Names, event: &Event) -> Html {
-    let visit = Action::Visit(event.id);
-    let section = section_of(event);
+/// An event of a chain: when, what, and in a lab with Raft its section of the Raft paper.
+fn line(page: &Page<Action>, run: &Run, event: &Event) -> Html {
+    let (names, visit) = (run.session.names(), Action::Visit(event.id));
+    let section = section_of(event).filter(|_| run.scene.lab.has_raft());
     html! {
         <button onclick={page.on::<MouseEvent>(visit)}>
             <span class="when">{ page.language.seconds(event.time_us) }</span>
@@ -151,8 +152,8 @@ fn line(page: &Page<Action>, names: Names, event: &Event) -> Html {
 }
 
 /// A member of a majority: its part, and behind it what led to that.
-fn member(page: &Page<Action>, names: Names, chain: &Chain) -> Option<Html> {
-    let event = &chain.links.last()?.event;
+fn member(page: &Page<Action>, run: &Run, chain: &Chain) -> Option<Html> {
+    let (names, event) = (run.session.names(), &chain.links.last()?.event);
     let time = page.language.seconds(event.time_us);
     Some(html! {
         <details key={key(event.id)} class="member">
@@ -160,7 +161,7 @@ fn member(page: &Page<Action>, names: Names, chain: &Chain) -> Option<Html> {
                 <span class="when">{ time }</span>
                 <span>{ page.language.sentence(names, event) }</span>
             </summary>
-            { chain_of(page, names, chain) }
+            { chain_of(page, run, chain) }
         </details>
     })
 }
