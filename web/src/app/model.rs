@@ -19,7 +19,7 @@ use crate::find::Find;
 use crate::futures::Futures;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
-use crate::labs::Labs;
+use crate::labs::{self, Labs};
 use crate::marking::Marking;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
@@ -368,6 +368,19 @@ impl Model {
             _ if self.run.window.dark => Theme::Dark,
             _ => Theme::Light,
         }
+    }
+
+    /// Lists the tabs of the side panel that this run has, with their names.
+    pub(crate) fn tabs(&self, language: Language) -> Vec<(Tab, &'static str)> {
+        let (config, lab) = (self.run.session.config(), labs::page(self.run.scene.layout.lab));
+        let lacks_clients = config.lab().has_store_clients() && !config.asks_store();
+        let tabs = Tab::ALL.into_iter().filter(|tab| *tab != Tab::Clients || !lacks_clients);
+        tabs.filter_map(|tab| Some((tab, lab.tab(language, tab)?))).collect()
+    }
+
+    /// Tells whether this run has a tab.
+    pub(crate) fn has_tab(&self, tab: Tab) -> bool {
+        self.tabs(Language::English).iter().any(|(other, _)| *other == tab)
     }
 
     /// Whether the page must be called at the next frame.

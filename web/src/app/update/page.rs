@@ -36,7 +36,9 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         Page::Tab(tab) => show_tab(model, tab),
         Page::NextTab => {
             let current = Tab::ALL.iter().position(|tab| *tab == model.tab).unwrap_or(0);
-            show_tab(model, Tab::ALL[(current + 1) % Tab::ALL.len()]);
+            let mut later = Tab::ALL.into_iter().cycle().skip(current + 1).take(Tab::ALL.len());
+            let next = later.find(|tab| model.has_tab(*tab));
+            show_tab(model, next.unwrap_or_default());
         }
         Page::TimelineData(open) => model.sheet_open = open,
         Page::Dialog(dialog) => return open_dialog(model, dialog),

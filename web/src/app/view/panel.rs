@@ -10,7 +10,6 @@ use crate::app::view::{Context, about, lab_page};
 use crate::branches::{compare, figures};
 use crate::futures;
 use crate::inspect::{Tab, checks, clients, logs, rules, view as inspect};
-use crate::labs::LabPage;
 use crate::quiz;
 use crate::run::Selection;
 use crate::run::history::Judged;
@@ -20,19 +19,20 @@ use crate::words::Word;
 
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let has_tab = Tab::ALL.contains(&model.tab);
+    let current = shown_tab(model);
+    let has_tab = Tab::ALL.contains(&current);
     let class = classes!("card", "panel", model.sheet_open.then_some("open"));
     html! {
         <aside {class} aria-label={page.word(Word::Panel)}>
             { handle(page, model.sheet_open) }
-            { tabs(page, model.tab, &alarms(model), lab_page(model)) }
+            { tabs(page, current, &alarms(model), &model.tabs(page.language)) }
             <div
-                key={tab_id(model.tab)}
+                key={tab_id(current)}
                 class="panel-body"
                 role="tabpanel"
                 id="panel"
-                aria-labelledby={has_tab.then_some(tab_id(model.tab))}
-                aria-label={(!has_tab).then_some(page.language.tab(model.tab))}
+                aria-labelledby={has_tab.then_some(tab_id(current))}
+                aria-label={(!has_tab).then_some(page.language.tab(current))}
                 tabindex="0"
             >
                 { content(model, page) }
@@ -41,11 +41,17 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     }
 }
 
+/// Returns the page to show. A tab that an earlier run left open may not exist in this one.
+fn shown_tab(model: &Model) -> Tab {
+    let is_missing = Tab::ALL.contains(&model.tab) && !model.has_tab(model.tab);
+    if is_missing { Tab::Inspect } else { model.tab }
+}
+
 /// What the panel's page says.
 pub(crate) fn content(model: &Model, page: &Context) -> Html {
     let Model { run, search, timeline, .. } = model;
     // On paper nobody turns to another page of it.
-    let tab = if run.window.prints { Tab::Checks } else { model.tab };
+    let tab = if run.window.prints { Tab::Checks } else { shown_tab(model) };
     let lab = lab_page(model);
     let (shown, of_labs) = (model.shown(), page.of(Action::from));
     let (own, searches) = (page.of(Action::from), page.of(Action::Search));
@@ -78,10 +84,15 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         Tab::Clients => clients::list(run, search.operation_outcome.as_deref(), &own),
     };
     let language = page.language;
-    let beside = model.branches.compared.as_ref().map(|compared| match tab {
-        Tab::Inspect => compare::details(compared, &model.metrics, run, language),
-        Tab::Clients => figures::table(compared, run, language, &|it| lab.figures(language, it)),
-        _ => Html::default(),
+    let beside = model.branches.compared.as_ref().map(|compared| {
+        let figures = || figures::table(compared, run, language, &|it| lab.figures(language, it));
+        let details = || compare::details(compared, &model.metrics, run, language);
+        match tab {
+            Tab::Inspect if model.has_tab(Tab::Clients) => details(),
+            Tab::Inspect => html! { <>{ figures() }{ details() }</> },
+            Tab::Clients => figures(),
+            _ => Html::default(),
+        }
     });
     let content = lab.panel(&shown, &of_labs, tab).unwrap_or_else(shared);
     html! { <>{ beside.unwrap_or_default() }{ content }</> }
@@ -140,9 +151,9 @@ fn handle(page: &Context, open: bool) -> Html {
 }
 
 /// The panel's pages. Left and right go from one to the next, as in any list of tabs.
-fn tabs(page: &Context, current: Tab, alarms: &[Tab], own: &dyn LabPage) -> Html {
-    let shown = Tab::ALL.into_iter().filter_map(|tab| Some((tab, own.tab(page.language, tab)?)));
-    let tab = |(tab, name): (Tab, &'static str)| {
+fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static str)]) -> Html {
+    let tab = |(index, &(tab, name)): (usize, &(Tab, &'static str))| {
+        let beside = [shown.len() - 1, 1].map(|step| shown[(index + step) % shown.len()].0);
         let selected = tab == current;
         // The keyboard finds the tabs also where none of them is selected.
         let is_stop = selected || tab == Tab::ALL[0] && !Tab::ALL.contains(&current);
@@ -157,7 +168,7 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], own: &dyn LabPage) -> Html
                 aria-controls="panel"
                 tabindex={if is_stop { "0" } else { "-1" }}
                 onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(tab)))}
-                onkeydown={neighbours(page, tab)}
+                onkeydown={neighbours(page, beside)}
             >
                 { name }
             </button>
@@ -165,28 +176,25 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], own: &dyn LabPage) -> Html
     };
     html! {
         <div class="tabs" role="tablist" aria-label={page.word(Word::Panel)}>
-            { for shown.map(tab) }
+            { for shown.iter().enumerate().map(tab) }
         </div>
     }
 }
 
 /// Goes to a neighbour with an arrow, and takes the focus along.
-fn neighbours(page: &Context, tab: Tab) -> Callback<KeyboardEvent> {
+fn neighbours(page: &Context, [left, right]: [Tab; 2]) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let place = Tab::ALL.iter().position(|other| *other == tab).unwrap_or(0);
-        let count = Tab::ALL.len();
         let next = match event.key().as_str() {
-            "ArrowRight" => (place + 1) % count,
-            "ArrowLeft" => (place + count - 1) % count,
+            "ArrowRight" => right,
+            "ArrowLeft" => left,
             _ => return,
         };
         event.prevent_default();
-        dispatch.emit(Action::Page(Page::Tab(Tab::ALL[next])));
+        dispatch.emit(Action::Page(Page::Tab(next)));
         let document =
             event.target_dyn_into().and_then(|tab: web_sys::Element| tab.owner_document());
-        let neighbour =
-            document.and_then(|document| document.get_element_by_id(tab_id(Tab::ALL[next])));
+        let neighbour = document.and_then(|document| document.get_element_by_id(tab_id(next)));
         if let Some(neighbour) = neighbour.as_ref().and_then(wasm_bindgen::JsCast::dyn_ref) {
             let _ = web_sys::HtmlElement::focus(neighbour);
         }

@@ -5,11 +5,13 @@ use lockstep_core::labs::paxos::picture::Board;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
+use crate::app::action::{Action, Page};
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
-use crate::app::update::tests::{open_file, page, seek};
+use crate::app::update::tests::{act, open_file, page, seek};
 use crate::geometry::area::assert_apart;
 use crate::geometry::{Layout, Room};
+use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, Tool};
 use crate::labs;
 use crate::labs::declared::RequestForm;
@@ -106,4 +108,17 @@ fn nothing_overlaps_and_nothing_leaves_the_stage() {
             assert_apart(&areas, (layout.width, layout.height), &what);
         }
     }
+}
+
+#[test]
+fn only_a_log_has_the_clients_tab_and_the_key_skips_missing_tabs() {
+    let visited = |story| {
+        let mut model = at(story, 0);
+        [(); 4].map(|()| {
+            act(&mut model, [Action::Page(Page::NextTab)]);
+            model.tab
+        })
+    };
+    assert_eq!(visited("paxos-chosen"), [Tab::Events, Tab::Checks, Tab::Inspect, Tab::Events]);
+    assert_eq!(visited("paxos-gap"), [Tab::Events, Tab::Checks, Tab::Clients, Tab::Inspect]);
 }
