@@ -8,7 +8,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Names, Timed};
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 
-use crate::words::{Language, Word, choose, say, words};
+use crate::words::{Language, Word, capitalised, choose, say, words};
 
 /// Returns the name of a kind of move, as on its button.
 pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
@@ -122,9 +122,4 @@ pub(crate) fn finding(
 pub(crate) fn moves(language: Language, count: usize) -> String {
     let ending = if count == 1 { "" } else { "s" };
     say!(language, "{count} move{ending}", "{count} langkah")
-}
-
-fn capitalised(word: &str) -> String {
-    let mut letters = word.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }

@@ -27,15 +27,16 @@ pub(crate) fn marks(moments: &[KeyMoment], frame: &Frame) -> Html {
     let x = |moment: &KeyMoment| whole(frame.x(moment.time_us));
     let limits = shown().skip(1).map(x).chain([frame.width.into()]);
     let mark = |(index, (moment, limit)): (usize, (&KeyMoment, i64))| {
-        let fits = x(moment) + LABEL_GAP + label_length(&moment.label) < limit;
+        let width = LABEL_GAP + label_length(&moment.label);
         let place = format!("translate({} {})", x(moment), tenths(frame.y(moment.node)));
         html! {
             <g key={index} class="key-moment" transform={place}>
                 <title>{ moment.label.clone() }</title>
+                if x(moment) + width < limit {
+                    <rect y="-6" width={width.to_string()} height="12" rx="3" />
+                    <text x={LABEL_GAP.to_string()} y="4">{ moment.label.clone() }</text>
+                }
                 <circle r="4.5" />
-                <text x={LABEL_GAP.to_string()} y="4">
-                    { for fits.then(|| moment.label.clone()) }
-                </text>
             </g>
         }
     };

@@ -262,7 +262,7 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame) -> Html {
             NodeName::Vault | NodeName::Store | NodeName::Post => (name.to_string(), Some("small")),
             NodeName::Collector => ("coll.".to_owned(), Some("small")),
             NodeName::Keeper => ("keep.".to_owned(), Some("small")),
-            NodeName::Coordinator => ("coord.".to_owned(), Some("small")),
+            NodeName::Coordinator => ("coor.".to_owned(), Some("small")),
             NodeName::Acceptor(_) => (name.to_string(), None),
             NodeName::Ledger => ("ledg.".to_owned(), Some("small")),
         };

@@ -290,9 +290,10 @@ impl Language {
     pub fn choice_label(self, names: Names, choice: &Choice) -> String {
         match choice {
             Choice::Operate { node, operation } => {
-                let operation = operation.to_string();
-                let first = operation.split(';').next().unwrap_or_default();
-                format!("{} {first}", names.name(*node))
+                let (node, text) = (names.name(*node), operation.to_string());
+                let first = text.split(';').next().unwrap_or_default();
+                let own = words(operation.lab()).asked_briefly(self, node, operation);
+                own.unwrap_or_else(|| format!("{node} {first}"))
             }
             _ => self.choice_icon(choice).to_owned(),
         }

@@ -112,6 +112,11 @@ pub trait LabWords: Sync {
         None
     }
 
+    /// Returns the label of a request on the timeline, if the lab has one of its own.
+    fn asked_briefly(&self, _: Language, _: NodeName, _: &Ask) -> Option<String> {
+        None
+    }
+
     /// What shows a failure, where its check tells.
     fn evidence(&self, _: Language, _: Names, _: &Failure) -> Option<String> {
         None

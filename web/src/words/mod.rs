@@ -123,6 +123,12 @@ macro_rules! choose {
 }
 pub(crate) use choose;
 
+/// Raises the first letter of a label.
+pub(crate) fn capitalised(word: &str) -> String {
+    let mut letters = word.chars();
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::cluster::rules::Rule;

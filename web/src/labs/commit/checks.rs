@@ -2,6 +2,12 @@
 
 use crate::labs::declared::dictionary::{Entry, entry};
 
+// The areas of the bugs.
+const TIMEOUTS: [&str; 2] = ["Timeouts", "Timeout"];
+const RESTARTS: [&str; 2] = ["Restarts and disks", "Restart dan disk"];
+const MESSAGES: [&str; 2] = ["Lost or repeated messages", "Pesan yang hilang atau berulang"];
+const VOTES: [&str; 2] = ["Votes and locks", "Suara dan lock"];
+
 pub(super) const CHECKS: &[Entry] = &[
     // Bugs
     entry(
@@ -14,7 +20,8 @@ pub(super) const CHECKS: &[Entry] = &[
          12161).",
         "Ia menyerah setelah timeout, padahal yang lain mungkin sudah commit (bug MySQL \
          12161).",
-    ),
+    )
+    .area(TIMEOUTS),
     entry(
         "prepared_lost_in_restart",
         "A restart loses the yes vote",
@@ -25,13 +32,16 @@ pub(super) const CHECKS: &[Entry] = &[
          WL#6860).",
         "Partisipan melupakan lock dan perubahannya, sehingga tak bisa lagi commit (MySQL \
          WL#6860).",
-    ),
-    entry("decision_not_logged", "The decision is not logged", "Keputusan tidak dicatat").about(
-        "After a crash, the coordinator presumes abort for a commit that it has announced \
+    )
+    .area(RESTARTS),
+    entry("decision_not_logged", "The decision is not logged", "Keputusan tidak dicatat")
+        .about(
+            "After a crash, the coordinator presumes abort for a commit that it has announced \
          (horizontal-scaling-convex #101).",
-        "Setelah crash, koordinator menganggap abort untuk commit yang sudah diumumkannya \
+            "Setelah crash, koordinator menganggap abort untuk commit yang sudah diumumkannya \
          (horizontal-scaling-convex #101).",
-    ),
+        )
+        .area(RESTARTS),
     entry(
         "abort_presumed_early",
         "Abort is presumed during the vote",
@@ -42,7 +52,8 @@ pub(super) const CHECKS: &[Entry] = &[
          (Citus #1030).",
         "Koordinator menjawab abort karena belum punya catatan, lalu malah commit (Citus \
          #1030).",
-    ),
+    )
+    .area(TIMEOUTS),
     entry(
         "decision_dropped_early",
         "The commit record is dropped early",
@@ -53,7 +64,8 @@ pub(super) const CHECKS: &[Entry] = &[
          (Narayana #821).",
         "Partisipan yang belum mengonfirmasi commit kemudian disuruh abort (Narayana \
          #821).",
-    ),
+    )
+    .area(MESSAGES),
     entry(
         "prepared_never_resolved",
         "No recovery after a restart",
@@ -64,28 +76,36 @@ pub(super) const CHECKS: &[Entry] = &[
          (Citus #1023).",
         "Partisipan yang hidup lagi dalam keadaan ragu tak pernah bertanya, dan lock-nya \
          tak pernah lepas (Citus #1023).",
-    ),
-    entry("read_passes_prepared", "A read ignores the lock", "Pembacaan mengabaikan lock").about(
-        "A client is told that its transfer has committed, and then reads the old balance \
+    )
+    .area(RESTARTS),
+    entry("read_passes_prepared", "A read ignores the lock", "Pembacaan mengabaikan lock")
+        .about(
+            "A client is told that its transfer has committed, and then reads the old balance \
          (Citus #3780).",
-        "Klien diberi tahu bahwa transfernya di-commit, lalu membaca saldo lama (Citus \
+            "Klien diberi tahu bahwa transfernya di-commit, lalu membaca saldo lama (Citus \
          #3780).",
-    ),
-    entry("commit_without_votes", "Commit without votes", "Commit tanpa suara").about(
-        "The coordinator commits before it knows that all can (Citus's default in 2017).",
-        "Koordinator commit sebelum tahu bahwa semua sanggup (bawaan Citus pada 2017).",
-    ),
-    entry("commit_applied_twice", "A commit is applied twice", "Commit diterapkan dua kali").about(
-        "A repeated commit message changes the balance again (Seata #3545).",
-        "Pesan commit yang diulang mengubah saldo sekali lagi (Seata #3545).",
-    ),
+        )
+        .area(VOTES),
+    entry("commit_without_votes", "Commit without votes", "Commit tanpa suara")
+        .about(
+            "The coordinator commits before it knows that all can (Citus's default in 2017).",
+            "Koordinator commit sebelum tahu bahwa semua sanggup (bawaan Citus pada 2017).",
+        )
+        .area(VOTES),
+    entry("commit_applied_twice", "A commit is applied twice", "Commit diterapkan dua kali")
+        .about(
+            "A repeated commit message changes the balance again (Seata #3545).",
+            "Pesan commit yang diulang mengubah saldo sekali lagi (Seata #3545).",
+        )
+        .area(MESSAGES),
     entry("vote_deadline_truncated", "The vote times out early", "Voting timeout terlalu dini")
         .about(
             "The coordinator rounds its deadline down, and aborts a healthy transfer (.NET \
          corefx #12841).",
             "Koordinator membulatkan tenggatnya ke bawah, dan meng-abort transfer yang sehat \
          (.NET corefx #12841).",
-        ),
+        )
+        .area(TIMEOUTS),
     entry(
         "takeover_ignores_votes",
         "A takeover ignores earlier votes",
@@ -96,7 +116,8 @@ pub(super) const CHECKS: &[Entry] = &[
          Paxos Made Simple).",
         "Partisipan mengusulkan abort padahal commit mungkin sudah terpilih (melanggar \
          aturan P2c di Paxos Made Simple).",
-    ),
+    )
+    .area(TIMEOUTS),
     // Checks
     entry("same_outcome", "One outcome for all", "Satu hasil untuk semua").about(
         "No transaction both commits and aborts, and no participant changes its outcome.",

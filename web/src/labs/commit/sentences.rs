@@ -1,6 +1,6 @@
 //! The sentences for the queries, requests and trace events of the commit lab.
 
-use crate::labs::declared::dictionary::{Entry, event, question, statement};
+use crate::labs::declared::dictionary::{Entry, brief, event, question, statement};
 
 pub(super) const SENTENCES: &[Entry] = &[
     // Queries
@@ -69,6 +69,9 @@ pub(super) const SENTENCES: &[Entry] = &[
     statement("adds_up yes", "the money adds up", "jumlah uangnya cocok"),
     statement("adds_up no", "the money does not add up", "jumlah uangnya tidak cocok"),
     // Requests and trace events
+    brief("spread", "{from} pays out {amount}", "{from} membagikan {amount}"),
+    brief("pay", "{from} pays {to} {amount}", "{from} bayar {amount} ke {to}"),
+    brief("read", "{node} reads {account}", "{node} membaca {account}"),
     event(
         "spread",
         "{node} is asked to move {amount} from {from} to all other accounts.",

@@ -10,7 +10,7 @@ use crate::geometry::Room;
 use crate::geometry::area::assert_apart;
 use crate::labs::commit::geometry::{layout, places};
 use crate::labs::commit::situation::Situation;
-use crate::labs::{self, come};
+use crate::labs::{self, come, first_story};
 use crate::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
@@ -100,4 +100,13 @@ fn the_commit_point_is_the_coordinators_sync_or_the_second_acceptors() {
     let [(350_000, NodeId(5 | 6))] = moments("commit-replicated", 450)[..] else {
         panic!("the commit point is not at a1 or a2");
     };
+}
+
+#[test]
+fn the_timeline_words_a_request() {
+    come();
+    let scenario = first_story(Lab::Commit).scenario();
+    let (names, (_, request)) = (scenario.config.names(), &scenario.choices[0]);
+    let labels = Language::ALL.map(|language| language.choice_label(names, request));
+    assert_eq!(labels, ["n1 pays out 30", "n1 membagikan 30"]);
 }

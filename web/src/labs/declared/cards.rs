@@ -12,7 +12,7 @@ use crate::run::{self, Selection};
 use crate::ui::Page;
 use crate::ui::icons::{message_icon, state_class, state_icon};
 use crate::words::number::{tenths, whole};
-use crate::words::{Language, Word, say, words};
+use crate::words::{Language, Word, choose, say, words};
 
 /// The average width of a letter on a card.
 const LETTER: f64 = 6.4;
@@ -21,7 +21,7 @@ const INSET: f64 = 10.0;
 /// The most nodes that the summary names for one state. More are counted.
 const MAX_NAMED: usize = 3;
 /// The most items in a legend that lists the kinds of message. More would push the picture aside,
-/// so the kinds are then left to the labels on the messages.
+/// so the kinds then fold away.
 const MAX_ITEMS: usize = 14;
 
 /// Returns the look and the label of a node's state.
@@ -151,15 +151,26 @@ pub(super) fn legend(
 ) -> Html {
     let term = |name| words(manifest.lab).term(page.language, name);
     let states = manifest.states.iter().map(|it| (state_icon(it.look.lane_state()), term(it.name)));
-    let items = manifest.states.len() + manifest.messages.len() + own.len();
-    let kinds = if items <= MAX_ITEMS { manifest.messages } else { &[] };
-    let kinds = kinds.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
+    let kinds = manifest.messages.iter().map(|it| (message_icon(it.look.kind(), 0), term(it.name)));
     let item = |(index, (icon, label)): (usize, (Html, &'static str))| {
         html! { <li key={index}>{ icon }{ label }</li> }
     };
+    let (listed, folded) = if states.len() + kinds.len() + own.len() <= MAX_ITEMS {
+        (kinds.collect(), None)
+    } else {
+        let folded = html! {
+            <li key="messages">
+                <details class="message-legend">
+                    <summary>{ choose!(page.language, "messages", "pesan") }</summary>
+                    <ul>{ for kinds.enumerate().map(item) }</ul>
+                </details>
+            </li>
+        };
+        (Vec::new(), Some(folded))
+    };
     html! {
         <ul class="legend" aria-label={page.word(Word::Legend)}>
-            { for states.chain(kinds).chain(own).enumerate().map(item) }
+            { for states.chain(listed).chain(own).enumerate().map(item).chain(folded) }
         </ul>
     }
 }

@@ -35,6 +35,8 @@ pub(super) enum Kind {
     Statement,
     /// The sentence of a trace event.
     Event,
+    /// The label of a request on the timeline.
+    Brief,
 }
 
 /// Creates the entry for `name`, with its label. A story's label is its title.
@@ -71,6 +73,12 @@ pub const fn event(name: &'static str, english: &'static str, indonesian: &'stat
     Entry { kind: Kind::Event, ..entry(name, english, indonesian) }
 }
 
+/// Creates the label of a request on the timeline, with the same placeholders as its [`event`].
+#[must_use]
+pub const fn brief(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
+    Entry { kind: Kind::Brief, ..entry(name, english, indonesian) }
+}
+
 /// Joins the entries of several files.
 ///
 /// # Panics
@@ -102,6 +110,12 @@ impl Entry {
     pub const fn guide(mut self, english: &'static str, indonesian: &'static str) -> Self {
         self.texts[2] = [english, indonesian];
         self
+    }
+
+    /// Adds a bug's area, which is the hint in “Find the planted bug”.
+    #[must_use]
+    pub const fn area(self, [english, indonesian]: Text) -> Self {
+        self.guide(english, indonesian)
     }
 }
 

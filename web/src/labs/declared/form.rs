@@ -15,7 +15,7 @@ use crate::new_run::view::{choice, switch};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
-use crate::words::{LabWords, Language, choose};
+use crate::words::{LabWords, Language, capitalised, choose};
 
 /// The text typed for the servers, for the clients, and then for each parameter.
 type Typed = Vec<String>;
@@ -88,6 +88,8 @@ impl DeclaredUi {
             Some(field) => [language.field(*field), ""],
             None => self.explained(language, number.name),
         };
+        // A parameter may share its entry with a message, whose label is in lower case.
+        let name = &if index > CLIENTS { capitalised(name) } else { name.to_owned() };
         let about = format!("about-{}", number.name);
         let set = parts.set(move |new_run, text| {
             let lab = new_run.lab;

@@ -58,6 +58,17 @@ impl DeclaredUi {
         }
     }
 
+    /// Fills in a request's entry of one kind.
+    fn request(&self, language: Language, kind: Kind, node: NodeName, ask: &Ask) -> Option<String> {
+        let Ask::Declared(request) = ask else { return None };
+        let row = request.row()?;
+        let arguments = row.arguments.iter().zip(&request.arguments);
+        let texts = arguments.map(|(argument, value)| (argument.name, argument.text(*value)));
+        let texts: Vec<_> = texts.chain([("node", node.to_string())]).collect();
+        let values: Vec<_> = texts.iter().map(|(name, text)| (*name, text.as_str())).collect();
+        self.dictionary.filled(language, (kind, row.name), &values)
+    }
+
     /// Formats the value of a parameter or setting.
     fn value(&self, language: Language, row: &Number, value: u64) -> String {
         match usize::try_from(value).ok().and_then(|index| row.options.get(index)) {
@@ -100,13 +111,11 @@ impl LabWords for DeclaredUi {
     }
 
     fn asked(&self, language: Language, node: NodeName, ask: &Ask) -> Option<String> {
-        let Ask::Declared(request) = ask else { return None };
-        let row = request.row()?;
-        let arguments = row.arguments.iter().zip(&request.arguments);
-        let texts = arguments.map(|(argument, value)| (argument.name, argument.text(*value)));
-        let texts: Vec<_> = texts.chain([("node", node.to_string())]).collect();
-        let values: Vec<_> = texts.iter().map(|(name, text)| (*name, text.as_str())).collect();
-        self.dictionary.filled(language, (Kind::Event, row.name), &values)
+        self.request(language, Kind::Event, node, ask)
+    }
+
+    fn asked_briefly(&self, language: Language, node: NodeName, ask: &Ask) -> Option<String> {
+        self.request(language, Kind::Brief, node, ask)
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
@@ -202,7 +211,19 @@ impl LabWords for DeclaredUi {
         )
     }
 
+    /// Bugs without an area share the lab's subject.
     fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
-        vec![(language.lab_subject(self.lab), manifest(self.lab).all_bugs().collect())]
+        let mut areas: Vec<(_, Vec<_>)> = Vec::new();
+        for bug in manifest(self.lab).all_bugs() {
+            let area = match self.dictionary.texts(language, bug.name()) {
+                [.., ""] => language.lab_subject(self.lab),
+                [.., area] => area,
+            };
+            match areas.iter_mut().find(|(other, _)| *other == area) {
+                Some((_, bugs)) => bugs.push(bug),
+                None => areas.push((area, vec![bug])),
+            }
+        }
+        areas
     }
 }

@@ -2,6 +2,11 @@
 
 use crate::labs::declared::dictionary::{Entry, entry};
 
+// The areas of the bugs.
+const BALLOTS: [&str; 2] = ["Competing ballots", "Ballot yang bersaing"];
+const RESTARTS: [&str; 2] = ["Restarts and disks", "Restart dan disk"];
+const LOG: [&str; 2] = ["Slots of the log", "Slot di log"];
+
 pub(super) const CHECKS: &[Entry] = &[
     // Checks.
     entry("one_value_chosen", "One value is chosen", "Hanya satu nilai terpilih").about(
@@ -49,12 +54,15 @@ pub(super) const CHECKS: &[Entry] = &[
          rule; question 7 of Ongaro's Paxos quiz is about it.",
             "Ballot yang lebih rendah lalu bisa menimpa suara itu. Teks Paxos Made Simple tidak \
          menyebut aturan ini; soal 7 kuis Paxos Ongaro membahasnya.",
-        ),
-    entry("old_promise_counts", "An old promise counts", "Janji lama ikut dihitung").about(
-        "A promise for an earlier ballot misses the votes cast since. From MyPaxos, \
+        )
+        .area(BALLOTS),
+    entry("old_promise_counts", "An old promise counts", "Janji lama ikut dihitung")
+        .about(
+            "A promise for an earlier ballot misses the votes cast since. From MyPaxos, \
          issue 18.",
-        "Janji untuk ballot lama tidak memuat suara sesudahnya. Dari MyPaxos, issue 18.",
-    ),
+            "Janji untuk ballot lama tidak memuat suara sesudahnya. Dari MyPaxos, issue 18.",
+        )
+        .area(BALLOTS),
     entry(
         "empty_disk_votes",
         "A server with an empty disk votes",
@@ -63,17 +71,22 @@ pub(super) const CHECKS: &[Entry] = &[
     .about(
         "It has forgotten its promises and votes. From Paxos Made Live, section 5.1.",
         "Ia sudah lupa janji dan suaranya. Dari Paxos Made Live, bagian 5.1.",
-    ),
-    entry("gaps_left", "A new leader leaves gaps", "Leader baru membiarkan celah").about(
-        "Without a no-op in the gap, no later command is applied. From paros, commit \
+    )
+    .area(RESTARTS),
+    entry("gaps_left", "A new leader leaves gaps", "Leader baru membiarkan celah")
+        .about(
+            "Without a no-op in the gap, no later command is applied. From paros, commit \
          bf28d0f.",
-        "Tanpa no-op di celah itu, perintah sesudahnya tak pernah diterapkan. Dari paros, \
+            "Tanpa no-op di celah itu, perintah sesudahnya tak pernah diterapkan. Dari paros, \
          commit bf28d0f.",
-    ),
-    entry("answered_beyond_gap", "Answering beyond a gap", "Menjawab melewati celah").about(
-        "An earlier slot can still change the answer. From paros, commit 113ab96.",
-        "Slot sebelumnya masih bisa mengubah jawabannya. Dari paros, commit 113ab96.",
-    ),
+        )
+        .area(LOG),
+    entry("answered_beyond_gap", "Answering beyond a gap", "Menjawab melewati celah")
+        .about(
+            "An earlier slot can still change the answer. From paros, commit 113ab96.",
+            "Slot sebelumnya masih bisa mengubah jawabannya. Dari paros, commit 113ab96.",
+        )
+        .area(LOG),
     entry(
         "stale_vote_learned",
         "A stale vote is learned after a restart",
@@ -83,7 +96,8 @@ pub(super) const CHECKS: &[Entry] = &[
         "A server's own vote may be for a value that lost. From paros, commit 608bb58.",
         "Suara server sendiri bisa saja untuk nilai yang kalah. Dari paros, commit \
          608bb58.",
-    ),
+    )
+    .area(RESTARTS),
     entry(
         "ballot_reused",
         "A ballot is reused after a restart",
@@ -92,7 +106,8 @@ pub(super) const CHECKS: &[Entry] = &[
     .about(
         "One ballot can then carry two values. From question 6 of Ongaro's Paxos quiz.",
         "Satu ballot lalu bisa membawa dua nilai. Dari soal 6 kuis Paxos Ongaro.",
-    ),
+    )
+    .area(RESTARTS),
     entry(
         "prefix_ignores_ballot",
         "A vote of any ballot is learned",
@@ -103,13 +118,15 @@ pub(super) const CHECKS: &[Entry] = &[
          right. From question 4 of Ongaro's Paxos quiz.",
         "Saat leader menyatakan sebuah slot terpilih, hanya suara di ballot-nya yang pasti \
          benar. Dari soal 4 kuis Paxos Ongaro.",
-    ),
+    )
+    .area(LOG),
     entry("promise_forgotten", "A restart forgets the promise", "Janji terlupa setelah restart")
         .about(
             "The server can then vote in a ballot that it promised to ignore. From MIT 6.5840.",
             "Server lalu bisa memberi suara di ballot yang seharusnya ditolak. Dari MIT \
          6.5840.",
-        ),
+        )
+        .area(RESTARTS),
     entry(
         "first_vote_adopted",
         "The first reported vote is adopted",
@@ -118,7 +135,8 @@ pub(super) const CHECKS: &[Entry] = &[
     .about(
         "Only the vote of the highest ballot is safe to adopt. From MIT 6.5840.",
         "Hanya suara dari ballot tertinggi yang aman dipakai. Dari MIT 6.5840.",
-    ),
+    )
+    .area(BALLOTS),
     entry(
         "votes_counted_by_value",
         "Votes are added up across ballots",
@@ -127,5 +145,6 @@ pub(super) const CHECKS: &[Entry] = &[
     .about(
         "Votes from different ballots choose nothing. From MIT 6.5840.",
         "Suara dari ballot yang berbeda tidak membuat nilai terpilih. Dari MIT 6.5840.",
-    ),
+    )
+    .area(BALLOTS),
 ];

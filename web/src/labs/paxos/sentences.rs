@@ -1,9 +1,10 @@
 //! The sentences for the queries, requests and trace events of the Paxos lab.
 
-use crate::labs::declared::dictionary::{Entry, event, question, statement};
+use crate::labs::declared::dictionary::{Entry, brief, event, question, statement};
 
 pub(super) const SENTENCES: &[Entry] = &[
-    // Trace events.
+    // Requests and trace events.
+    brief("propose", "{node} wants {value}", "{node} ingin {value}"),
     event(
         "ballot_begun",
         "{node} begins ballot {ballot} and asks for promises.",
@@ -60,7 +61,7 @@ pub(super) const SENTENCES: &[Entry] = &[
     statement("chosen none", "no value is chosen", "tidak ada nilai yang terpilih"),
     statement("chosen several", "several values are chosen", "beberapa nilai terpilih"),
     question("chosen_values", "How many values are chosen?", "Berapa nilai yang terpilih?"),
-    statement("chosen_values", "{answer} values are chosen", "{answer} nilai terpilih"),
+    statement("chosen_values", "chosen values: {answer}", "{answer} nilai terpilih"),
     statement("chosen_values 1", "one value is chosen", "satu nilai terpilih"),
     question("learned", "Which value has {1} learned?", "Nilai mana yang diketahui {1}?"),
     statement("learned", "{1} has learned {answer}", "{1} tahu {answer} terpilih"),
