@@ -74,3 +74,12 @@ pub(crate) fn assert_apart(areas: &[Area], (width, height): (f64, f64), what: &s
         }
     }
 }
+
+/// Asserts that a lane passes through none of the areas between its ends.
+#[cfg(test)]
+pub(crate) fn assert_clear(lane: crate::geometry::Lane, areas: &[Area], what: &str) {
+    for point in (1..40).map(|step| lane.at(f64::from(step) / 40.0)) {
+        let crossed = areas.iter().find(|area| area.overlaps(Area::around(point, (0.0, 0.0))));
+        assert_eq!(crossed, None, "{what}: {point:?}");
+    }
+}

@@ -102,13 +102,14 @@ pub(super) fn beside(
     }
     let place = |(x, y): (f64, f64)| {
         let at = Point::new(icon.x + x, (icon.y + y).clamp(8.0, layout.height - 6.0));
-        Point::new(at.x + within(half, at, layout), at.y)
+        // A fault's label is bold, and wider than the estimate.
+        Point::new(at.x + within(1.2 * half, at, layout), at.y)
     };
     let is_clear = |at: &Point| {
         (0..layout.bodies()).all(|node| !layout.covers(node, Area::around(*at, (2.0 * half, 13.0))))
     };
-    // Between nodes that stand close together, the only clear place is above them.
-    let mut places = offsets.into_iter().chain([(0.0, -46.0)]).map(place);
+    // Between nodes that stand close together, the only clear place is above or below them.
+    let mut places = offsets.into_iter().chain([(0.0, -46.0), (half + 12.0, 56.0)]).map(place);
     let at = places.find(is_clear).unwrap_or_else(|| place(offsets[0]));
     word(class, Point::new(at.x, at.y + 4.5), text)
 }

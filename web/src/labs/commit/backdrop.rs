@@ -47,7 +47,7 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
 
 fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Html {
     let at = |row: u8| Point::new(area.middle(), area.top + 16.0 + LINE * f64::from(row));
-    let lines = wrapped(&answer, letters(area.width * 1.12));
+    let lines = wrapped(&answer, letters(area.width));
     let text = |(text, row): (&String, u8)| word("small quiet middle", at(row), text);
     html! {
         <g key={question.clone()}>

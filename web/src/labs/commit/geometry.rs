@@ -1,6 +1,7 @@
 //! The layout: the participants in a row, and all other nodes in a row above them.
 //!
 //! Messages fly in the band between the two rows. Those within a row take an arc through it.
+//! On a phone, more than three participants stand in two columns, with an aisle for the messages.
 
 use lockstep_core::lab::Names;
 
@@ -37,6 +38,8 @@ const MAX_IN_NARROW_ROW: u8 = 3;
 pub(super) struct Places {
     /// The height of the band between the rows.
     band: f64,
+    /// Whether the participants stand in two columns.
+    has_aisle: bool,
     /// The areas for explanations.
     pub(super) notes: Vec<Area>,
     /// Both of them right of the coordinator, out of the way of a partition on its left. Empty if
@@ -70,12 +73,9 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     };
     let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, TOP_HEIGHT);
     let first_row = Area { top: top.bottom() + band, height: card_height, ..top };
-    let in_row = if is_wide || names.servers <= MAX_IN_NARROW_ROW {
-        names.servers
-    } else {
-        names.servers.div_ceil(2)
-    };
-    let mut cards = participants(names.servers, in_row, first_row);
+    let has_aisle = !is_wide && names.servers > MAX_IN_NARROW_ROW;
+    let place = if has_aisle { in_two_columns } else { in_a_row };
+    let mut cards = place(names.servers, first_row);
     let end = cards.last().map_or(0.0, |card| card.bottom()) + REFUSED_HEIGHT;
     let money = Area { top: end, height: LINE, ..top };
     let (upper, choice) = upper_row(names, top, is_wide);
@@ -95,22 +95,29 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         height: notes.iter().map(|note| note.bottom()).fold(money.bottom(), f64::max),
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.count().into()),
-        own: Some(Own::new(Places { band, notes, notes_aside, choice, money })),
+        own: Some(Own::new(Places { band, has_aisle, notes, notes_aside, choice, money })),
         ..frame
     }
 }
 
-/// Places the participants in centred rows.
-fn participants(count: u8, in_row: u8, row: Area) -> Vec<Area> {
-    let columns = f64::from(in_row);
+/// Places the participants in a centred row.
+fn in_a_row(count: u8, row: Area) -> Vec<Area> {
+    let columns = f64::from(count);
     let gap = (row.width / columns - WIDE_CARD - 12.0).clamp(6.0, 40.0);
     let width = ((row.width + gap) / columns - gap).min(260.0);
     let card = |index: u8| {
-        let (line, column) = (index / in_row, index % in_row);
-        let in_line = f64::from(in_row.min(count - line * in_row));
-        let left = row.middle() + (f64::from(column) - in_line / 2.0) * (width + gap) + gap / 2.0;
-        let top = row.top + f64::from(line) * (row.height + REFUSED_HEIGHT + 8.0);
-        Area::new(left, top, width, row.height)
+        let left = row.middle() + (f64::from(index) - columns / 2.0) * (width + gap) + gap / 2.0;
+        Area { left, width, ..row }
+    };
+    (0..count).map(card).collect()
+}
+
+/// Places the participants on both sides of an aisle, from the first `row` downwards.
+fn in_two_columns(count: u8, row: Area) -> Vec<Area> {
+    let card = |index: u8| {
+        let left = row.left + f64::from(index % 2) * (row.width - LEAST_CARD_WIDTH);
+        let top = row.top + f64::from(index / 2) * (row.height + REFUSED_HEIGHT);
+        Area::new(left, top, LEAST_CARD_WIDTH, row.height)
     };
     (0..count).map(card).collect()
 }
@@ -149,24 +156,35 @@ fn beside_coordinator(names: Names, row: Area, upper: &[Area]) -> Vec<Area> {
     areas.filter(|area| area.width >= LEAST_NOTE_WIDTH).collect()
 }
 
-/// Returns the line between two nodes, through the band. Returns `None` for participants in
-/// different rows.
+/// Returns the line between two nodes, through the band or the aisle.
 pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
-    let (band, cards) = (places(layout)?.band, [layout.card(from), layout.card(to)]);
+    let (&Places { band, has_aisle, .. }, cards) =
+        (places(layout)?, [from, to].map(|it| layout.card(it)));
     let is_upper = cards.map(|card| card.top < MARGIN + TOP_HEIGHT);
     let [start, end] = [0, 1].map(|index| {
         let (card, reach) = (cards[index], cards[index].width * 0.3);
         let lean = ((cards[1 - index].middle() - card.middle()) * 0.15).clamp(-reach, reach);
         Point::new(card.middle() + lean, if is_upper[index] { card.bottom() } else { card.top })
     });
+    let aside = beside * if from < to { LANE_GAP } else { -LANE_GAP };
+    if has_aisle && is_upper != [true; 2] {
+        let aisle = layout.width / 2.0;
+        let inner_edge = |card: Area| {
+            let x = if card.middle() < aisle { card.left + card.width } else { card.left };
+            Point::new(x, card.top + card.height / 2.0 + aside)
+        };
+        let from = if is_upper[0] { start } else { inner_edge(cards[0]) };
+        let to = if is_upper[1] { end } else { inner_edge(cards[1]) };
+        let y =
+            if is_upper.contains(&true) { from.y.min(to.y) } else { f64::midpoint(from.y, to.y) };
+        return Some(Lane { from, to, via: Some(Point::new(aisle + aside, y)) });
+    }
     if is_upper[0] != is_upper[1] {
         return Some(shifted(Lane::straight(start, end), LANE_OFFSET * beside, LANE_GAP * beside));
     }
     // Longer arcs reach further into the band, and so does one direction of each pair.
-    let reach = band * (0.55 + 0.8 * (end.x - start.x).abs() / layout.width);
-    let reach = reach + beside * if from < to { LANE_GAP } else { -LANE_GAP };
+    let reach = band * (0.55 + 0.8 * (end.x - start.x).abs() / layout.width) + aside;
     let middle = start.towards(end, 0.5);
     let via = Point::new(middle.x, middle.y + if is_upper[0] { reach } else { -reach });
-    let is_in_one_row = is_upper[0] || (start.y - end.y).abs() < 1.0;
-    is_in_one_row.then_some(Lane { from: start, to: end, via: Some(via) })
+    Some(Lane { from: start, to: end, via: Some(via) })
 }

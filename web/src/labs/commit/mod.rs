@@ -30,7 +30,7 @@ use yew::prelude::*;
 pub use crate::labs::commit::dictionary::WORDS;
 
 use crate::branches::figures::Figure;
-use crate::geometry::{Lane, Layout, Room};
+use crate::geometry::{Form, Lane, Layout, Room};
 use crate::labs::commit::situation::Situation;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
@@ -85,10 +85,11 @@ impl Drawing for Accounts {
     /// Adds what a message says to its kind, where that decides what its receiver does.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let (language, kind) = (shown.language, Cards.label(shown, message)?);
-        // The acceptors stand too close together for a label on each of their messages.
+        // Acceptors, and all nodes on a phone, stand too close for a label on each message.
+        let is_narrow = shown.run.scene.layout.form == Form::Narrow;
         let is_acceptor = |name| matches!(name, NodeName::Acceptor(_));
         let mut all = shown.run.scene.view.messages.iter();
-        if (is_acceptor(message.from) || is_acceptor(message.to))
+        if (is_narrow || is_acceptor(message.from) || is_acceptor(message.to))
             && all.find(|other| other.kind == message.kind)?.id != message.id
         {
             return None;

@@ -81,8 +81,8 @@ pub(super) fn card(
             word("small strong", at(INSET + 19.0, 44.0), &balance),
             word("small", at(INSET, 61.0), &change),
             word("small strong tone end", at(right, 61.0), &clock),
-            snug("small quiet", at(INSET, 81.0), &memory, room),
-            snug("small quiet", at(INSET, 95.5), &disk, room),
+            fitted("small quiet", at(INSET, 81.0), &memory, room),
+            fitted("small quiet", at(INSET, 95.5), &disk, room),
         ]
     };
     let (lock, scale, rule) =

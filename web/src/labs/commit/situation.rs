@@ -99,7 +99,12 @@ impl<'a> Situation<'a> {
                 say!(language, "{id} has committed", "{id} sudah di-commit")
             }
             (true, _) if !aborted.is_empty() => say!(language, "{id} has aborted", "{id} di-abort"),
-            (true, _) => say!(language, "{id} holds no lock", "{id} tidak memegang lock"),
+            (true, Some(decision)) => say!(
+                language,
+                "The decision on {id} is {decision}",
+                "Keputusan untuk {id} adalah {decision}",
+            ),
+            (true, None) => say!(language, "{id} holds no lock", "{id} tidak memegang lock"),
             (false, Some(decision)) => say!(
                 language,
                 "The decision on {id} is {decision}, and has not reached {names}",
@@ -182,8 +187,8 @@ impl<'a> Situation<'a> {
             ),
             None => say!(
                 language,
-                "For all they know, the decision was {fear}.",
-                "Bisa saja keputusannya adalah {fear}.",
+                "The decision may have been {fear}.",
+                "Bisa saja keputusannya {fear}.",
             ),
         };
         Explanation { question: say!(language, "Why not {wish}?", "Kenapa tidak {wish}?"), answer }

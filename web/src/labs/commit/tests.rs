@@ -7,8 +7,8 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
 use crate::geometry::Room;
-use crate::geometry::area::assert_apart;
-use crate::labs::commit::geometry::{layout, places};
+use crate::geometry::area::{assert_apart, assert_clear};
+use crate::labs::commit::geometry::{lane, layout, places};
 use crate::labs::commit::situation::Situation;
 use crate::labs::{self, come, first_story};
 use crate::words::Language;
@@ -30,7 +30,7 @@ fn answers(story: &str, time_ms: u64) -> Vec<String> {
 }
 
 #[test]
-fn nothing_overlaps_and_nothing_leaves_the_stage() {
+fn nothing_overlaps_or_leaves_the_stage_and_no_message_crosses_a_participant() {
     let kinds = [(1, 0), (2, 0), (1, 3), (2, 3)];
     for (servers, (clients, acceptors)) in (2..=6).flat_map(|count| kinds.map(|it| (count, it))) {
         for room in Room::samples() {
@@ -41,6 +41,13 @@ fn nothing_overlaps_and_nothing_leaves_the_stage() {
             assert_eq!(areas.len(), usize::from(names.count()), "{what}");
             areas.extend(own.notes.iter().chain(&own.choice).chain([&own.money]));
             assert_apart(&areas, (layout.width, layout.height), &what);
+            let cards: Vec<_> = (0..servers).map(|node| layout.card(node.into())).collect();
+            let nodes = 0..usize::from(names.count());
+            let pairs = nodes.clone().flat_map(|from| nodes.clone().map(move |to| (from, to)));
+            for (from, to) in pairs.filter(|(from, to)| from != to) {
+                let lane = lane(&layout, from, to, 1.0).expect("it has a lane");
+                assert_clear(lane, &cards, &format!("{from} to {to}, {what}"));
+            }
         }
     }
 }
@@ -48,7 +55,7 @@ fn nothing_overlaps_and_nothing_leaves_the_stage() {
 #[test]
 fn explanations_appear_after_a_timeout_and_follow_the_run() {
     assert_eq!(answers("commit-blocks", 700), [""; 0]);
-    assert_eq!(answers("commit-blocks", 1_100)[1], "For all they know, the decision was commit.");
+    assert_eq!(answers("commit-blocks", 1_100)[1], "The decision may have been commit.");
     assert!(answers("commit-lost-disk", 1_100)[1].ends_with("n1 has committed."));
     assert_eq!(
         answers("commit-replicated", 1_300),
@@ -86,6 +93,8 @@ fn the_headline_follows_the_transfer() {
     ] {
         assert_eq!(english(&at("commit-lost-disk", time_ms)).headline(), headline);
     }
+    let not_yet_on_disk = at("commit-transfer", 355);
+    assert_eq!(english(&not_yet_on_disk).headline(), "The decision on T1 is commit");
 }
 
 #[test]

@@ -143,7 +143,9 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     let (client, via) = match layout.form {
         Form::Wide => (Point::new(client.left + client.width, left_edge(client).y), None),
         Form::Narrow => {
-            (Point::new(client.left + 14.0, client.top), Some(Point::new(4.0 * way, server.y)))
+            // The line runs left below the logs, and then up beside the servers.
+            let via = Point::new(4.0 + 4.0 * way - 0.5 * client.left, client.top);
+            (Point::new(client.left + 14.0, client.top), Some(via))
         }
     };
     let (from, to) = if from < to { (server, client) } else { (client, server) };

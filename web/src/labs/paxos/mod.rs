@@ -72,7 +72,7 @@ impl Drawing for PaxosDrawing {
             })
         };
         // The shared links would also join every client to every server, across the logs.
-        let servers = shown.run.scene.view.declared_nodes().len();
+        let servers = usize::from(shown.run.session.names().servers);
         let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
         let arcs =
             pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
@@ -128,8 +128,8 @@ impl Drawing for PaxosDrawing {
     fn signs(&self, language: Language) -> &'static str {
         choose!(
             language,
-            "Ballot 2.3: round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
-            "Ballot 2.3: ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
+            "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
+            "Ballot 2.3 artinya ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
         )
     }
 

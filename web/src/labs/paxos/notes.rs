@@ -71,7 +71,6 @@ pub(super) fn name(language: Language, row: &BallotRow) -> Note {
 /// Says how far a ballot has come.
 pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let (proposer, value) = (server(row.ballot.server), proposed(row));
-    let (votes, needed) = (row.voted.len(), decree.quorums.phase2);
     if let Some(index) = decree.chosen.iter().position(|chosen| chosen == row) {
         if index > 0 {
             let title = say!(language, "{value} is chosen too", "{value} juga terpilih");
@@ -79,7 +78,7 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
             return Note::new("bad", title, detail);
         }
         let detail =
-            say!(language, "A quorum voted in one ballot.", "Kuorum memilihnya di satu ballot.",);
+            say!(language, "A quorum voted in one ballot.", "Kuorum memilihnya di satu ballot.");
         return Note::new("good", say!(language, "{value} is chosen", "{value} terpilih"), detail);
     }
     if let (Some((reporter, _)), Some(wanted)) = (row.forced_by(), row.wanted.map(Letter::name)) {
@@ -106,20 +105,21 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
         return Note::new("good", title, detail);
     }
     let title = if row.proposed.is_some() {
-        say!(
-            language,
-            "{value} has {votes} of {needed} votes",
-            "{value}: {votes} dari {needed} suara"
-        )
+        match decree.quorums.phase2.saturating_sub(row.voted.len()) {
+            1 => say!(language, "{value} is 1 vote short", "{value} kurang 1 suara"),
+            count => {
+                say!(language, "{value} is {count} votes short", "{value} kurang {count} suara")
+            }
+        }
     } else {
-        let (promises, needed) = (row.promised.len(), decree.quorums.phase1);
-        match promises < needed {
-            true => say!(
+        match decree.quorums.phase1.saturating_sub(row.promised.len()) {
+            0 => say!(language, "A quorum promised", "Kuorum sudah berjanji"),
+            1 => say!(language, "{proposer} is 1 promise short", "{proposer} kurang 1 janji"),
+            count => say!(
                 language,
-                "{proposer} has {promises} of {needed} promises",
-                "{proposer}: {promises} dari {needed} janji",
+                "{proposer} is {count} promises short",
+                "{proposer} kurang {count} janji",
             ),
-            false => say!(language, "{promises} servers promised", "{promises} server berjanji"),
         }
     };
     Note::new("", title, stage(language, row).to_owned())

@@ -9,8 +9,8 @@ use crate::app::action::{Action, Page};
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek};
-use crate::geometry::area::assert_apart;
-use crate::geometry::{Layout, Room};
+use crate::geometry::area::{assert_apart, assert_clear};
+use crate::geometry::{Area, Layout, Room};
 use crate::inspect::Tab;
 use crate::interventions::{Command, Deed, Tool};
 use crate::labs;
@@ -41,7 +41,7 @@ fn ballot_notes(view: &LabView) -> Vec<String> {
 #[test]
 fn the_headline_tells_chosen_from_learned() {
     let said = |time_ms| head("paxos-chosen", time_ms);
-    assert_eq!(said(130), "No value is chosen yet. Ballot 1.1: X has 1 of 2 votes.");
+    assert_eq!(said(130), "No value is chosen yet. Ballot 1.1: X is 1 vote short.");
     assert_eq!(said(220), "X is chosen. Nobody has learned it.");
     assert_eq!(said(564), "X is chosen. Known only to n3.");
     assert_eq!(head("paxos-disjoint-quorums", 580), "X and Y are chosen. The servers disagree.");
@@ -54,7 +54,7 @@ fn the_headline_tells_chosen_from_learned() {
 fn each_ballot_is_explained_by_its_own_votes() {
     let model = at("paxos-different-ballots", 880);
     let expected =
-        ["X has 1 of 2 votes", "Y has 1 of 2 votes", "n3 must propose X, not Z", "Y is chosen"];
+        ["X is 1 vote short", "Y is 1 vote short", "n3 must propose X, not Z", "Y is chosen"];
     assert_eq!(ballot_notes(&model.run.scene.view), expected);
 }
 
@@ -121,4 +121,19 @@ fn only_a_log_has_the_clients_tab_and_the_key_skips_missing_tabs() {
     };
     assert_eq!(visited("paxos-chosen"), [Tab::Events, Tab::Checks, Tab::Inspect, Tab::Events]);
     assert_eq!(visited("paxos-gap"), [Tab::Events, Tab::Checks, Tab::Clients, Tab::Inspect]);
+}
+
+#[test]
+fn a_clients_messages_cross_no_server_and_no_log() {
+    for (servers, room) in (1..=9).flat_map(|count| Room::samples().map(move |room| (count, room)))
+    {
+        let layout = geometry::log(Names { servers, clients: 2, ..Names::default() }, room);
+        let servers = usize::from(servers);
+        let cards = (0..servers).map(|server| layout.card(server));
+        let rows: Vec<_> = cards.map(|card| Area { width: layout.width, ..card }).collect();
+        for (server, client) in (0..servers).flat_map(|it| [(it, servers), (it, servers + 1)]) {
+            let lane = geometry::lane(&layout, client, server, 1.0).expect("it has a lane");
+            assert_clear(lane, &rows, &format!("{client} to {server}, {room:?}"));
+        }
+    }
 }
