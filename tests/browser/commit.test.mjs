@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
-import { measure, openStory } from "./legibility.mjs";
+import { eachStep, measure, openStory } from "./legibility.mjs";
 
 const TRANSFER = JSON.stringify({
   lockstep: 1,
@@ -31,8 +31,12 @@ test("a coordinator that is crashed after the votes blocks the participants, who
     assert.equal((await state(page)).state.facts.in_doubt, "n1 n2 n3");
     assert.match(await card(page, "n1").textContent(), /in doubt 1\.1 s .*locked by T1 \(−30\).*✕ T2/);
     assert.match(await page.locator(".explanations").textContent(), /Why not commit\?.*Why not abort\?/);
+    await page.locator(".message-legend summary").click();
+    await page.locator(".message-legend").getByText("don't know").click();
     await assertAccessible(page);
     await shoot(page, "commit-blocked");
+    await page.getByLabel("Compare with").selectOption({ index: 1 });
+    await page.locator("#panel tr", { hasText: /participants in doubt\s*3\s*0/ }).waitFor();
   }));
 
 test("on a phone, a story shows every node and judges a guess in the lab's own words", () =>
@@ -44,4 +48,25 @@ test("on a phone, a story shows every node and judges a guess in the lab's own w
     await openStory(page, "commit-blocks");
     await page.getByRole("button", { name: "split outcome" }).click();
     await page.getByText("You said split outcome. The run says undecided.").first().waitFor();
+  }));
+
+// Lists the texts that overlap a card or each other, among the explanations and the partition's label.
+const collisions = (page) =>
+  page.evaluate(() => {
+    const all = (selector) => [...document.querySelectorAll(selector)];
+    const texts = all(".explanations > g, .beside-mark");
+    const overlap = (one, other) => {
+      const [a, b] = [one, other].map((element) => element.getBoundingClientRect());
+      return one !== other && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    };
+    const others = [...texts, ...all(".stage .node-card .body")];
+    return texts.filter((text) => others.some((other) => overlap(text, other))).map((text) => text.textContent);
+  });
+
+test("on a phone, the Indonesian explanations and the partition's label cover nothing", () =>
+  withPage({ width: 390, height: 844, fresh: true, language: "id", reducedMotion: "reduce" }, async (page) => {
+    await open(page, { told: true });
+    await openStory(page, "commit-lost-disk");
+    await card(page, "n3").waitFor();
+    await eachStep(page, async (step) => assert.deepEqual(await collisions(page), [], `step ${step}`));
   }));

@@ -28,6 +28,13 @@ test("a value that a user proposes is chosen without the crashed server", () =>
     assert.equal(await page.locator(".stage .learned").count(), 2);
     await assertAccessible(page);
     await shoot(page, "paxos-decree");
+
+    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Checks"]);
+    await page.getByRole("tab", { name: "Inspect" }).press("ArrowRight");
+    await page.getByRole("button", { name: "n1 learns that Z is chosen" }).click();
+    await page.getByRole("button", { name: "Why?" }).click();
+    await page.locator(".chain").getByText("n2 begins ballot 1.2").first().waitFor();
+    assert.doesNotMatch(await page.locator(".chain").first().textContent(), /§/, "it cites the Raft paper");
   }));
 
 test("switching to Multi-Paxos adds a client, whose write is chosen and linearizable", () =>
@@ -36,6 +43,7 @@ test("switching to Multi-Paxos adds a client, whose write is chosen and lineariz
     await page.getByRole("button", { name: "New run" }).click();
     const clients = page.locator("[name=clients]");
     assert.equal(await clients.count(), 0);
+    await page.locator(".new-run-form").getByText("Heartbeat", { exact: true }).waitFor();
     await page.locator("[name=log]").check();
     assert.equal(await clients.inputValue(), "1");
     await page.locator(".new-run-form [type=submit]").click();

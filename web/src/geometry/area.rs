@@ -75,11 +75,17 @@ pub(crate) fn assert_apart(areas: &[Area], (width, height): (f64, f64), what: &s
     }
 }
 
-/// Asserts that a lane passes through none of the areas between its ends.
+/// Asserts that a lane passes through none of the areas between its ends. It may graze an edge.
 #[cfg(test)]
 pub(crate) fn assert_clear(lane: crate::geometry::Lane, areas: &[Area], what: &str) {
+    const GRAZE: f64 = 5.0;
+    let inside = |area: Area| {
+        let (left, top) = (area.left + GRAZE, area.top + GRAZE);
+        Area::new(left, top, area.width - 2.0 * GRAZE, area.height - 2.0 * GRAZE)
+    };
     for point in (1..40).map(|step| lane.at(f64::from(step) / 40.0)) {
-        let crossed = areas.iter().find(|area| area.overlaps(Area::around(point, (0.0, 0.0))));
+        let crossed =
+            areas.iter().find(|area| inside(**area).overlaps(Area::around(point, (0.0, 0.0))));
         assert_eq!(crossed, None, "{what}: {point:?}");
     }
 }
