@@ -70,7 +70,7 @@ pub(super) const SENTENCES: &[Entry] = &[
     statement("adds_up no", "the money does not add up", "jumlah uangnya tidak cocok"),
     // Requests and trace events
     brief("spread", "{from} pays out {amount}", "{from} membagikan {amount}"),
-    brief("pay", "{from} pays {to} {amount}", "{from} bayar {amount} ke {to}"),
+    brief("pay", "{from} pays {amount} to {to}", "{from} bayar {amount} ke {to}"),
     brief("read", "{node} reads {account}", "{node} membaca {account}"),
     event(
         "spread",
