@@ -1,0 +1,47 @@
+// The PBFT lab as people use it: a request passes a crashed backup, and a lie stays harmless.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, seek, shoot, withPage } from "./harness.mjs";
+
+const load = async (page, scenario) => {
+  await open(page);
+  const text = JSON.stringify({ lockstep: 1, lab: "pbft", until: "2s", ...scenario });
+  await page.evaluate((file) => globalThis.lockstep.open(file), text);
+  await page.waitForSelector(".stage .pbft");
+};
+
+const card = (page, name) => page.locator(`.stage [data-node=${name}]`);
+
+test("a user's request is executed without the crashed backup", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await load(page, {});
+    await card(page, "n4").click();
+    await page.keyboard.press("k");
+    await card(page, "c1").click();
+    await page.getByRole("button", { name: "Operation" }).click();
+    await page.locator(".asking [type=submit]").click();
+    await seek(page, 0.5);
+    assert.equal(await card(page, "n2").locator("[data-votes=commit] .counts").count(), 3);
+    assert.match(await card(page, "c1").textContent(), /n1 n2 n3: .*accepts/);
+    await assertAccessible(page);
+  }));
+
+test("a split primary shows both of its claims, and the outvoted backup waits", () =>
+  withPage({ width: 390, height: 844 }, async (page) => {
+    await load(page, {
+      config: { clients: 2, resend_interval: "3s" },
+      choices: [
+        { at: "1ms", twin: "n1", sides: [["n2", "n3", "c1"], ["n4", "c2"]] },
+        { at: "10ms", client: "c1", put: ["x", "1"] },
+        { at: "20ms", client: "c2", put: ["x", "2"] },
+      ],
+    });
+    await seek(page, 0.25);
+    const claims = await card(page, "n1").locator("[data-copy] .seat").allTextContents();
+    assert.deepEqual(claims, ["A ", "B "]);
+    assert.match(await card(page, "n3").textContent(), /executed A/);
+    assert.match(await card(page, "n4").textContent(), /stuck with B/);
+    await assertAccessible(page);
+    await shoot(page, "pbft-lying-primary");
+  }));
