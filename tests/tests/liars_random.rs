@@ -22,7 +22,7 @@ fn drawn(lab: Lab, seed: u64, max_liars: u8) -> Drawn {
 }
 
 #[test]
-fn without_liars_a_seed_gives_the_same_run() {
+fn no_server_lies_unless_liars_are_asked_for_and_the_lab_has_them() {
     for (lab, seed) in LABS.into_iter().flat_map(|lab| (0..10).map(move |seed| (lab, seed))) {
         assert!(draw(seed, Demand { lab, ..Demand::default() }).run.world.liars().is_empty());
     }
@@ -95,10 +95,10 @@ fn read_everything(session: &mut Session) {
 
 #[test]
 fn views_metrics_explanations_and_exports_can_read_runs_with_liars() {
-    for lab in LABS {
+    for lab in Lab::ALL.into_iter().filter(|lab| lab.can_lie()) {
         let runs = (0..).map(|seed| drawn(lab, seed, 3));
-        for drawn in runs.take(200).filter(|drawn| drawn.disagreement().is_some()).take(RUNS) {
-            read_everything(&mut played(drawn.trial));
-        }
+        let split = runs.take(1_000).filter(|drawn| drawn.disagreement().is_some()).take(RUNS);
+        let read = split.map(|drawn| read_everything(&mut played(drawn.trial))).count();
+        assert_eq!(read, RUNS, "{lab:?}");
     }
 }

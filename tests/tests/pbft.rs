@@ -116,8 +116,8 @@ fn a_twin_primary_splits_three_backups_in_none_of_64_ways_unless_the_quorum_is_t
     assert!(forks > 0);
 }
 
-/// In the schedule that `ByzzFuzz` publishes, the primary raises the number of its first pre-prepare
-/// to one backup. That backup then executed the first request in place of the second.
+/// In the schedule that `ByzzFuzz` publishes, the primary raises the number of its first
+/// pre-prepare to one backup. That backup then executed the first request in place of the second.
 #[test]
 fn byzzfuzzs_schedule_does_harm_only_if_votes_match_any_request() {
     let choices = format!(

@@ -12,9 +12,10 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use serde_json::json;
 
-/// Returns a lab's scenario of `tests/scaling`. A declared lab needs none: its first story serves.
+/// Returns a lab's scenario of `tests/scaling`. A declared lab without the store has no load, so
+/// its first story serves.
 fn benchmark(lab: Lab) -> Scenario {
-    if lab.manifest().is_some() {
+    if lab.manifest().is_some_and(|manifest| !manifest.has_store) {
         let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
         return story.expect("every lab has a story").scenario();
     }

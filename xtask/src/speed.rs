@@ -16,7 +16,7 @@ use std::fs;
 /// measures that and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
-const BUDGETS: [(&str, u64); 9] = [
+const BUDGETS: [(&str, u64); 10] = [
     ("raft", 2_330),
     ("locks", 3_624),
     ("cache", 2_878),
@@ -25,6 +25,7 @@ const BUDGETS: [(&str, u64); 9] = [
     ("system", 4_503),
     ("paxos", 0),
     ("commit", 0),
+    ("pbft", 0),
     (COMMITS, 37_321),
 ];
 

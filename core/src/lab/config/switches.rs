@@ -12,7 +12,7 @@ impl LabConfig {
         lab.setup().usual()
     }
 
-    /// Tells whether this lab has the operation, bug, setting, instruction or lie that a choice uses.
+    /// Tells whether this lab has the operation, bug, setting, instruction or lie of a choice.
     #[must_use]
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();

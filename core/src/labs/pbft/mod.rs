@@ -213,6 +213,7 @@ pub static MANIFEST: Manifest = Manifest {
     stories: STORIES,
     quiz: quiz::configure,
     quiz_servers: quiz::servers,
+    workload: |config| config.servers = 5,
     fault_steps: Bounds::new(200, 2_000),
     bias: faults::bias,
     ..Manifest::of(Lab::Pbft)

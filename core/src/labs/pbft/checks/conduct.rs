@@ -100,7 +100,7 @@ impl Conduct<'_> {
         self.arrival == Some(Arrival::Certificate) && self.has_quorum(certificate)
     }
 
-    /// Tells whether the view's primary has made an assignment, and the replica is free to accept it.
+    /// Tells whether the view's primary has made an assignment, and the replica may accept it.
     fn may_accept(&self, vote: &Vote) -> bool {
         let Past { new_view, stable, accepted, .. } = self.past;
         let is_first = accepted.get(&vote.number).is_none_or(|last| last.view < vote.view);

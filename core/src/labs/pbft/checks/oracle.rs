@@ -52,7 +52,7 @@ impl Oracle {
         self.requests.insert(id, Asked { place, operation, result: None });
     }
 
-    /// Records an honest replica's decision. Returns the replica that has decided otherwise, if any.
+    /// Records an honest replica's decision. Returns one that has decided otherwise, if any.
     pub(super) fn add_decision(&mut self, by: NodeId, commits: &Signed<Vote>) -> Option<NodeId> {
         let number = commits.number;
         let Some(first) = self.decided.get(&number) else {

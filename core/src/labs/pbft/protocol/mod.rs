@@ -46,9 +46,10 @@ pub struct Replica {
     /// With fast reads, the number that it must have executed before it answers one.
     pub(super) reads_from: Option<Number>,
 
-    /// The disk's content, including writes that are not yet synced. The next group follows from it.
+    /// The disk's content, including writes that are not yet synced.
     pub(super) journal: Journal,
 
+    // A restart rebuilds these fields from the journal.
     /// The view that it is in, or is waiting for.
     pub(super) view: View,
     /// Its own view change, while it waits for a view.
@@ -65,6 +66,7 @@ pub struct Replica {
     /// Its own checkpoints that are not yet stable, oldest first.
     checkpoints: Vec<(Checkpoint, State)>,
 
+    // A crash loses these fields.
     /// The requests that it has received and not executed, oldest first: one for each client.
     pub(super) pending: Vec<Signed<Request>>,
     /// The votes for a view that has not begun here, or above the window.
