@@ -23,9 +23,9 @@ const BUDGETS: [(&str, u64); 10] = [
     ("queue", 3_167),
     ("detectors", 2_740),
     ("system", 4_503),
-    ("paxos", 0),
-    ("commit", 0),
-    ("pbft", 0),
+    ("paxos", 3_455),
+    ("commit", 3_373),
+    ("pbft", 3_702),
     (COMMITS, 37_321),
 ];
 

@@ -26,6 +26,9 @@ use crate::sim::shared::SharedList;
 /// How many rounds of proposing and applying a leader has to break a cycle.
 pub const ROUNDS: u32 = 8;
 
+/// The number of clients that a search for a cycle has room for before it allocates again.
+const TYPICAL_CLIENTS: usize = 8;
+
 /// A deadlock that was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broken {
@@ -81,15 +84,18 @@ pub(super) fn cycle_length<'a>(
     owner: Owner,
 ) -> Option<usize> {
     // A breadth-first search. Each client comes with the length of the path that reached it.
-    let (mut reached, mut looked) = (vec![(owner, 1)], 0);
+    let (mut reached, mut looked) = (Vec::with_capacity(TYPICAL_CLIENTS), 0);
+    reached.push((owner, 1));
     while let Some((next, length)) = reached.get(looked).copied() {
         looked += 1;
-        for other in tables.clone().flat_map(|table| table.waits_for(next)) {
-            if other == owner {
-                return Some(length);
-            }
-            if reached.iter().all(|(known, _)| *known != other) {
-                reached.push((other, length + 1));
+        for table in tables.clone() {
+            for other in table.waits_for(next) {
+                if other == owner {
+                    return Some(length);
+                }
+                if reached.iter().all(|(known, _)| *known != other) {
+                    reached.push((other, length + 1));
+                }
             }
         }
     }
