@@ -152,6 +152,26 @@ fn a_duel_without_backoff_voids_progress_and_backoff_ends_it() {
 }
 
 #[test]
+fn a_duel_that_ends_just_before_the_deadline_fails_no_check() {
+    let session = played(
+        r#"{lockstep: 1, lab: "paxos", seed: 3096977, until: "1s",
+            config: {servers: 5, ballot_timeout: "40ms", features: {backoff: false},
+                     network: {delay: ["0.002ms", "0.005ms"], loss: 0.18}},
+            choices: [
+                {at: 0, cut: ["n5", "n1"], one_way: true},
+                {at: 0, client: "n5", propose: {value: "Y"}},
+                {at: 0, client: "n1", propose: {value: "Z"}},
+                {at: "3.362ms+1", crash: "n1"}, {at: "3.362ms+2", crash: "n2"},
+                {at: "40ms", restart: "n1"}, {at: "41ms", restart: "n2"},
+                {at: "44ms", client: "n5", propose: {value: "Y"}},
+                {at: "48ms", client: "n2", propose: {value: "Y"}},
+                {at: "55.262ms+1", lose: "n2>n3#3"}, {at: "58ms", heal: "all"},
+                {at: "59ms", network: {delay: ["0.002ms", "2.002ms"], loss: 0}}]}"#,
+    );
+    assert_eq!((&*session.answer("informed"), verdict(&session, "progress")), ("5", "backoff_off"));
+}
+
+#[test]
 fn disjoint_quorums_void_the_checks_that_a_second_value_breaks() {
     let config = "servers: 4, clients: 2, log: true, phase1_quorum: 2, phase2_quorum: 2";
     let choices = r#"{at: 0, timeout: "n3"}, {at: "50ms", client: "c2", put: ["x", "1"]},

@@ -38,6 +38,8 @@ pub(super) struct Progress {
     /// The servers that were asked to propose, and have not crashed since.
     asked: NodeSet,
     has_crashed: bool,
+    /// The last time at which several servers were trying to get a single decree chosen.
+    rivalry_us: Option<u64>,
     /// The time of the last probe in this fault-free period.
     probed_us: Option<u64>,
     probe: Option<Probe>,
@@ -101,6 +103,10 @@ impl Progress {
         if !self.answered.is_empty() || self.asked.iter().any(has_learned) {
             report.reach(Check::Progress);
         }
+        if !cluster.has_log && self.asked.len() > 1 {
+            let wanting = world.nodes().filter(|node| node.up && node.process().wants.is_some());
+            self.rivalry_us = (wanting.count() > 1).then(|| world.now_us()).or(self.rivalry_us);
+        }
         let settling_us = SETTLING_TIMEOUTS * cluster.timeout_us;
         let settled_us = world.fault_free_since_us().map_or(u64::MAX, |since| since + settling_us);
         if self.probed_us.take_if(|probed_us| *probed_us < settled_us).is_some() {
@@ -115,7 +121,11 @@ impl Progress {
         let stuck =
             if cluster.has_log { self.probe_log(ledger, world) } else { self.ignorant(world) };
         if !stuck.is_empty() {
-            report.fail_unless(excuse(cluster, world), Check::Progress, stuck.iter().collect());
+            // After a duel has ended, the loser needs time to learn the value.
+            let is_recent = |rivalry_us| world.now_us() < rivalry_us + settling_us;
+            let can_duel = cluster.has_log || self.rivalry_us.is_some_and(is_recent);
+            let excuse = excuse(cluster, can_duel, world);
+            report.fail_unless(excuse, Check::Progress, stuck.iter().collect());
         }
     }
 
@@ -153,10 +163,9 @@ impl Progress {
 }
 
 /// Returns the first broken assumption of progress, if any.
-fn excuse(cluster: &Cluster, world: &Observed<'_, Server>) -> Option<Assumption> {
+fn excuse(cluster: &Cluster, can_duel: bool, world: &Observed<'_, Server>) -> Option<Assumption> {
     let up = || world.nodes().filter(|node| node.up);
     let voters: NodeSet = up().filter(|it| it.disks_destroyed() == 0).map(|it| it.id).collect();
-    let can_duel = cluster.has_log || up().filter(|it| it.process().wants.is_some()).count() > 1;
     let is_slow = |delay_us| DELAYS_PER_TIMEOUT * delay_us > cluster.timeout_us;
     let (delay_us, write_us) = (world.max_delay_us(), world.max_write_us());
     let broken = [
