@@ -27,16 +27,16 @@ test("a user's request is executed without the crashed backup", () =>
     await assertAccessible(page);
   }));
 
-test("a split primary shows both of its claims, and the outvoted backup waits", () =>
-  withPage({ width: 390, height: 844 }, async (page) => {
-    await load(page, {
-      config: { clients: 2, resend_interval: "3s" },
-      choices: [
-        { at: "1ms", twin: "n1", sides: [["n2", "n3", "c1"], ["n4", "c2"]] },
-        { at: "10ms", client: "c1", put: ["x", "1"] },
-        { at: "20ms", client: "c2", put: ["x", "2"] },
-      ],
-    });
+test("two taps make the primary lie, and the outvoted backup waits", () =>
+  withPage({ width: 390, height: 844, hasTouch: true }, async (page) => {
+    await open(page, { told: true });
+    await page.locator(".lab-door", { hasText: "PBFT" }).tap();
+    await page.locator(".stage .pbft [data-node=n1]").tap();
+    const lie = page.getByRole("button", { name: "Make it lie" });
+    const { x, width } = await lie.boundingBox();
+    assert.ok(x + width <= 390, "the button is in view without scrolling");
+    await lie.tap();
+    await card(page, "n1").locator("[data-copy=n1b]").waitFor();
     await seek(page, 0.25);
     const claims = await card(page, "n1").locator("[data-copy] .seat").allTextContents();
     assert.deepEqual(claims, ["A ", "B "]);

@@ -224,7 +224,8 @@ fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
         return html! { <div class="no-peers" /> };
     }
     let row = |peer: &PeerView| {
-        let share = if *last_index == 0 { 0 } else { peer.match_index * 100 / last_index };
+        // A split leader can be told of entries that only its other copy has.
+        let share = (peer.match_index.min(*last_index) * 100).checked_div(*last_index).unwrap_or(0);
         let heard = peer.heard_us.map_or_else(
             || page.word(Word::Never).to_owned(),
             |heard_us| page.language.duration(now_us.saturating_sub(heard_us)),

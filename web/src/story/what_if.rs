@@ -68,7 +68,8 @@ pub(crate) fn selected(
             };
             if lie::toggle(run, node).is_ok() {
                 let label = page.language.lie_button(lie::selected(run).is_some());
-                buttons.push(button(label, command.reform(|_| Command::Lie)));
+                // Second, so that a phone shows it without scrolling.
+                buttons.insert(1, button(label, command.reform(|_| Command::Lie)));
             }
             (names.name(node).to_string(), buttons)
         }

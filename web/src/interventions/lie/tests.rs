@@ -61,7 +61,7 @@ fn with_two_idle_clients_a_lie_is_enough_to_make_the_followers_disagree() {
 fn a_single_client_writes_to_one_copy_and_then_to_the_other() {
     let (mut model, leader) = with_lying_leader(Story::FirstElection, 1_000_000);
     let remark = view::remark(&model.run, Language::English).expect("a server lies");
-    assert!(remark.ends_with("n5b has no client: select n5 to send it a write."), "{remark}");
+    assert!(remark.ends_with("n5b has no client: send it a write."), "{remark}");
     let write = || Action::Interventions(Act::WriteTo(leader, 1));
     act(&mut model, [write()]);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::ClientsBusy)));

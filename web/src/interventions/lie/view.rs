@@ -134,6 +134,14 @@ pub(crate) fn remark(run: &Run, language: Language) -> Option<String> {
     let view = &run.scene.view;
     let liar = view.liars.last()?;
     let hint = match copy_without_client(run, liar) {
+        Some(copy) if selected(run).is_some_and(|it| it.node == liar.node) => {
+            let copy = copy_name(liar.name, copy);
+            say!(
+                language,
+                " {copy} has no client: send it a write.",
+                " {copy} tidak punya klien: kirimi ia penulisan.",
+            )
+        }
         Some(copy) => {
             let (copy, liar) = (copy_name(liar.name, copy), liar.name);
             say!(

@@ -39,8 +39,8 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
                     "quiet start",
                     say!(
                         language,
-                        "… {matching} of {needed} alike",
-                        "… {matching} dari {needed} sama",
+                        "matching replies: {matching}/{needed}",
+                        "balasan sama: {matching}/{needed}",
                     ),
                 ),
             };
@@ -90,7 +90,10 @@ pub(super) fn groups<'a>(
         let result = shortened(&answer.to_string(), MAX_RESULT);
         match senders.len() {
             ..=MAX_NAMED => (answer, format!("{}: {result}", senders.join(" "))),
-            count => (answer, format!("{count} × {result}")),
+            count => (
+                answer,
+                say!(situation.language, "{count} say {result}", "{count} balasan: {result}"),
+            ),
         }
     };
     groups.into_iter().map(label).collect()

@@ -48,10 +48,12 @@ fn letter(situation: Situation<'_>, message: &MessageView) -> Option<char> {
     let rounds = copies.flat_map(|copy| &copy.rounds);
     let numbered = rounds.filter(|it| field(message, "number") == Some(&it.number.into()));
     let latest = board.clients.iter().filter_map(|client| client.request.as_ref());
+    let has = |name, text: String| field(message, name) == Some(&Value::Text(text));
     let is_named = |tag: &&Tag| {
-        matches!(tag, Tag::Request { client, operation, .. }
-            if field(message, "client") == Some(&(*client).into())
-                && field(message, "request") == Some(&operation.to_string().into()))
+        let Tag::Request { client, operation, .. } = tag else { return false };
+        let client = situation.view.clients.iter().find(|it| it.node == *client);
+        client.is_some_and(|client| has("client", client.name.to_string()))
+            && has("request", operation.to_string())
     };
     numbered.filter_map(|round| round.told.as_ref()).chain(latest).find(is_named)?.letter()
 }

@@ -6,14 +6,16 @@
 //! - `labels`: the labels of messages in flight;
 //! - `request`: the letters and colours of requests;
 //! - `situation`: the sentences that are derived from the run;
-//! - `dictionary`: the words for the lab's table.
+//! - `dictionary`, `checks`, `sentences`: the words for the lab's table.
 
+mod checks;
 mod client;
 mod dictionary;
 mod geometry;
 mod labels;
 mod replica;
 mod request;
+mod sentences;
 mod situation;
 #[cfg(test)]
 mod tests;
@@ -113,8 +115,8 @@ impl Drawing for Seats {
     fn signs(&self, language: Language) -> &'static str {
         choose!(
             language,
-            "A, B, …: requests · solid: a vote for what this replica was told · hollow: any other",
-            "A, B, …: permintaan · pekat: suara yang cocok dengan pre-prepare · kosong: suara lain",
+            "A, B: requests · solid: matching vote · hollow: other vote",
+            "A, B: permintaan · pekat: suara cocok · berongga: suara lain",
         )
     }
 
@@ -133,12 +135,13 @@ impl Drawing for Seats {
 
 /// Draws which number the seats are for, or the disagreement about it, and the quorum.
 fn summary(situation: Situation<'_>, area: Area) -> Html {
-    let (fork, rule) = (situation.fork(), situation.rule());
+    let (fork, quorum) = (situation.fork(), situation.quorum());
     let class = if fork.is_some() { "strong bad" } else { "strong" };
     if area.height <= SUMMARY_LINE {
-        let line = fork.unwrap_or_else(|| format!("{} · {rule}", situation.subject()));
+        let line = fork.unwrap_or_else(|| format!("{} · {quorum}", situation.subject()));
         return centred(class, area, &line, SMALL);
     }
+    let rule = format!("{quorum} · {}", situation.tolerance());
     let line = |top: f64| Area { top: area.top + top, height: SUMMARY_LINE, ..area };
     html! {
         <g>

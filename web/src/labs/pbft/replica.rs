@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::LiarView;
-use lockstep_core::labs::pbft::picture::{ReplicaCard, ReplicaState, Round, Stage, Tag};
+use lockstep_core::labs::pbft::picture::{ReplicaCard, ReplicaState, Round, Tag};
 use yew::prelude::*;
 
 use crate::geometry::{Area, Point};
@@ -113,15 +113,19 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
         } else {
             (top + height - 5.0, top + (height - 11.0) / 2.0, height - 12.0)
         };
-        let side = room.min(pitch - 1.5);
+        let side = room.min(0.9 * pitch);
         let seat = |index: usize| {
             let vote = seats.and_then(|seats| seats[index].as_ref());
             let place = Area::around(Point::new(middle(index), seats_y), (side, side));
             chip(vote, place, vote == round.and_then(|round| round.told.as_ref()))
         };
         let matching = round.zip(seats).map_or(0, |(round, seats)| round.matching(seats));
-        let class = if matching >= board.quorum as usize { "strong good end" } else { "quiet end" };
-        let (tally, end) = (format!("{matching}/{}", board.quorum), area.left + area.width);
+        let (class, tally) = if matching >= board.quorum as usize {
+            ("strong good end", format!("{matching} ✓"))
+        } else {
+            ("quiet end", format!("{matching}/{}", board.quorum))
+        };
+        let end = area.left + area.width;
         html! {
             <g data-votes={label}>
                 { text("start", Point::new(area.left, label_y), label, SMALL, LABEL_WIDTH) }
@@ -148,10 +152,11 @@ fn outcome(
     liar: Option<&LiarView>,
     area: Area,
 ) -> Html {
-    let (class, words) = match liar.and_then(|liar| liar.edit) {
-        Some(edit) => ("untrue", situation.language.edit(edit).to_owned()),
-        None => situation.outcome(card),
-    };
+    let (class, words) =
+        match liar.filter(|liar| !liar.towards.is_empty()).and_then(|liar| liar.edit) {
+            Some(edit) => ("untrue", situation.language.edit(edit).to_owned()),
+            None => situation.outcome(card),
+        };
     html! {
         <g class={classes!("achieved", class)}>
             { rounded("plate", area, 5.0) }
@@ -160,7 +165,8 @@ fn outcome(
     }
 }
 
-/// Draws the requests that a replica has executed under the latest numbers.
+/// Draws the requests that a replica has executed under the latest numbers. A tick stands for
+/// a number that its stable checkpoint covers.
 fn log(situation: Situation<'_>, state: &ReplicaState, area: Area) -> Html {
     let is_wide = area.width > 150.0;
     let label = if is_wide { "log" } else { "" };
@@ -174,7 +180,7 @@ fn log(situation: Situation<'_>, state: &ReplicaState, area: Area) -> Html {
         // A narrow cell has room for the last digits only.
         let number = round.number % if is_wide { 1_000 } else { 100 };
         let at = Point::new(cell.middle() - 2.0, centre(cell).y);
-        let (number, is_stable) = (number.to_string(), round.stage == Stage::Checkpointed);
+        let (number, is_stable) = (number.to_string(), round.number <= state.stable);
         html! {
             <g data-number={round.number.to_string()}>
                 { text("quiet end", at, &number, SMALL, cell.width / 2.0) }

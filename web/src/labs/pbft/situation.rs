@@ -64,8 +64,10 @@ impl<'a> Situation<'a> {
     /// Says that honest replicas disagree, if they do.
     pub(super) fn fork(self) -> Option<String> {
         let (language, fork) = (self.language, self.board.fork.as_ref()?);
-        let [one, other] = fork.sides.each_ref().map(|(node, _)| self.replica(*node));
-        let [first, second] = fork.sides.each_ref().map(|(_, tag)| name(language, tag));
+        let mut sides = fork.sides.each_ref();
+        sides.sort_by_key(|(node, _)| *node);
+        let [one, other] = sides.map(|(node, _)| self.replica(*node));
+        let [first, second] = sides.map(|(_, tag)| name(language, tag));
         let number = fork.number;
         Some(say!(
             language,
@@ -112,7 +114,7 @@ impl<'a> Situation<'a> {
             ),
             done => say!(
                 language,
-                "Number {number} is executed by {done}.",
+                "{done} executed number {number}.",
                 "Nomor {number} sudah dijalankan oleh {done}.",
             ),
         }
@@ -129,15 +131,20 @@ impl<'a> Situation<'a> {
         }
     }
 
-    /// States the quorum, and how many liars it tolerates.
-    pub(super) fn rule(self) -> String {
-        let Board { quorum, tolerated, .. } = self.board;
-        let size = self.board.replicas.len();
-        say!(
-            self.language,
-            "quorum {quorum} of {size} · f = {tolerated}",
-            "kuorum {quorum} dari {size} · f = {tolerated}",
-        )
+    /// States the quorum.
+    pub(super) fn quorum(self) -> String {
+        let (quorum, size) = (self.board.quorum, self.board.replicas.len());
+        say!(self.language, "quorum {quorum} of {size}", "kuorum {quorum} dari {size}")
+    }
+
+    /// Says how many liars the replicas tolerate.
+    pub(super) fn tolerance(self) -> String {
+        let language = self.language;
+        match self.board.tolerated {
+            0 => say!(language, "tolerates no liar", "tak tahan pembohong"),
+            1 => say!(language, "tolerates 1 liar", "tahan 1 pembohong"),
+            count => say!(language, "tolerates {count} liars", "tahan {count} pembohong"),
+        }
     }
 
     /// Returns the class and the text of what a replica has achieved for the number in focus.
@@ -147,7 +154,7 @@ impl<'a> Situation<'a> {
             let (view, count) = (state.view, state.view_changes.len());
             let text = say!(
                 language,
-                "for view {view}: {count}/{quorum}",
+                "wants view {view}: {count}/{quorum}",
                 "ke view {view}: {count}/{quorum}",
             );
             return ("waits", text);
@@ -158,11 +165,11 @@ impl<'a> Situation<'a> {
         let is_forked = self.board.fork.as_ref().is_some_and(|fork| fork.number == round.number);
         let told = round.told.as_ref().map(|tag| name(language, tag));
         match (&round.stage, told) {
-            (Stage::Executed(tag), _) => {
+            (Stage::Executed(tag), _) if is_forked || round.number > state.stable => {
                 let (class, tag) = (if is_forked { "untrue" } else { "done" }, name(language, tag));
                 (class, say!(language, "executed {tag}", "menjalankan {tag}"))
             }
-            (Stage::Checkpointed, _) => ("done", "checkpoint".to_owned()),
+            (Stage::Executed(_) | Stage::Checkpointed, _) => ("done", "checkpoint".to_owned()),
             (Stage::Decided(tag), _) => {
                 let tag = name(language, tag);
                 ("waits", say!(language, "{tag} is queued", "{tag} antre"))

@@ -37,9 +37,9 @@ fn outcomes(story: &str, time_ms: u64) -> Vec<String> {
 
 #[test]
 fn the_headline_leaves_liars_out_and_reports_a_fork() {
-    let executed = "n1 is the primary of view 0. Number 1 is executed by n2 and n3.";
+    let executed = "n1 is the primary of view 0. n2 and n3 executed number 1.";
     assert_eq!(head("pbft-lying-primary", 260), executed);
-    let fork = "Honest replicas disagree. Number 1 is B at n4, but A at n3.";
+    let fork = "Honest replicas disagree. Number 1 is A at n3, but B at n4.";
     assert_eq!(head("pbft-two-liars", 260), fork);
     assert!(head("pbft-view-change", 722).starts_with("The view is changing."));
     assert!(head("pbft-view-change", 950).starts_with("n2 is the primary of view 1."));
@@ -49,7 +49,7 @@ fn the_headline_leaves_liars_out_and_reports_a_fork() {
 fn each_card_says_how_far_its_replica_has_come() {
     assert_eq!(outcomes("pbft-lying-primary", 122), ["needs votes"; 3]);
     assert_eq!(outcomes("pbft-lying-primary", 163), ["A prepared", "A prepared", "stuck with B"]);
-    assert_eq!(outcomes("pbft-view-change", 722)[2], "for view 1: 3/3");
+    assert_eq!(outcomes("pbft-view-change", 722)[2], "wants view 1: 3/3");
     assert_eq!(outcomes("pbft-checkpoint", 480), ["checkpoint", "checkpoint", "told nothing"]);
 }
 

@@ -11,9 +11,9 @@ use crate::labs::pbft::geometry::lane_between;
 use crate::labs::pbft::request::{chip, colour};
 use crate::labs::pbft::situation::Situation;
 use crate::stage::drawn::{arrow, letters};
-use crate::words::choose;
 use crate::words::liars::copy_name;
 use crate::words::number::tenths;
+use crate::words::{choose, say};
 
 /// The number of teeth in the crack between the halves, and their width.
 const TEETH: u8 = 6;
@@ -67,26 +67,29 @@ fn copy(
     let language = situation.language;
     let room = area.width - 2.0 * TOOTH;
     let at = |y: f64| Point::new(area.middle(), area.top + y);
-    let says = choose!(language, " says", " bilang");
-    let title = if room > 70.0 { format!("{name}{says}") } else { name.to_owned() };
-    let mut words = vec![choose!(language, "to", "ke").to_owned()];
+    let (lead, tag) = match peers {
+        [] => (choose!(language, "silent", "diam"), None),
+        _ => (choose!(language, "to", "ke"), tag),
+    };
+    let title = match tag {
+        Some(_) if room > 70.0 => say!(language, "{name} says", "{name} bilang"),
+        _ => name.to_owned(),
+    };
+    let mut words = vec![lead.to_owned()];
     words.extend(peers.iter().map(ToString::to_string));
-    if peers.is_empty() {
-        words.push("—".to_owned());
-    }
     let in_line = ((letters(room) + 2) / 3).max(2);
     if words.len() > MAX_LINES * in_line {
         words.truncate(MAX_LINES * in_line - 1);
         words.push("…".to_owned());
     }
-    let (side, title_height) = (0.3 * area.height, 0.2 * area.height);
-    let first_line = title_height + side + 0.11 * area.height;
+    let (side, title_height) = ((0.33 * area.height).min(room), 0.24 * area.height);
+    let first_line = title_height + side + 0.1 * area.height;
     let line = |(words, row): (&[String], u8)| {
         text("", at(first_line + LINE * f64::from(row)), &words.join(" "), SMALL, area.width)
     };
     html! {
         <g>
-            { text("strong", at(0.55 * title_height), &title, 0.13 * area.height, room) }
+            { text("strong", at(0.55 * title_height), &title, 0.11 * area.height, room - TOOTH) }
             { chip(tag, Area::around(at(title_height + side / 2.0), (side, side)), true) }
             <g>{ for words.chunks(in_line).zip(0..).map(line) }</g>
         </g>
