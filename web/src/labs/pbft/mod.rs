@@ -116,7 +116,7 @@ impl Drawing for Seats {
         choose!(
             language,
             "A, B: requests · solid: matching vote · hollow: other vote",
-            "A, B: permintaan · pekat: suara cocok · berongga: suara lain",
+            "A, B: permintaan · pekat: cocok · berongga: tidak",
         )
     }
 

@@ -111,7 +111,7 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
         let (label_y, seats_y, room) = if is_inline {
             (top + height / 2.0, top + height / 2.0, height - 4.0)
         } else {
-            (top + height - 5.0, top + (height - 11.0) / 2.0, height - 12.0)
+            (top + 5.0, top + (height + 12.0) / 2.0, height - 13.0)
         };
         let side = room.min(0.9 * pitch);
         let seat = |index: usize| {
