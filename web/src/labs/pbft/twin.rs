@@ -85,7 +85,7 @@ fn copy(
     let (side, title_height) = ((0.33 * area.height).min(room), 0.24 * area.height);
     let first_line = title_height + side + 0.1 * area.height;
     let line = |(words, row): (&[String], u8)| {
-        text("", at(first_line + LINE * f64::from(row)), &words.join(" "), SMALL, area.width)
+        text("", at(first_line + LINE * f64::from(row)), &words.join(" "), SMALL, room)
     };
     html! {
         <g>
