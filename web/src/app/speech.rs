@@ -239,7 +239,7 @@ mod tests {
         let mut session = Story::LyingLeader.scenario().open();
         let mut speech = Speech::default();
         look(&mut speech, &session, Pace::Still);
-        session.go(Goal::Moment(Moment::after(900_000)));
+        session.go(Goal::Moment(Moment::after(550_000)));
         let said = look(&mut speech, &session, Pace::Still);
         assert!(said.contains("n1a talks to n2 and c1, and n1b to n3 and c2."), "{said}");
         assert!(said.contains("Honest servers disagreed at "), "{said}");

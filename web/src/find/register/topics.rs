@@ -99,10 +99,7 @@ pub(super) static REPLICATION: Topic = Topic {
         (Story::SnapshotRace, ["snapshot, log compaction", "snapshot, pemadatan log"]),
         (
             Story::LyingLeader,
-            [
-                "Byzantine fault, liar, twins, equivocation",
-                "gangguan Bizantium, pembohong, kembaran, ekuivokasi",
-            ],
+            ["Byzantine fault, liar, twins", "gangguan Bizantium, pembohong, kembaran"],
         ),
     ],
 };
