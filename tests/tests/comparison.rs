@@ -397,6 +397,8 @@ fn a_bad_file_is_refused_with_cause_and_place() {
     let places = [file(8, "2s", ""), file(5, "61s", ""), file(5, "2s", &many), "{}".to_owned()]
         .map(|text| Script::from_json(&text).unwrap_err().place);
     assert_eq!(places, ["machines", "duration", "faults", "comparison"]);
+    let too_many = Script::from_json(&file(5, "2s", &many)).unwrap_err().to_string();
+    assert!(too_many.contains("40 faults"), "{too_many}");
     let newer = Script::from_json(r#"{ "comparison": 2 }"#).unwrap_err();
     assert_eq!(newer.wrong, Wrong::UnknownVersion(2));
 }

@@ -176,7 +176,7 @@ impl Script {
         check_times(
             "faults",
             times,
-            (MAX_FAULTS, Unit::Choices),
+            (MAX_FAULTS, Unit::Faults),
             self.duration_us - MILLISECOND_US,
         )?;
         for (index, (_, fault)) in self.faults.iter().enumerate() {

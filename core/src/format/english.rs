@@ -18,6 +18,7 @@ impl Unit {
             Self::Bookmarks => "bookmarks",
             Self::Answers => "answers",
             Self::Conditions => "conditions",
+            Self::Faults => "faults",
         }
     }
 }

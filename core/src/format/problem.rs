@@ -136,6 +136,8 @@ pub enum Unit {
     Answers,
     /// Conditions.
     Conditions,
+    /// Faults of a comparison.
+    Faults,
 }
 
 /// The kinds of values in a scenario file.

@@ -106,6 +106,7 @@ impl Language {
             Unit::Bookmarks => choose!(self, "bookmarks", "penanda"),
             Unit::Answers => choose!(self, "answers", "jawaban"),
             Unit::Conditions => choose!(self, "conditions", "kondisi"),
+            Unit::Faults => choose!(self, "faults", "gangguan"),
         }
     }
 
