@@ -14,7 +14,7 @@ pub(in crate::find) const TERMS: Both = [
 ];
 
 /// The labs whose shelves lead to the comparisons.
-pub(in crate::find) const LABS: [Lab; 1] = [Lab::Paxos];
+pub(in crate::find) const LABS: [Lab; 2] = [Lab::Paxos, Lab::Pbft];
 
 /// The topic in whose week the course lists them.
 pub(in crate::find) static TOPIC: &Topic = &MULTI_PAXOS;
