@@ -24,6 +24,9 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
     const row = (name) => picture(page).getByRole("row", { name: new RegExp(`^${name}`) });
     assert.deepEqual(await verdicts(row("Raft")), ["keeps going", "keeps going", "keeps going", "logs disagree"]);
     assert.deepEqual(await verdicts(row("PBFT")), ["keeps going", "stops", "recovers", "still agrees"]);
+    // PBFT's primary has changed, so its liar is another server. One row of circles stands for all three runs.
+    assert.equal(await picture(page).locator("thead .servers").count(), 5);
+    assert.match(await picture(page).locator(".servers").last().textContent(), /Raft: .*n1 lies[^]*PBFT: .*n2 lies/);
     const clock = await page.locator(".protocols-clock").boundingBox();
     assert.ok(clock.y + clock.height <= laptop.height, "the picture fits a projector");
     await page.getByRole("table", { name: "The same faults with 100 seeds" }).waitFor();

@@ -1,18 +1,20 @@
 //! The heading of a phase, in English and Indonesian, derived from the state of its servers.
 
-use lockstep_core::comparison::{Comparison, Machine, Power};
+use lockstep_core::comparison::{Comparison, Fault, Machine, Power, Run, Target};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
 use crate::comparison::{Kind, words};
 use crate::words::{Language, choose, say};
 
-/// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where there
-/// are none, or the runs differ, it names the events that begin the phase.
+/// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where
+/// there are none, or the runs differ, it names the events that begin the phase.
 pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize) -> String {
     let common = |with_roles| {
-        let of_runs = comparison.runs.iter().map(|run| &run.phases[phase].machines);
-        let mut states = of_runs.map(|machines| faults(language, machines, with_roles));
+        let mut states = comparison.runs.iter().map(|run| {
+            let leader_crashes = leader_crashes(comparison, run, phase);
+            faults(language, &run.phases[phase].machines, with_roles, leader_crashes)
+        });
         let first = states.next().filter(|first| !first.is_empty())?;
         states.all(|state| state == first).then_some(first)
     };
@@ -35,8 +37,22 @@ pub(super) fn events(language: Language, comparison: &Comparison, phase: usize) 
     names
 }
 
+/// Tells whether a phase begins with the crash of the leader, and no other server is down.
+fn leader_crashes(comparison: &Comparison, run: &Run, phase: usize) -> bool {
+    let phase = &run.phases[phase];
+    let down = servers(&phase.machines, |machine| machine.power == Power::Down);
+    phase.faults.clone().any(|fault| {
+        comparison.script.faults[fault].1 == Fault::Crash(Target::Leader) && run.hits[fault] == down
+    })
+}
+
 /// Lists the faults that are in force. `with_roles`: it says whether they affect the leader.
-fn faults(language: Language, machines: &[Machine], with_roles: bool) -> String {
+fn faults(
+    language: Language,
+    machines: &[Machine],
+    with_roles: bool,
+    leader_crashes: bool,
+) -> String {
     let count = |test: fn(&Machine) -> bool, [one, many]: [&str; 2]| {
         let numbers = choose!(
             language,
@@ -49,7 +65,10 @@ fn faults(language: Language, machines: &[Machine], with_roles: bool) -> String 
             count => Some(format!("{} {many}", numbers[count - 2])),
         }
     };
-    let crashes = choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]);
+    let crashes = match with_roles && leader_crashes {
+        true => choose!(language, ["the leader crashes", "crashes"], ["leader crash", "crash"]),
+        false => choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]),
+    };
     let paused = choose!(language, ["one paused", "paused"], ["satu dijeda", "dijeda"]);
     let liars = match with_roles && machines.iter().any(|it| it.is_leader && it.sides.is_some()) {
         true => choose!(language, ["the leader lies", "liars"], ["leader berbohong", "pembohong"]),

@@ -61,6 +61,15 @@ fn the_bare_address_shows_the_whole_first_story_and_leads_on_to_the_next() {
 }
 
 #[test]
+fn a_heading_says_that_the_leader_crashes_only_if_it_does() {
+    for (target, expected) in [("leader", "The leader crashes"), ("follower", "One crash")] {
+        let mut model = page();
+        open_file(&mut model, &SHORT.replace("follower", target));
+        assert_eq!(heading::heading(Language::English, &board(&model).comparison, 1), expected);
+    }
+}
+
+#[test]
 fn next_moves_to_the_following_caption_and_back_hides_it_again() {
     let mut model = short();
     assert_eq!((board(&model).step, board(&model).cursor.known_us), (0, 1_000_000));

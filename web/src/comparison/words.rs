@@ -1,7 +1,7 @@
 //! The texts of the comparison, in English and Indonesian.
 
 use lockstep_core::comparison::{
-    Applied, CONDITIONS, Comparison, Cost, DURATION_US, Machine, Power, Replay, SLOWDOWN_US,
+    Applied, CONDITIONS, Comparison, Cost, DURATION_US, Machine, Power, Replay, Run, SLOWDOWN_US,
     Script, Target, VerdictKind,
 };
 use lockstep_core::lab::Names;
@@ -19,7 +19,7 @@ pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static s
         VerdictKind::KeepsGoing => choose!(language, "keeps going", "tetap jalan"),
         VerdictKind::Resumes => choose!(language, "recovers", "pulih"),
         VerdictKind::Intermittent => choose!(language, "stop and go", "tersendat"),
-        VerdictKind::OnlySome => choose!(language, "serves some", "hanya sebagian"),
+        VerdictKind::OnlySome => choose!(language, "serves some", "sebagian"),
         VerdictKind::Stops => choose!(language, "stops", "berhenti"),
         VerdictKind::TimesOut => choose!(language, "too slow", "terlalu lambat"),
         VerdictKind::TooShort => choose!(language, "too short", "terlalu singkat"),
@@ -146,14 +146,28 @@ pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -
     }
 }
 
+/// Describes the servers at the beginning of a phase: once, or for each run if they differ.
+pub(super) fn machines_of_all(language: Language, comparison: &Comparison, phase: usize) -> String {
+    let (names, runs) = (comparison.script.names(), &comparison.runs);
+    let describe = |run: &Run| machines(language, names, &run.phases[phase].machines);
+    let first = describe(&runs[0]);
+    if runs.iter().all(|run| describe(run) == first) {
+        return first;
+    }
+    let lines = runs.iter().map(|run| format!("{}: {}", run.contender.title, describe(run)));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
 /// Gives the times of a phase.
 pub(super) fn window(language: Language, window: Window) -> String {
     format!("{}–{} s", language.brief(window.from_us), language.brief(window.to_us))
 }
 
-/// Writes a duration that is not broken across lines.
+/// Writes a duration that is not broken across lines. Like the command line, it rounds to the
+/// nearest millisecond.
 pub(super) fn duration(language: Language, time_us: u64) -> String {
-    language.duration(time_us).replace(' ', "\u{a0}")
+    let rounded_us = (time_us + MILLISECOND_US / 2) / MILLISECOND_US * MILLISECOND_US;
+    language.duration(rounded_us).replace(' ', "\u{a0}")
 }
 
 /// Gives the messages and the latency of a write.
@@ -205,6 +219,20 @@ pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
     }
 }
 
+/// States the seed and the main conditions of the picture, in one line.
+pub(super) fn conditions_in_brief(language: Language, script: &Script) -> String {
+    let (seed, clients, delay_us) = (script.seed, CONDITIONS.clients, CONDITIONS.delay_us);
+    let [low, high, leader] =
+        [delay_us.low, delay_us.high, CONDITIONS.leader_timeout_us].map(|it| it / MILLISECOND_US);
+    say!(
+        language,
+        "Above: seed {seed}, {clients} clients, {low}–{high} ms per message, {leader} ms leader \
+         timeout.",
+        "Di atas: seed {seed}, {clients} klien, {low}–{high} ms per pesan, timeout leader \
+         {leader} ms.",
+    )
+}
+
 /// States the conditions that are equal for all protocols.
 pub(super) fn conditions(language: Language, script: &Script) -> String {
     let (machines, clients, delay_us) = (script.machines, CONDITIONS.clients, CONDITIONS.delay_us);
@@ -222,12 +250,16 @@ pub(super) fn conditions(language: Language, script: &Script) -> String {
         "Equal conditions: {machines} servers; {clients} clients, which each write every \
          {interval} unless they still wait, and give a write up after {request}; messages that \
          take {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}. PBFT’s backups \
-         suspect the primary only after a client’s retry. A gap is a wait of more than {request}. \
-         A write’s delays are the messages in a row that it waits for; heartbeats are not counted.",
+         suspect the primary only after a client’s retry. A gap is a wait of more than {request}; \
+         each phase counts its own part of it. A write’s delays are the messages that it waits \
+         for, one after the other. Heartbeats are not counted. Logs disagree once honest servers \
+         have applied different commands at one position; unapplied entries do not count.",
         "Kondisi yang sama: {machines} server; {clients} klien, yang masing-masing menulis tiap \
          {interval} kecuali masih menunggu, dan menyerah setelah {request}; pesan butuh {low} \
          sampai {high}; sync disk {sync}; timeout leader {leader}. Backup PBFT baru mencurigai \
-         primary setelah klien melakukan retry. Jeda berarti menunggu lebih dari {request}. Delay \
-         adalah pesan berturut-turut yang ditunggu satu penulisan; heartbeat tidak dihitung.",
+         primary setelah klien melakukan retry. Jeda berarti menunggu lebih dari {request}; tiap \
+         fase menghitung bagiannya sendiri. Delay adalah pesan berturut-turut yang ditunggu satu \
+         penulisan. Heartbeat tidak dihitung. Log berbeda jika server jujur sudah menerapkan \
+         perintah berbeda pada posisi yang sama; entri yang belum diterapkan tidak dihitung.",
     )
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::comparison::cursor::Cursor;
 use crate::comparison::view::{machines, percent};
-use crate::comparison::{Board, heading, words};
+use crate::comparison::{Board, Counting, heading, words};
 use crate::ui::icons::icon;
 use crate::words::number::{fraction, tenths};
 use crate::words::{Language, choose, say};
@@ -27,13 +27,15 @@ const CROSS: &str = "m3 1 7 7 7-7 2 2-7 7 7 7-2 2-7-7-7 7-2-2 7-7-7-7z";
 
 pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
     let (key, names, cursor) = (format!("{run} {phase}"), board.script().names(), board.cursor);
-    let has_machines = !machines::are_alike(&board.comparison, phase);
+    let has_machines = machines::shared(&board.comparison, phase).is_none();
     let has_cursor = board.script().phase_at(cursor.time_us) == phase;
+    let seeds = seeds(board, run, phase, language);
     let run = &board.comparison.runs[run];
     let phase = &run.phases[phase];
     let Window { from_us, to_us } = phase.window;
     let is_known = to_us <= cursor.known_us;
     let x = percent(fraction(from_us, to_us, cursor.time_us) * 100.0);
+    let servers = || words::machines(language, names, &phase.machines);
     let unknown = choose!(language, "Not reached yet.", "Belum tercapai.");
     html! {
         <td {key} class={is_known.then(|| look(phase.verdict.kind()).0)}>
@@ -42,12 +44,13 @@ pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) 
                 <div class="outcome">
                     if is_known {
                         { outcome(run, phase, names, language) }
+                        { seeds }
                     } else {
                         <span class="unseen">{ unknown }</span>
                     }
                 </div>
                 if has_machines && from_us < cursor.known_us {
-                    { machines::row(names, &phase.machines, language) }
+                    { machines::row(names, &phase.machines, servers()) }
                 }
             </div>
             if has_cursor {
@@ -57,6 +60,15 @@ pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) 
             }
         </td>
     }
+}
+
+/// Says how many seeds have a cell's verdict, once all are counted and if some have another.
+fn seeds(board: &Board, run: usize, phase: usize, language: Language) -> Option<Html> {
+    let all = (board.counting == Counting::Done).then(|| board.figures.seeds())?;
+    let kind = board.comparison.runs[run].phases[phase].verdict.kind();
+    let same = board.figures.summary(run, phase).seeds_with(kind);
+    let text = say!(language, "in {same} of {all} seeds", "pada {same} dari {all} seed");
+    (same < all).then(|| html! { <small class="seed-share">{ text }</small> })
 }
 
 /// Returns a verdict's class and icon.
@@ -118,7 +130,7 @@ fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html 
     }
 }
 
-/// Draws the verdict and a line of detail. Before the first fault, the cost of a write matters most.
+/// Draws the verdict and a line of detail. Before the first fault, a write's cost matters most.
 fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     let kind = phase.verdict.kind();
     let (verdict, picture) = (words::verdict(language, kind), look(kind).1);
@@ -165,11 +177,15 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
             say!(language, "in this run, with no guarantee", "di simulasi ini, tanpa jaminan")
         }
         Verdict::KeepsGoing => phase.cost.map(|it| words::cost(language, it)).unwrap_or_default(),
-        Verdict::Resumes { .. } => say!(language, "after a gap of {gap}", "setelah jeda {gap}"),
+        // With a liar, the line above says "still agrees".
+        Verdict::Resumes { .. } if liars > 0 => {
+            say!(language, "recovers after {gap}", "pulih setelah {gap}")
+        }
+        Verdict::Resumes { .. } => say!(language, "after {gap}", "setelah {gap}"),
         Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}", "jeda hingga {gap}"),
         Verdict::OnlySome { answered } => {
             let clients = words::nodes(names, answered);
-            say!(language, "answers only {clients}", "hanya menjawab {clients}")
+            say!(language, "answers only {clients}", "hanya {clients} dijawab")
         }
         Verdict::Stops if largest_group(&phase.machines) < quorum.into() => {
             say!(language, "needs {quorum} of the {servers}", "butuh {quorum} dari {servers}")

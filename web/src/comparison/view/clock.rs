@@ -26,12 +26,12 @@ pub(super) fn clock(board: &Board, scale: Scale, page: &Page<Action>) -> Html {
         let class = faults.iter().all(|(_, it)| Kind::of(it).is_repair()).then_some("repair");
         let events = heading::events(language, comparison, key);
         let more = if events.len() > 1 { "…" } else { "" };
-        let text = format!("{}{more}", events.first()?);
+        let text = format!("{}{more}", events.last()?);
         let x = percent(scale.position(phase.window.from_us));
         Some(html! {
             <g {key} {class}>
                 <circle cx={x.clone()} cy="36" r="6" />
-                <text {x} y="19" dx="-5">{ text }</text>
+                <text {x} y="19" dx="5">{ text }</text>
             </g>
         })
     };

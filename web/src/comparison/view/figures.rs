@@ -9,18 +9,16 @@ use crate::ui::Page;
 use crate::words::{Language, Word, choose, say};
 
 pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
-    let (language, seeds, seed) = (page.language, board.figures.seeds(), board.script().seed);
+    let (language, seeds) = (page.language, board.figures.seeds());
     let heading = say!(
         language,
         "The same faults with {DEFAULT_SEEDS} seeds",
         "Gangguan yang sama dengan {DEFAULT_SEEDS} seed",
     );
-    let about = say!(
+    let about = choose!(
         language,
-        "The picture shows seed {seed}. The table counts each verdict, and gives medians over all \
-         seeds with their range.",
-        "Gambar menunjukkan seed {seed}. Tabel menghitung tiap hasil, dan memberi median dari \
-         semua seed beserta rentangnya.",
+        "The table counts each verdict, and gives medians over all seeds with their range.",
+        "Tabel menghitung tiap hasil, dan memberi median dari semua seed beserta rentangnya.",
     );
     html! {
         <section aria-labelledby="seeds">
@@ -34,6 +32,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
                     />
                     <span>{ say!(language, "{seeds} so far", "baru {seeds}") }</span>
                 }
+                <p>{ words::conditions_in_brief(language, board.script()) }</p>
                 <button class="button" onclick={page.click(|| Action::Print)}>
                     { choose!(language, "Print", "Cetak") }
                 </button>

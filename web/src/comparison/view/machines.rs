@@ -5,21 +5,38 @@ use lockstep_core::lab::Names;
 use lockstep_core::sim::node_set::NodeSet;
 use yew::prelude::*;
 
-use crate::comparison::words;
-use crate::words::Language;
-
 /// The distance between two circles.
 const PITCH: usize = 32;
 
-/// Tells whether the servers begin a phase in the same state in all runs. They do not once the
-/// protocols have chosen different leaders.
-pub(super) fn are_alike(comparison: &Comparison, phase: usize) -> bool {
-    let runs = &comparison.runs;
-    runs.iter().all(|run| run.phases[phase].machines == runs[0].phases[phase].machines)
+/// Returns one row of servers that is true of all runs at the beginning of a phase, if there is
+/// one. The circles have no names, so the runs may differ in which server has which state. Without
+/// faults they may also differ in whether a server leads; then the row shows no leader.
+pub(super) fn shared(comparison: &Comparison, phase: usize) -> Option<Vec<Machine>> {
+    let of_runs = || comparison.runs.iter().map(|run| &run.phases[phase].machines);
+    let first = of_runs().next()?;
+    let is_like_first = |machines: &Vec<Machine>| {
+        let count = |among: &[Machine], like: &Machine| {
+            among
+                .iter()
+                .filter(|it| (it.is_leader, faults(it)) == (like.is_leader, faults(like)))
+                .count()
+        };
+        first.iter().all(|machine| count(machines, machine) == count(first, machine))
+    };
+    if of_runs().all(is_like_first) {
+        return Some(first.clone());
+    }
+    let is_fault_free = of_runs().flatten().all(|it| faults(it) == (Power::Up, false, 0, 0));
+    is_fault_free.then(|| first.iter().map(|it| Machine { is_leader: false, ..*it }).collect())
 }
 
-pub(super) fn row(names: Names, machines: &[Machine], language: Language) -> Html {
-    let label = words::machines(language, names, machines);
+/// Returns a server's power, whether it lies, and the numbers of its cut and slow links.
+fn faults(machine: &Machine) -> (Power, bool, u32, u32) {
+    (machine.power, machine.sides.is_some(), machine.cut_from.len(), machine.slow_to.len())
+}
+
+/// Draws a circle for each server. `label` describes them in words.
+pub(super) fn row(names: Names, machines: &[Machine], label: String) -> Html {
     let cut = marked(names, machines, |machine| machine.cut_from);
     let slow = marked(names, machines, |machine| machine.slow_to);
     let server = |(key, machine): (usize, &Machine)| {

@@ -29,7 +29,9 @@ pub(super) fn wide(board: &Board, scale: &Scale, page: &Page<Action>) -> Html {
     };
     html! {
         <table key="wide" aria-label={label(language)}>
-            <colgroup>{ for [NAMES_WIDTH].into_iter().chain(widths).enumerate().map(column) }</colgroup>
+            <colgroup>
+                { for [NAMES_WIDTH].into_iter().chain(widths).enumerate().map(column) }
+            </colgroup>
             <thead><tr>{ for [corner].into_iter().chain(phases.clone().map(heading)) }</tr></thead>
             <tbody>{ for (0..runs.len()).map(row) }</tbody>
         </table>
@@ -75,7 +77,7 @@ fn legend(language: Language) -> Html {
 /// Draws a protocol's name and the button that opens its run.
 fn protocol(board: &Board, run: usize, page: &Page<Action>) -> Html {
     let title = board.comparison.runs[run].contender.title;
-    let open = choose!(page.language, "Open this run", "Buka simulasi ini");
+    let open = choose!(page.language, "Open this run", "Buka simulasi");
     html! {
         <>
             <b>{ title }</b>
@@ -93,13 +95,14 @@ fn protocol(board: &Board, run: usize, page: &Page<Action>) -> Html {
 /// Draws a phase's faults and times, and the machines if they are alike in all runs.
 fn phase_heading(board: &Board, phase: usize, language: Language) -> Html {
     let comparison = &board.comparison;
-    let first = &comparison.runs[0].phases[phase];
+    let (names, window) = (comparison.script.names(), comparison.runs[0].phases[phase].window);
+    let servers = || words::machines_of_all(language, comparison, phase);
     html! {
         <div class="phase-heading">
             <b>{ heading::heading(language, comparison, phase) }</b>
-            <small>{ words::window(language, first.window) }</small>
-            if machines::are_alike(comparison, phase) {
-                { machines::row(comparison.script.names(), &first.machines, language) }
+            <small>{ words::window(language, window) }</small>
+            if let Some(shared) = machines::shared(comparison, phase) {
+                { machines::row(names, &shared, servers()) }
             }
         </div>
     }

@@ -125,12 +125,13 @@ fn disagreement(Disagreement { at_us, position, applied }: &Disagreement, names:
 fn conditions(script: &Script, seeds: u64) -> String {
     format!(
         "Verdicts are those of seed {seed}; \"seeds\" counts the seeds with the same verdict.\n\
-         Figures are medians (and ranges) over {seeds} seeds. Costs are per write, without \
+         Figures are medians (and ranges) over {seeds} {unit}. Costs are per write, without \
          heartbeats.\n\
          Equal for all: {machines} servers; {clients} clients that each write every {interval} and \
          time out after {request};\n\
          message delays of {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}.\n\
          PBFT's backups suspect a silent primary only after a client's retry at {resend}.",
+        unit = if seeds == 1 { "seed" } else { "seeds" },
         resend = duration(CONDITIONS.resend_us),
         seed = script.seed,
         machines = script.machines,
