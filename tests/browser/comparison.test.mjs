@@ -9,6 +9,7 @@ const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: tr
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const picture = (page) => page.getByRole("table", { name: "Each protocol in each phase" });
+const figures = (page) => page.getByRole("table", { name: "The same faults with 100 seeds" });
 const verdicts = (within) => within.locator(".phase-verdict").allInnerTexts();
 
 test("a story shows its verdicts step by step, and Back returns from one of its runs", () =>
@@ -29,7 +30,7 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
     assert.match(await picture(page).locator(".servers").last().textContent(), /Raft: .*n1 lies[^]*PBFT: .*n2 lies/);
     const clock = await page.locator(".protocols-clock").boundingBox();
     assert.ok(clock.y + clock.height <= laptop.height, "the picture fits a projector");
-    await page.getByRole("table", { name: "The same faults with 100 seeds" }).waitFor();
+    await figures(page).waitFor();
     await assertAccessible(page);
     await shoot(page, "comparison");
 
@@ -38,8 +39,9 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
     await button(page, "Open this run: PBFT").click();
     await page.locator(".stage-card").waitFor();
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
-    const { lab, time_us } = await state(page);
-    assert.ok(lab === "pbft" && time_us > 3_400_000 && time_us < 5_000_000, "PBFT, while two servers are down");
+    const { time_us } = await state(page);
+    assert.ok(time_us > 3_400_000 && time_us < 5_000_000, "while two servers are down");
+    assert.match(await page.locator(".stage-card").textContent(), /primary/, "it is PBFT's lab");
     await page.goBack();
     assert.equal(await slider.inputValue(), "100");
   }));
@@ -52,7 +54,9 @@ test("changed faults give a new table, which a reload brings back", () =>
     await time.fill("9");
     await page.getByRole("alert").getByText("before the end at 8 s").waitFor();
     await assertAccessible(page);
-    await time.fill("1");
+    // An edit or a reload ends the figures' web worker. Its first figures show that no download is cut short.
+    await figures(page).waitFor();
+    await time.fill("1.8");
     await page.getByRole("combobox", { name: "Machines" }).selectOption("3");
     const stops = picture(page).getByText("needs 2 of the 3");
     await stops.first().waitFor();
@@ -60,6 +64,7 @@ test("changed faults give a new table, which a reload brings back", () =>
     assert.ok(await page.locator(".protocols").evaluate((view) => view.scrollWidth <= view.clientWidth));
     await button(page, "Share").click();
     await page.getByText("Copied.").waitFor();
+    await figures(page).waitFor();
     await page.reload();
     await started(page);
     await stops.first().waitFor();
