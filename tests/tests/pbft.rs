@@ -5,6 +5,7 @@ use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, Lab, Note, Session, What};
 use lockstep_core::labs::pbft::picture::{Board, Stage, Tag};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -140,6 +141,15 @@ fn with_three_replicas_a_liar_forks_a_quorum_of_two_and_stalls_one_of_three() {
         assert_eq!(answers(&session, ["agreed", "log_length"]), [agreed, length]);
         assert!(unmet(&session).contains(&"agreement too_many_liars".to_owned()));
     }
+}
+
+#[test]
+fn a_disagreement_names_both_honest_replicas() {
+    let story = Story::ALL.into_iter().find(|story| story.name() == "pbft-two-liars");
+    let scenario = story.expect("the story exists").scenario();
+    let mut session = scenario.open();
+    session.go(Goal::Moment(scenario.end()));
+    assert_eq!(answers(&session, ["liars", "misled"]), ["n1 n2", "n3 n4"]);
 }
 
 #[test]

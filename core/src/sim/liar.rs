@@ -45,6 +45,9 @@ impl Edit {
     pub const ALL: [Self; 4] =
         [Self::OtherRequest, Self::OffByOne, Self::WrongResult, Self::DamagedCertificate];
 
+    /// The value that a liar makes up for a key of the store.
+    pub(crate) const FALSE_VALUE: &str = "lie";
+
     /// Returns the name in scenario files and results.
     #[must_use]
     pub const fn name(self) -> &'static str {

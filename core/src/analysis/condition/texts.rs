@@ -4,13 +4,14 @@ use crate::lab::LabConfig;
 use crate::lab::machine::Ask;
 use crate::lab::{Choice, Timed};
 use crate::raft::store::{Operation, Text};
+use crate::sim::liar::Edit;
 
 /// The keys that the clients' load and random requests use.
 const RANDOM_KEYS: [&str; 3] = ["x", "y", "z"];
 /// The text that random requests append. Their other values are numbers.
 const RANDOM_SUFFIX: &str = "a";
 
-/// The texts that a run's script and initial logs name.
+/// The texts that a run's script, initial logs and liars name.
 #[derive(Clone, Debug)]
 pub(crate) struct Texts {
     keys: Vec<Text>,
@@ -28,6 +29,9 @@ impl Texts {
             if let Choice::Operate { operation: Ask::Store(operation), .. } = choice {
                 texts.add(operation);
             }
+        }
+        if !config.lab().edits().is_empty() {
+            texts.values.push(Edit::FALSE_VALUE.into());
         }
         texts
     }

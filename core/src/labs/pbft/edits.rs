@@ -7,9 +7,6 @@ use super::protocol::{Command, Message, Replica, Request, Signed, ViewChange};
 use crate::lab::declared::Edit;
 use crate::raft::store::{Answer, Operation};
 
-/// The value that a liar makes up.
-const LIE: &str = "lie";
-
 /// Applies an edit to a message that `liar` sends.
 pub(super) fn apply(liar: &Replica, edit: Edit, message: &mut Message) {
     match edit {
@@ -45,7 +42,7 @@ fn other_command(liar: &Replica, command: &Command) -> Command {
 }
 
 fn forged(liar: &Replica, request: &Signed<Request>) -> Signed<Request> {
-    let operation = Operation::Put(request.operation.key().clone(), LIE.into());
+    let operation = Operation::Put(request.operation.key().clone(), Edit::FALSE_VALUE.into());
     request.altered(liar.id, |request| request.operation = operation)
 }
 
@@ -69,12 +66,15 @@ fn falsify_result(message: &mut Message) {
             reply.answer = match reply.answer {
                 Answer::Done => Answer::Swapped(false),
                 Answer::Swapped(swapped) => Answer::Swapped(!swapped),
-                Answer::Value(_) => Answer::Value(Some(LIE.into())),
+                Answer::Value(_) => Answer::Value(Some(Edit::FALSE_VALUE.into())),
             };
         }
         Message::Checkpoint(checkpoint) => checkpoint.digest = !checkpoint.digest,
         Message::State(stable) => {
-            Rc::make_mut(stable).state.store.carry_out(&Operation::Put("x".into(), LIE.into()));
+            Rc::make_mut(stable)
+                .state
+                .store
+                .carry_out(&Operation::Put("x".into(), Edit::FALSE_VALUE.into()));
         }
         _ => {}
     }

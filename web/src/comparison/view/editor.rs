@@ -45,7 +45,12 @@ pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>
             </div>
             { error(draft, None, language) }
             <ol>{ for rows }</ol>
-            <button id={ADD} class="button" disabled={draft.is_full()} onclick={edit.click(|| Edit::Add)}>
+            <button
+                id={ADD}
+                class="button"
+                disabled={draft.is_full()}
+                onclick={edit.click(|| Edit::Add)}
+            >
                 { icon(paths::PLUS) }{ choose!(language, "Add a fault", "Tambah gangguan") }
             </button>
             <p class="hint">{ hint }</p>
@@ -78,7 +83,9 @@ fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) 
                     if row.kind.is_slowdown() {
                         <label>
                             { "+" }
-                            { number(page, by, &row.by, by_is_wrong, move |it| Edit::By(index, it)) }
+                            { number(page, by, &row.by, by_is_wrong, move |it| {
+                                Edit::By(index, it)
+                            }) }
                             { "ms" }
                         </label>
                     }
@@ -121,7 +128,11 @@ fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
             }
         };
         let label = choose!(language, "Cut off from the rest", "Terputus dari yang lain");
-        html! { <span key={group} role="group" aria-label={label}>{ for choices.iter().map(switch) }</span> }
+        html! {
+            <span key={group} role="group" aria-label={label}>
+                { for choices.iter().map(switch) }
+            </span>
+        }
     };
     row.groups.iter().enumerate().map(group).collect()
 }
@@ -217,7 +228,11 @@ fn files(draft: &Draft, page: &Page<Action>) -> Html {
     });
     html! {
         <footer>
-            <button class="button" disabled={draft.mistake.is_some()} onclick={page.click(|| Action::Save)}>
+            <button
+                class="button"
+                disabled={draft.mistake.is_some()}
+                onclick={page.click(|| Action::Save)}
+            >
                 { page.word(Word::SaveFile) }
             </button>
             <label class="button file-button">

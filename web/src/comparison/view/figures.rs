@@ -39,7 +39,11 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
             </header>
             if let Counting::Failed(reason) = &board.counting {
                 <p class="protocols-error" role="alert">
-                    { choose!(language, "The figures are incomplete. ", "Angkanya belum lengkap. ") }
+                    { choose!(
+                        language,
+                        "The figures are incomplete. ",
+                        "Angkanya belum lengkap. ",
+                    ) }
                     { reason }{ " " }
                     <button class="button" onclick={page.click(|| Action::Recount)}>
                         { page.word(Word::TryAgain) }

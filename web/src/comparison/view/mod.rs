@@ -74,7 +74,8 @@ fn max_columns(board: &Board, window: Surroundings) -> usize {
 fn stories(language: Language) -> Html {
     let link = |story: Story| {
         let href = format!("#{}", story.short_link());
-        html! { <li key={story.name}><a {href}>{ language.text(&story.script().question) }</a></li> }
+        let question = language.text(&story.script().question).to_owned();
+        html! { <li key={story.name}><a {href}>{ question }</a></li> }
     };
     html! {
         <nav aria-labelledby="comparisons">

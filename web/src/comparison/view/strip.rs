@@ -30,7 +30,9 @@ pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
     html! {
         <section class="strip" aria-labelledby={TOP}>
             <div class="saying">
-                <h2 id={TOP} class="asked" tabindex="-1">{ words::title(language, board.script()) }</h2>
+                <h2 id={TOP} class="asked" tabindex="-1">
+                    { words::title(language, board.script()) }
+                </h2>
                 <p {class} aria-live="polite">{ sentence }</p>
                 if let Some(warning) = warning {
                     <p class="protocols-error" role="alert">{ warning }</p>

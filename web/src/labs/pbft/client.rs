@@ -45,12 +45,13 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
                 ),
             };
             let letter = Area::new(INSET + 21.0, 3.5, 16.0, 16.0);
+            let row = Area::new(INSET, 22.5, room, 16.0);
             html! {
                 <>
                     { line("strong start", 0.0, 11.5, &name) }
                     { chip(card.request.as_ref(), letter, true) }
                     { line("start", 42.0, 11.5, &last.operation.to_string()) }
-                    { replies(situation, card, last.answer.as_ref(), Area::new(INSET, 22.5, room, 16.0)) }
+                    { replies(situation, card, last.answer.as_ref(), row) }
                     { line(class, 0.0, 48.0, &verdict) }
                 </>
             }

@@ -135,9 +135,10 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
         }
     };
     let from = if is_inline { choose!(language, "from", "dari") } else { "" };
+    let start = Point::new(area.left, area.top + header / 2.0);
     html! {
         <g>
-            { text("quiet start", Point::new(area.left, area.top + header / 2.0), from, SMALL, 40.0) }
+            { text("quiet start", start, from, SMALL, 40.0) }
             <g>{ for board.replicas.iter().enumerate().map(author) }</g>
             { row("prepare", round.map(|round| &round.prepares), area.top + header) }
             { row("commit", round.map(|round| &round.commits), area.top + header + height) }

@@ -77,7 +77,7 @@ fn copy(
     };
     let mut words = vec![lead.to_owned()];
     words.extend(peers.iter().map(ToString::to_string));
-    let in_line = ((letters(room) + 2) / 3).max(2);
+    let in_line = letters(room).div_ceil(3).max(2);
     if words.len() > MAX_LINES * in_line {
         words.truncate(MAX_LINES * in_line - 1);
         words.push("…".to_owned());

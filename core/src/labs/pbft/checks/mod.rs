@@ -197,7 +197,12 @@ impl Checks {
             && let Some(store) = self.oracle.store(executed)
         {
             watch.compared = executed;
-            self.require(*store == replica.state.store, (Check::Agreement, Scope::Cluster), id);
+            if *store != replica.state.store {
+                // The oracle's store is that of the first replica to decide the number.
+                let both = self.oracle.first_to_decide(executed).into_iter().chain([id]);
+                let honest = both.collect::<NodeSet>().minus(self.faulty);
+                self.violations.push((Check::Agreement, honest, Scope::Cluster));
+            }
         }
     }
 

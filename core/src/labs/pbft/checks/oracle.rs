@@ -101,6 +101,11 @@ impl Oracle {
         self.decided.get(&number).map(|decided| &decided.commits)
     }
 
+    /// Returns the replica that has made that certificate, or adopted it.
+    pub(super) fn first_to_decide(&self, number: Number) -> Option<NodeId> {
+        self.decided.get(&number).map(|decided| decided.by)
+    }
+
     /// Lists those certificates for the numbers above `after`.
     pub(super) fn decided_after(&self, after: Number) -> impl Iterator<Item = &Signed<Vote>> {
         self.decided.range(after + 1..).map(|(_, decided)| &decided.commits)
