@@ -37,7 +37,7 @@ pub(super) const CHECKS: &[Entry] = &[
         "A client accepts only the true result, and only from enough replicas.",
         "Klien hanya menerima hasil yang benar, dan hanya dari cukup banyak replika.",
     ),
-    entry("clients_answered", "Clients are answered", "Klien dijawab").about(
+    entry("requests_served", "Clients are answered", "Klien dijawab").about(
         "Once faults stop, clients are answered, even while up to f replicas lie.",
         "Setelah gangguan berhenti, klien dijawab, sekalipun hingga f replika berbohong.",
     ),
