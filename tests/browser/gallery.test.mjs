@@ -11,10 +11,10 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { open, site, withPage } from "./harness.mjs";
 
-// The example lab is compiled only for the Rust tests.
+// The example lab is compiled only for the Rust tests, and a comparison's stories are not scenarios.
 const core = fileURLToPath(new URL("../../core/src/", import.meta.url));
 const files = await readdir(core, { recursive: true });
-const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !name.includes("example"));
+const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !/example|^comparison/.test(name));
 
 // What the command line prints, which may end with 1 where a check fails that nobody expected.
 async function lockstep(...parameters) {

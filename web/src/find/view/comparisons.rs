@@ -40,6 +40,20 @@ pub(super) fn link(story: Story, class: &'static str, page: &Page<Action>) -> Ht
     item(story.name, to_view(page, class, Shown::Comparison(story.short_link()), question))
 }
 
+/// Draws the comparisons as a section of the printed list of all stories.
+pub(super) fn printed(language: Language) -> Html {
+    let line = |story: Story| {
+        let href = format!("#{}", story.short_link());
+        item(story.name, html! { <a {href}>{ language.text(&story.script().question) }</a> })
+    };
+    html! {
+        <section key="comparisons">
+            <h3>{ language.both(NAME) }</h3>
+            <ul>{ for Story::all().map(line) }</ul>
+        </section>
+    }
+}
+
 /// Draws the comparisons that a search has found, if there are any.
 pub(super) fn hits(stories: &[Story], page: &Page<Action>) -> Html {
     html! {

@@ -115,7 +115,7 @@ fn printed(language: Language) -> Html {
     html! {
         <div class="printed">
             <h2>{ format!("Lockstep: {}", language.find(FindWord::All)) }</h2>
-            <div>{ for topics.map(section) }</div>
+            <div>{ for topics.map(section).chain([comparisons::printed(language)]) }</div>
         </div>
     }
 }
