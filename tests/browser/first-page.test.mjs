@@ -11,6 +11,7 @@ for (const [width, height, language] of [[1280, 720, "en"], [1280, 720, "id"], [
   test(`the question and every way in are in sight at ${width} × ${height}: ${language}`, () =>
     withPage({ width, height, language, fresh: true }, async (page) => {
       await open(page, { told: true });
+      await page.locator(".lab-door").first().waitFor();
       assert.equal(await page.locator(".lab-door").count(), LABS.size);
       for (const part of await page.locator(".product h1, .sentence, .next, .server, .lab-door, .door").all()) {
         const box = await part.boundingBox();
