@@ -1,10 +1,9 @@
 // How the parts of the program come. web/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
-/* global OF_TOUR */
+/* global OF_TOUR, makeLoad */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
 export const instantiate = async (coming, imports) => {
   const file = await coming;
-  if (file instanceof ArrayBuffer) return WebAssembly.instantiate(file, imports);
   if (file.headers.get("Content-Type") === "application/wasm") return WebAssembly.instantiateStreaming(file, imports);
   return WebAssembly.instantiate(await file.arrayBuffer(), imports);
 };
@@ -25,23 +24,28 @@ const fetchStyles = () => {
   });
 };
 
+// Fetches the file that holds all small parts. Its first line is an index in JSON: each part's length, and the names of the
+// chunks that need it.
 const fetchPack = async () => {
   const coming = fetch(import.meta.url.replace("_parts.js", "_pack.wasm"));
   const [response] = await Promise.all([coming, fetchStyles()]);
   if (!response.ok) throw new Error(response.statusText);
-  return response.arrayBuffer();
+  const file = new Uint8Array(await response.arrayBuffer());
+  let end = file.indexOf("\n".charCodeAt(0)) + 1;
+  return JSON.parse(new TextDecoder().decode(file.subarray(0, end))).map(([length, ...users]) => {
+    const bytes = file.subarray(end, (end += length));
+    return { users, load: makeLoad(() => (imports) => WebAssembly.instantiate(bytes, imports), []) };
+  });
 };
 
 let pack;
-// One of the small parts, out of the file that holds them all. What did not come is fetched again the next time.
-export const packed = async (start, end) => {
-  pack ??= fetchPack();
-  try {
-    return (await pack).slice(start, end);
-  } catch (error) {
+// Loads the small parts that the chunk `user` needs, each only once. A file that did not come is fetched again the next time.
+export const loadPacked = async (user) => {
+  pack ??= fetchPack().catch((error) => {
     pack = undefined;
     throw error;
-  }
+  });
+  await Promise.all((await pack).filter(({ users }) => users.includes(user)).map(({ load }) => load()));
 };
 
 // Who comes for the tour waits for the lazy UI, then for four labs, then for the whole system. Asked for one after the other,
@@ -53,7 +57,7 @@ if (location.hash.startsWith("#tour=")) {
     early.set(address, fetch(address));
   }
   // What does not come is said when it is needed.
-  for (const coming of [...early.values(), packed(0, 0)]) coming.catch(() => {});
+  for (const coming of [...early.values(), loadPacked()]) coming.catch(() => {});
 }
 
 // A part in a file of its own. What was asked for early is used once: if it did not come, it is fetched again the next time.

@@ -52,7 +52,8 @@ const rearrange = (file) => {
 const withRestoring = (script) => {
   const load = "__wbg_load(await module_or_path, imports)";
   if (!script.includes(load)) throw new Error(`the script of wasm-bindgen no longer calls ${load}`);
-  const streams = readFileSync(new URL("streams.js", import.meta.url), "utf8").replace(/^export /gm, "");
+  const sources = ["pairs.js", "streams.js"].map((name) => readFileSync(new URL(name, import.meta.url), "utf8"));
+  const streams = sources.join("").replace(/^export |^import .*/gm, "");
   return script.replace(load, "WebAssembly.instantiate(await readProgram(await module_or_path), imports)") + streams;
 };
 
@@ -109,28 +110,32 @@ try {
   replace("await callee();", "await callee();\n            await new Promise((done) => setTimeout(done));");
 
   const small = apart.filter((name) => name.startsWith("chunk_") && statSync(join(staged, `${stem}_${name}`)).size < PACKED_BYTES);
-  const packed = [];
-  let end = 0;
+  // The loader's entries for the small parts would add 7 KB to a first visit, so they become the index of their file.
+  const [index, packed] = [[], []];
   for (const name of small) {
-    const file = `${stem}_${name}`;
-    const bytes = readFileSync(join(staged, file));
-    rmSync(join(staged, file));
-    packed.push(bytes);
-    replace(`fetch(new URL("./${file}", import.meta.url))`, `packed(${end}, ${(end += bytes.length)})`);
+    const variable = `__${name.slice(0, -".wasm".length)}`;
+    const [entry, users] = parted.match(new RegExp(`/\\* ([\\w, ]+) \\*/\\s*const ${variable} = [^]*?, \\[\\]\\);\\n`)) ?? [];
+    if (!entry) throw new Error(`the loader of wasm-split has no entry for ${name}`);
+    parted = parted.replace(entry, "").replace(new RegExp(`${variable}\\b(, )?`, "g"), "");
+    const file = join(staged, `${stem}_${name}`);
+    packed.push(readFileSync(file));
+    index.push([packed.at(-1).length, ...users.split(", ")]);
+    rmSync(file);
   }
+  parted = parted.replace(/(export const __wasm_split_load_(\w+) = [^]*?\n\s*, \[)/g, '$1() => loadPacked("$2"), ');
   // The tour needs nearly all parts: web/parts.js asks for them together.
   replace("fetch(new URL(", "fetchPart(new URL(");
   const ofTour = apart.filter((name) => !small.includes(name) && /^chunk_|^split_(lazy_ui|locks|cache|brokers|detectors|system)\./.test(name));
   parted += `const OF_TOUR = ${JSON.stringify(ofTour.map((name) => `${stem}_${name}`))};\n`;
   // Hosts compress what is called so.
-  writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat(packed));
+  writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));
   writeFileSync(join(staged, loader), bare(parted + readFileSync(new URL("parts.js", import.meta.url))));
 
   // The loader is fetched with the program, not after it; its link comes last, because web/start.js takes the first one for
   // the program's.
-  const index = join(staged, "index.html");
-  const page = readFileSync(index).toString();
-  writeFileSync(index, page.replace("</head>", `  <link rel="modulepreload" href="./${loader}">\n  </head>`));
+  const home = join(staged, "index.html");
+  const page = readFileSync(home).toString();
+  writeFileSync(home, page.replace("</head>", `  <link rel="modulepreload" href="./${loader}">\n  </head>`));
 } finally {
   rmSync(work, { recursive: true });
 }

@@ -2,12 +2,13 @@
 //
 // WebAssembly code alternates between opcodes and their operands. With each kind of operand in a stream of its own, gzip and
 // Brotli find longer repeats and better codes: docs/figures.md says how much. The rearranged file holds the length of each
-// stream (four bytes, little endian), then the streams.
+// stream (four bytes, little endian), then the streams. The opcodes are shortened further (web/pairs.js).
 //
 // The code is not parsed, which keeps restoring fast. A byte that only looks like an opcode, as in a function's header, sends
 // the next bytes to the wrong stream. That costs a little compression, and they are restored all the same.
 //
-// web/split.mjs calls `toStreams`, and appends this file to the program's script, which calls `readProgram`.
+// web/split.mjs calls `toStreams`, and appends both files to the program's script, which calls `readProgram`.
+import { fromPairs, toPairs } from "./pairs.js";
 
 const [OPCODES, LOCALS, CALLS, INTEGERS, OFFSETS, LABELS, WIDE_INTEGERS, BEFORE_CODE, AFTER_CODE] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 const STREAM_COUNT = 9;
@@ -46,18 +47,19 @@ export const toStreams = (module, codeStart, codeEnd) => {
     if (stream !== OPCODES) while (take(stream) & CONTINUES);
   }
   while (at < module.length) take(AFTER_CODE);
-  const file = new Uint8Array(STREAM_COUNT * LENGTH_BYTES + at);
+  streams[OPCODES] = toPairs(streams[OPCODES]);
+  const content = streams.flat();
+  const file = new Uint8Array(STREAM_COUNT * LENGTH_BYTES + content.length);
   streams.forEach(({ length }, stream) => new DataView(file.buffer).setUint32(stream * LENGTH_BYTES, length, true));
-  file.set(streams.flat(), STREAM_COUNT * LENGTH_BYTES);
+  file.set(content, STREAM_COUNT * LENGTH_BYTES);
   return file;
 };
 
 // Writes the code into `module` from position `at` on. Advances `positions`, which says where each stream is in `file`.
-const restoreCode = (file, positions, module, at) => {
-  const opcodesEnd = positions[OPCODES + 1];
-  for (let next = positions[OPCODES]; next < opcodesEnd; ) {
-    const stream = OPERAND_STREAMS[(module[at++] = file[next++])];
-    if (stream === OFFSETS) module[at++] = file[next++];
+const restoreCode = (opcodes, file, positions, module, at) => {
+  for (let next = 0; next < opcodes.length; ) {
+    const stream = OPERAND_STREAMS[(module[at++] = opcodes[next++])];
+    if (stream === OFFSETS) module[at++] = opcodes[next++];
     if (stream !== OPCODES) while ((module[at++] = file[positions[stream]++]) & CONTINUES);
   }
 };
@@ -75,10 +77,11 @@ export const fromStreams = (buffer) => {
     end += new DataView(buffer).getUint32(stream * LENGTH_BYTES, true);
   }
   if (end !== file.length) throw new Error("The program is damaged.");
-  const module = new Uint8Array(end - starts[OPCODES]);
+  const opcodes = fromPairs(file.subarray(starts[OPCODES], starts[LOCALS]));
+  const module = new Uint8Array(opcodes.length + end - starts[LOCALS]);
   const [before, after] = [file.subarray(starts[BEFORE_CODE], starts[AFTER_CODE]), file.subarray(starts[AFTER_CODE])];
   module.set(before);
-  restoreCode(file, starts, module, before.length);
+  restoreCode(opcodes, file, starts, module, before.length);
   module.set(after, module.length - after.length);
   return module;
 };

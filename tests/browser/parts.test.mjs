@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { fromPairs, toPairs } from "../../web/pairs.js";
 import { fromStreams, toStreams } from "../../web/streams.js";
 import { chooseLab, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
@@ -141,13 +142,21 @@ test("the first chunk is served as streams, which compress better than the modul
   const file = await (await fetch(site.url + name)).arrayBuffer();
   const module = fromStreams(file);
   assert.ok(WebAssembly.validate(module));
-  assert.ok(gzipSync(file).length < 0.92 * gzipSync(module).length);
+  assert.ok(gzipSync(file).length < 0.88 * gzipSync(module).length);
 });
 
 test("streams restore any pair of bytes in the code, even if an operand reaches past its end", () => {
   const pairs = Array.from({ length: 2 ** 16 }, (_, pair) => [pair >> 8, pair & 0xff]).flat();
   const module = Uint8Array.from([1, 2, ...pairs, 0, 0, 0, 0x41, 0x80, 0x01, 3]);
   assert.deepEqual(fromStreams(toStreams(module, 2, module.length - 3).buffer), module);
+});
+
+test("byte pair encoding restores short and repetitive streams, and shortens the latter", () => {
+  const repetitive = Array.from({ length: 9_999 }, (_, at) => (at % 1_000 < 256 ? at % 1_000 : at % 3));
+  for (const bytes of [[], [0], [255, 255, 255], repetitive]) {
+    assert.deepEqual([...fromPairs(Uint8Array.from(toPairs(bytes)))], bytes);
+  }
+  assert.ok(toPairs(repetitive).length < repetitive.length / 2);
 });
 
 const damages = {
