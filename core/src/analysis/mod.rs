@@ -6,6 +6,7 @@
 //! - [`futures`]: how often something happens when a run continues with other seeds.
 //! - [`goal`]: the conditions that decide an exercise.
 //! - [`landmark`]: events to jump to or to stop at.
+//! - [`leader_costs`]: the latency of a write with each server as the leader.
 //! - [`message_clocks`]: Lamport and vector clocks that count only sends and receipts.
 //! - [`silence`]: what an expired timer was waiting for, and why it did not arrive.
 //! - [`mod@switch`]: the same run with one setting changed.
@@ -13,6 +14,7 @@
 //! - [`trail`]: the messages of one transaction.
 //! - [`walk`]: stepping through a run in either direction, in slices.
 //! - [`why`]: the chain of causes that led to an event.
+//! - [`write_path`]: where the time of a write went.
 
 pub mod causality;
 pub mod compare;
@@ -20,6 +22,7 @@ pub mod condition;
 pub mod futures;
 pub mod goal;
 pub mod landmark;
+pub mod leader_costs;
 pub mod message_clocks;
 mod queries;
 pub mod silence;
@@ -28,3 +31,4 @@ pub mod timeline_data;
 pub mod trail;
 pub mod walk;
 pub mod why;
+pub mod write_path;

@@ -6,6 +6,7 @@
 
 use crate::encoding::NotText;
 use crate::registry::ScriptError;
+use crate::sim::place::Place;
 
 /// Something wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -197,6 +198,10 @@ pub enum Kind {
     Address,
     /// The peers of the two copies of a liar.
     Sides,
+    /// The name of a place.
+    Place,
+    /// Two places and their round trip.
+    RoundTrip,
 }
 
 impl Problem {
@@ -282,4 +287,6 @@ pub enum Must {
     LeaveChoice,
     /// Another branch than the one on which the run is opened.
     NameOtherBranch,
+    /// A round trip between these two places, which are both in use.
+    HaveRoundTrip(Place, Place),
 }

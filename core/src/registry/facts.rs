@@ -13,6 +13,7 @@ use crate::labs::locks::protocol::script::Script;
 use crate::raft::store::Operation;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::numbers::compact;
+use crate::sim::place::Place;
 use crate::sim::process::NodeId;
 
 /// One difference from the default. **Never reordered, never removed: new ones come last.**
@@ -112,6 +113,10 @@ pub(crate) enum Fact {
     Layer(u8),
     /// A part of an exercise or a hand-in.
     Exercise(ExerciseFact),
+    /// The name of a node, and its place.
+    Place(String, Place),
+    /// The round trip between two places, in microseconds.
+    RoundTrip(Place, Place, u64),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

@@ -96,11 +96,23 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
             self.world.skip_to(moment.taken);
             let (_, choice) = &choices[self.applied];
             self.applied += 1;
-            self.monitor.foresee(&Coming::Choice(choice), &self.world);
-            self.world.apply(choice)
+            self.choose(choice)
         };
         self.monitor.observe(stepped, &self.world);
         Some(stepped)
+    }
+
+    /// Applies a choice. The monitor sees each crash or restart in a place as a choice of its own.
+    #[inline(never)]
+    fn choose(&mut self, choice: &Choice<P::Operation>) -> Stepped {
+        self.monitor.foresee(&Coming::Choice(choice), &self.world);
+        let stepped = self.world.begin_choice(choice);
+        while let Some(part) = self.world.next_part(choice) {
+            self.monitor.foresee(&Coming::Choice(&part), &self.world);
+            let stepped = self.world.apply_part(&part);
+            self.monitor.observe(stepped, &self.world);
+        }
+        stepped
     }
 
     /// Advances time to `goal`. No step may be left before it.

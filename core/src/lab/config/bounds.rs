@@ -97,6 +97,8 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         | Choice::Pause(_)
         | Choice::Resume(_)
         | Choice::HealAll
+        | Choice::AtPlace { .. }
+        | Choice::Locate { .. }
         | Choice::Luck(_) => Ok(()),
     }
 }

@@ -5,9 +5,11 @@
 
 pub mod bounds;
 pub mod fields;
+pub mod places;
 mod switches;
 
 pub use fields::{Field, Unit};
+pub use places::Places;
 
 use std::rc::Rc;
 
@@ -75,6 +77,8 @@ pub struct LabConfig {
     pub transport: Transport,
     /// The settings of every link.
     pub network: LinkSettings,
+    /// The places of the nodes, which determine the delays between them.
+    pub places: Places,
     /// The shortest duration of a disk sync, in microseconds.
     pub sync_min_us: u64,
     /// The longest duration of a disk sync, in microseconds.
@@ -113,6 +117,7 @@ impl Default for LabConfig {
             most_entries: 16,
             transport: Transport::Datagrams,
             network: LinkSettings::default(),
+            places: Places::default(),
             sync_min_us: MILLISECOND_US / 2,
             sync_max_us: 2 * MILLISECOND_US,
             request_timeout_us: SECOND_US,
@@ -150,6 +155,7 @@ impl LabConfig {
         self.check_features()?;
         self.check_presets()?;
         self.lab().setup().check(self)?;
+        self.places.check(self.names())?;
         if !self.bugs.is_sorted_by(|one, other| one.number() < other.number()) {
             return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
         }
@@ -158,7 +164,7 @@ impl LabConfig {
 
     /// Checks that the fields which a lab without Raft does not use have their `default` values, so
     /// that every run has one configuration. `copy_used` copies the fields that the lab uses,
-    /// besides the network and its own part.
+    /// besides the network, the places and its own part.
     pub(crate) fn check_unused(
         &self,
         default: &Self,
@@ -167,6 +173,7 @@ impl LabConfig {
         let Self { rules, network, transport, .. } = *self;
         let mut plain =
             Self { rules, network, transport, own: self.own.clone(), ..default.clone() };
+        plain.places = self.places.clone();
         copy_used(&mut plain);
         let problem = ConfigProblem { field: "lab", must: Must::BelongToLab };
         if *self == plain { Ok(()) } else { Err(problem) }
@@ -237,7 +244,8 @@ impl LabConfig {
         let parties = part.parties(self).into_iter().map(Participant::Party);
         let servers = self.clusters().flat_map(|cluster| cluster.iter());
         let nodes = servers.map(|server| part.housed(self, self.server(server))).chain(parties);
-        let world = World::new(nodes.collect(), surroundings, narrates);
+        let geography = self.places.geography(self.names());
+        let world = World::with_geography(nodes.collect(), surroundings, geography, narrates);
         Run::new(world, LabMonitor::new(self))
     }
 
@@ -294,6 +302,9 @@ impl LabConfig {
     pub fn allows(&self, choice: &Choice) -> bool {
         let nodes = self.names().count();
         let exist = choice.nodes().iter().all(|node| node.0 < nodes) && self.has(choice);
+        if let Choice::AtPlace { place, .. } | Choice::Locate { place, .. } = choice {
+            return exist && self.places.knows(place);
+        }
         if let Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) =
             choice
         {

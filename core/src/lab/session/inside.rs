@@ -2,12 +2,14 @@
 
 use super::Session;
 use crate::lab::cluster::server::server_view;
+use crate::lab::config::Places;
 use crate::lab::machine::Party;
 use crate::lab::view::{Countdown, ServerView, countdown};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Index;
 use crate::raft::participant::Timer;
 use crate::sim::network::LinkSettings;
+use crate::sim::place::Place;
 use crate::sim::process::{NodeId, TimerKind};
 
 impl Session {
@@ -41,6 +43,28 @@ impl Session {
     #[must_use]
     pub fn link(&self, from: NodeId, to: NodeId) -> LinkSettings {
         self.history.run().world.link(from, to).settings
+    }
+
+    /// Returns the place of a node at the cursor.
+    #[must_use]
+    pub fn place_of(&self, node: NodeId) -> Option<Place> {
+        self.history.run().world.place_of(node).copied()
+    }
+
+    /// Returns the places of all nodes at the cursor, with the configuration's round trips.
+    #[must_use]
+    pub fn places(&self) -> Places {
+        let mut places = self.config.places.clone();
+        self.names().nodes().for_each(|(node, name)| places.put(name, self.place_of(node)));
+        places
+    }
+
+    /// Tells whether a place is cut off at the cursor: a choice cut it off, and none has reconnected
+    /// it or healed all links since.
+    #[must_use]
+    pub fn is_cut_off(&self, place: Place) -> bool {
+        let world = &self.history.run().world;
+        !world.nodes_in(&place).intersection(world.cut_off()).is_empty()
     }
 
     /// Returns the cluster membership according to the latest configuration in a server's log. It
