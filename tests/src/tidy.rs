@@ -52,7 +52,7 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 33] = [
+pub const PAGE_ORDER: [&str; 34] = [
     "root",
     "browser",
     "app",
@@ -67,6 +67,7 @@ pub const PAGE_ORDER: [&str; 33] = [
     "paper",
     "story",
     "labs",
+    "map",
     "inspect",
     "branches",
     "futures",

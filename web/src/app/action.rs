@@ -21,6 +21,7 @@ use crate::inspect::Tab;
 use crate::interventions;
 use crate::interventions::Command;
 use crate::labs;
+use crate::map;
 use crate::marking;
 use crate::metrics;
 use crate::new_run;
@@ -94,6 +95,8 @@ pub enum Action {
     Timeline(timeline::Action),
     /// Something about marking hand-ins.
     Marking(marking::Action),
+    /// An input to the map.
+    Map(map::Action),
     /// Something about metrics.
     Metrics(metrics::Action),
     /// Something about futures.

@@ -9,8 +9,8 @@ use std::fmt::Debug;
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, Names};
-use lockstep_core::scenario::Answer;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
+use lockstep_core::scenario::{Answer, Caption};
 use lockstep_core::sim::run::Goal;
 use yew::prelude::*;
 
@@ -25,6 +25,7 @@ use crate::futures::words::FutureWord;
 use crate::interventions;
 use crate::interventions::{lie, node_menu};
 use crate::labs::Shown;
+use crate::map;
 use crate::new_run;
 use crate::run::embed::{Control, shows};
 use crate::run::{Origin, Run};
@@ -88,14 +89,14 @@ pub trait LazyUi: Debug + Sync {
     /// What can happen from here, in the nodes.
     fn shares(&self, model: &Model) -> Option<Html>;
 
-    /// Draws the stage's faults, log table and detailed labels.
+    /// Draws the stage's faults, log table, map and detailed labels.
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
 
     /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
     fn diagram(&self, run: &Run, page: &Context) -> Option<Html>;
 
-    /// Draws the button that shows and hides the log table, where there is one.
-    fn log_switch(&self, model: &Model, page: &Context) -> Option<Html>;
+    /// Draws the buttons that show and hide the log table and the map, where there are any.
+    fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// A story as it is printed, if it has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
@@ -286,16 +287,28 @@ impl LazyUi for WholeLazyUi {
 
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
         let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
-        crate::stage::details::details(shown.run, &page.of(Action::Interventions), is_asking)
+        let Shown { run, interventions, .. } = *shown;
+        let mut details =
+            crate::stage::details::details(run, &page.of(Action::Interventions), is_asking);
+        let asks_later = |step: &Caption| {
+            let mut later = run.captions.iter().filter(|it| it.branch == step.branch);
+            later.any(|caption| caption.at >= step.at && caption.ask.is_some())
+        };
+        let hides_costs = shown.step.is_some_and(asks_later);
+        map::view::add_to(&mut details, run, interventions, &page.of(Action::Map), hides_costs);
+        details
     }
 
     fn diagram(&self, run: &Run, page: &Context) -> Option<Html> {
         Some(Diagram::of(run)?.draw(&page.of(Action::Interventions)))
     }
 
-    fn log_switch(&self, model: &Model, page: &Context) -> Option<Html> {
+    fn switches(&self, model: &Model, page: &Context) -> Option<Html> {
         let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
-        crate::labs::raft::log_switch(&model.run, &page.of(Action::from)).filter(|_| !is_home)
+        let log = crate::labs::raft::log_switch(&model.run, &page.of(Action::from));
+        let log = log.filter(|_| !is_home && !model.run.scene.layout.is_map());
+        let map = map::view::switch(&model.run, &page.of(Action::Map));
+        Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
     }
 
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
@@ -384,7 +397,8 @@ impl LazyUi for WholeLazyUi {
             && !model.run.window.prints
             && shows(model.run.window.embed, Control::Act);
         let of_node = || node_menu::menu(&model.interventions, &model.run, &own, offer);
-        html! { <>{ for menu.or_else(|| acts.then(of_node)?) }</> }
+        let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
+        html! { <>{ for menu.or_else(|| acts.then(of_node)?).or_else(of_place) }</> }
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {

@@ -293,6 +293,7 @@ impl Model {
                 watch: Watch::default(),
                 window,
                 lists_operations: false,
+                map: None,
             },
             story: None,
             tour: Tour::default(),

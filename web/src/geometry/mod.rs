@@ -141,6 +141,20 @@ pub struct Layout {
     pub(crate) lab: Lab,
     /// What else stands on it.
     pub own: Option<Own>,
+    /// The routes of a map, which replace the lab's lanes.
+    pub(crate) router: Option<Router>,
+}
+
+/// A function that returns a map's lanes, with the arguments of [`LabStage::lane`]. It is a pointer
+/// so that its code stays out of the first chunk.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Router(pub(crate) fn(&Layout, usize, usize, f64) -> Lane);
+
+impl PartialEq for Router {
+    /// Treats all routers as equal, because the page has only one.
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 /// From a disc's edge to the middle of its timer's ring.
@@ -241,6 +255,7 @@ impl Layout {
             has_own_clients: false,
             lab: Lab::Raft,
             own: None,
+            router: None,
         }
     }
 
@@ -424,10 +439,23 @@ impl Layout {
         }
     }
 
+    /// Tells whether the nodes stand on a map, and not in their lab's picture.
+    pub(crate) const fn is_map(&self) -> bool {
+        self.router.is_some()
+    }
+
+    /// Returns the line between two nodes, if the map or the lab has its own.
+    fn own_lane(&self, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        match self.router {
+            Some(Router(route)) => Some(route(self, from, to, beside)),
+            None => STAGES.of(self.lab).lane(self, from, to, beside),
+        }
+    }
+
     /// The line between two nodes, as far as it lies outside both.
     #[must_use]
     pub fn link(&self, from: usize, to: usize) -> Lane {
-        if let Some(own) = STAGES.of(self.lab).lane(self, from, to, 0.0) {
+        if let Some(own) = self.own_lane(from, to, 0.0) {
             return own;
         }
         let (from, to) = (self.body(from), self.body(to));
@@ -438,14 +466,15 @@ impl Layout {
     #[must_use]
     pub fn way(&self, message: &MessageView) -> Lane {
         let usual = || self.lane(message.id.from.index(), message.id.to.index());
-        STAGES.of(self.lab).way(self, message).unwrap_or_else(usual)
+        let own = if self.is_map() { None } else { STAGES.of(self.lab).way(self, message) };
+        own.unwrap_or_else(usual)
     }
 
     /// Where messages of one direction fly: beside the middle, on the right as one looks ahead, so
     /// that what goes and what comes do not meet.
     #[must_use]
     pub fn lane(&self, from: usize, to: usize) -> Lane {
-        if let Some(own) = STAGES.of(self.lab).lane(self, from, to, 1.0) {
+        if let Some(own) = self.own_lane(from, to, 1.0) {
             return own;
         }
         shifted(self.link(from, to), LANE_OFFSET, LANE_GAP)

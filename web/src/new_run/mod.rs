@@ -5,6 +5,7 @@
 //! interventions, as far as they name what there still is.
 
 pub mod lab;
+mod places;
 pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
@@ -25,6 +26,7 @@ use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
 
 use crate::new_run::lab::form;
+use crate::new_run::places::PlacesForm;
 use crate::table::Own;
 use crate::ui::form::{Blank, Fault};
 
@@ -44,6 +46,8 @@ pub struct NewRun {
     pub voters: String,
     /// The bugs that are planted, in order.
     pub bugs: Vec<Bug>,
+    /// The places of the nodes, and their round trips.
+    pub places: Option<Own>,
     /// The seed.
     pub seed: u64,
     /// Whether the seed and the interventions of the run that is shown are kept.
@@ -102,6 +106,7 @@ impl NewRun {
             settings: written(&config.features),
             voters,
             bugs: config.bugs.clone(),
+            places: Some(Own::new(PlacesForm::of(config))),
             seed: 1,
             keeps: false,
             presets: config.presets.clone(),
@@ -274,9 +279,8 @@ impl NewRun {
         Some(features)
     }
 
-    /// The configuration; nothing while something is wrong with it.
-    #[must_use]
-    pub fn config(&self) -> Option<LabConfig> {
+    /// Returns the configuration without its places, or `None` while something is wrong with it.
+    fn config_without_places(&self) -> Option<LabConfig> {
         let (lab, bugs, transport) = (self.lab, self.bugs.clone(), self.transport);
         let mut config = LabConfig { bugs, transport, ..LabConfig::usual(lab) };
         for field in Field::ALL.into_iter().filter(|field| self.has(*field)) {

@@ -60,6 +60,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                     { for basic.map(|field| parts.row(field)) }
                 </div>
                 { form(lab).rows(&parts, shown) }
+                { parts.places(!shown.config().places.is_empty()) }
                 if lab.has_raft() {
                     <details key="beyond" open={lab.has_store()}>
                         <summary class={beyond.then_some("wrong")}>

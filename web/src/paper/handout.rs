@@ -59,7 +59,6 @@ pub(crate) fn steps<P>(
     hands: &Hands<'_, P>,
 ) -> Vec<Step<P>> {
     let mut run = shown.copy(Form::Wide);
-    crate::stage::log_table::arrange(&mut run);
     let others = (0..shown.scene.branches.len()).filter(|branch| *branch != told_branch);
     let mut steps = Vec::new();
     for branch in [told_branch].into_iter().chain(others) {
@@ -74,6 +73,7 @@ pub(crate) fn steps<P>(
             run.session.go(Goal::Moment(caption.at));
             run.refresh();
             crate::labs::show_step(&mut run, caption.place());
+            crate::map::arrange(&mut run);
             let telling = Telling { branch, ..Telling::default() };
             let (sentence, words) = (hands.say)(&run, &telling);
             let counted = hands.counted.said(caption, &run, language);

@@ -104,5 +104,5 @@ pub(crate) fn arrange(Stage { run, telling }: &mut Stage, window: Surroundings) 
         let place = telling.steps(run)[step].place();
         crate::labs::show_step(run, place);
     }
-    crate::stage::log_table::arrange(run);
+    crate::map::arrange(run);
 }

@@ -35,7 +35,8 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
         faults: html! { <>{ liars::links(run) }{ faults }</> },
         liars: liars::marks(run, page.language),
         partition: partition.map(|it| it.draw(layout, page.language)).unwrap_or_default(),
-        log_table: log_table::view::table(run, page.language),
+        backdrop: log_table::view::table(run, page.language),
+        cast: Html::default(),
         labels: labels::labels(run, page.language, is_asking),
     }
 }

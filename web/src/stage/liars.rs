@@ -30,7 +30,7 @@ const MAX_VALUE_CHARS: usize = 7;
 /// Returns the liars that this module draws: none if the lab's picture shows them itself.
 fn liars(run: &Run) -> &[LiarView] {
     let liars = &run.scene.view.liars;
-    if STAGES.of(run.scene.lab).draws_liars() { &[] } else { liars }
+    if STAGES.of(run.scene.lab).draws_liars() && !run.scene.layout.is_map() { &[] } else { liars }
 }
 
 /// Draws the lines from each copy to its peers. They lie below the nodes.

@@ -35,8 +35,10 @@ pub struct Details {
     pub(crate) liars: Html,
     /// The border of a partition, which lies above them so that its label can be read.
     pub(crate) partition: Html,
-    /// The log table, which replaces the lab's backdrop.
-    pub(crate) log_table: Option<Html>,
+    /// The log table or the map, which replaces the lab's backdrop.
+    pub(crate) backdrop: Option<Html>,
+    /// The map's cards, which replace the lab's.
+    pub(crate) cast: Html,
     /// The servers' labels, which replace the plain ones.
     pub(crate) labels: Vec<server::Label>,
 }
@@ -106,7 +108,7 @@ pub(crate) fn drawing(
             width={own.width.clone()}
             viewBox={view_box}
             // Not left to `:has` in a style sheet: the browser would ask in every frame.
-            data-lab={layout.lab.name()}
+            data-lab={if layout.is_map() { "map" } else { layout.lab.name() }}
             role="group"
             aria-label={label}
             onpointerdown={pointer(page, layout, Pointer::Down)}
@@ -114,7 +116,7 @@ pub(crate) fn drawing(
             onpointerup={page.on::<PointerEvent>(Action::Drop)}
             onpointercancel={page.on::<PointerEvent>(Action::Lost)}
         >
-            <g>{ own.details.log_table.as_ref().unwrap_or(&own.backdrop).clone() }</g>
+            <g>{ own.details.backdrop.as_ref().unwrap_or(&own.backdrop).clone() }</g>
             <Links layout={Rc::clone(&scene.layout)} cuts={pairs(&view.cuts, names, layout)} />
             <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
             <g>{ own.details.faults.clone() }</g>

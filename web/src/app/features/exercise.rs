@@ -65,6 +65,7 @@ fn replay(model: &mut Model, cursor: Moment) {
     (run.session, run.until_us) = (scenario.open(), scenario.until_us);
     (run.player.playing, run.replay, run.selection) = (false, Replay::Unclaimed, None);
     run.watch = Watch::default();
+    crate::map::update::forget_write(run);
     run.session.seek(Goal::Moment(Moment::after(run.until_us)));
     run.session.work(MAX_JUDGED_STEPS);
     run.draw(true);

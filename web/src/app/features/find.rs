@@ -104,6 +104,6 @@ pub(crate) fn told_at(model: &Model, link: ShortLink, window: Surroundings) -> M
     while preview.run.session.is_travelling() {
         playback::travel(&mut preview.run);
     }
-    crate::stage::log_table::arrange(&mut preview.run);
+    crate::map::arrange(&mut preview.run);
     preview
 }

@@ -22,6 +22,9 @@ use crate::words::Language;
 /// A person does something to the run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let own = if let Action::Do(command) = &action { own_deed(model, *command) } else { None };
+    if matches!(action, Action::Press(_) | Action::Do(_)) {
+        crate::map::update::close_menu(&mut model.run);
+    }
     let interventions = &mut model.interventions;
     let asked = interventions::update::update(interventions, &mut model.run, own, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()

@@ -15,6 +15,7 @@ pub(crate) mod futures;
 pub(crate) mod history;
 pub(crate) mod interventions;
 pub(crate) mod labs;
+pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;
 pub(crate) mod new_run;

@@ -101,7 +101,7 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
     effects.extend(features::exercise::keep_up(model));
     features::labs::follow_story(model);
-    crate::stage::log_table::arrange(&mut model.run);
+    features::map::keep_up(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
     // A story does without the timeline, unless somebody pulls it up.
@@ -256,6 +256,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Search(action) => features::search::update(model, action),
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
+        Action::Map(action) => features::map::update(model, action),
         Action::Metrics(action) => features::metrics::update(model, action),
         Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),
@@ -313,6 +314,7 @@ pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
 
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) -> Vec<Effect> {
     (model.interventions.menu, model.interventions.node_menu) = (None, None);
+    crate::map::update::close_menu(&mut model.run);
     model.run.selection = selection;
     if selection.is_some() {
         model.tab = Tab::Inspect;

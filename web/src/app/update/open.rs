@@ -237,6 +237,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.speech.forget();
     model.search = model.search.of_another(&model.run.session, &scenario.breakpoints);
     model.run.focus = Focus::default();
+    model.run.map = None;
     model.labs.sweep = Sweep::default();
     // It was opened from there, and is to be seen; and what was filmed is gone.
     if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film)) {

@@ -104,6 +104,11 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         model.notice = None;
         return features::find::update(model, find::Action::Leave);
     }
+    if model.dialog.is_none()
+        && let Some(place) = crate::map::update::close_menu(&mut model.run)
+    {
+        return vec![Effect::Focus(place)];
+    }
     if model.dialog.take().is_some()
         || model.interventions.menu.take().is_some()
         || model.interventions.drag.take().is_some()

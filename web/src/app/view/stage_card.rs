@@ -78,7 +78,7 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
             <div class="pane">
                 { drawn(&model.shown(), page, [marked(model, page), menu], width) }
             </div>
-            { lazy_ui().and_then(|lazy_ui| lazy_ui.log_switch(model, page)).unwrap_or_default() }
+            { lazy_ui().and_then(|lazy_ui| lazy_ui.switches(model, page)).unwrap_or_default() }
         </div>
     }
 }
@@ -112,11 +112,17 @@ fn drawn(
     }
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
-    let footer = labs::page(shown.run.scene.lab).footer(shown);
+    let details = lazy_ui().map(|lazy_ui| lazy_ui.details(shown, page)).unwrap_or_default();
+    let (backdrop, cast) = if shown.run.scene.layout.is_map() {
+        (Html::default(), details.cast.clone())
+    } else {
+        let footer = labs::page(shown.run.scene.lab).footer(shown);
+        (lab.backdrop(shown, &of_lab), html! { <>{ lab.cast(shown, &of_lab) }{ footer }</> })
+    };
     let own = Additions {
-        details: lazy_ui().map(|lazy_ui| lazy_ui.details(shown, page)).unwrap_or_default(),
-        backdrop: lab.backdrop(shown, &of_lab),
-        cast: html! { <>{ lab.cast(shown, &of_lab) }{ footer }</> },
+        details,
+        backdrop,
+        cast,
         marks,
         menu,
         width,

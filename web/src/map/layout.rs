@@ -1,0 +1,351 @@
+//! The layout of the map: the dots of places, their nodes beside them, and the panel of bars.
+
+use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::sim::place::Place;
+
+use crate::geometry::{
+    Area, Body, Form, LABEL_DROP, LOWEST, Layout, Point, RING_GAP, Room, Router,
+};
+use crate::map::packing::{Group, Spot, pack};
+use crate::map::projection::Projection;
+use crate::map::routes;
+use crate::stage::drawn::width;
+use crate::table::Own;
+use crate::words::Language;
+use crate::words::number::real;
+
+/// The height of a line of the panel.
+pub(super) const LINE_HEIGHT: f64 = 20.0;
+/// The width of the panel where it stands beside the map.
+const SIDE_WIDTH: f64 = 300.0;
+/// The least width of a panel whose title and legend share a line.
+pub(super) const BROAD_PANEL_WIDTH: f64 = 700.0;
+/// The least height of a map with the panel below it.
+const MAP_HEIGHT: f64 = 270.0;
+/// The least height of the map on a phone.
+const NARROW_MAP_HEIGHT: f64 = 300.0;
+/// The height of a place's name.
+const TITLE_HEIGHT: f64 = 24.0;
+/// The space that stays free round a dot.
+const DOT_SIZE: (f64, f64) = (22.0, 22.0);
+/// The space of the button that switches to the lab's own picture.
+const SWITCH_SIZE: (f64, f64) = (60.0, 32.0);
+
+/// The sizes of nodes.
+#[derive(Clone, Copy, Debug)]
+struct Sizes {
+    radius: f64,
+    card: (f64, f64),
+    /// The distance between the nodes of a group.
+    padding: f64,
+    /// The distance that groups keep where they can.
+    gap: f64,
+}
+
+/// The sizes that are tried, from the roomiest.
+const SIZES: [Sizes; 3] = [
+    Sizes { radius: 28.0, card: (108.0, 42.0), padding: 14.0, gap: 60.0 },
+    Sizes { radius: 22.0, card: (92.0, 38.0), padding: 10.0, gap: 36.0 },
+    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 0.0 },
+];
+/// The largest share of the map that nodes of the roomier sizes may cover.
+const MAX_COVER: f64 = 0.3;
+/// The width of a server's role.
+const ROLE_WIDTH: f64 = 66.0;
+
+/// The inputs of a map's layout, besides its room.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Contents {
+    pub(super) names: Names,
+    /// Whether the servers are Raft's, and so drawn as discs.
+    pub(super) has_discs: bool,
+    /// The place of each node.
+    pub(super) places: Vec<Option<Place>>,
+    /// The number of lines of the panel, without its legend.
+    pub(super) lines: usize,
+}
+
+/// A group of nodes on the map: the servers of a place, or its other nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Site {
+    pub(super) place: Option<Place>,
+    pub(super) nodes: Vec<usize>,
+    /// The area of the nodes and the name.
+    pub(super) area: Area,
+    /// The area of the name. Only the first site of a place has one.
+    pub(super) title: Option<Area>,
+    /// The place's dot.
+    pub(super) dot: Option<Point>,
+}
+
+/// The parts of a layout that only a map has.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Chart {
+    pub(super) contents: Contents,
+    /// The area of the map, without the panel.
+    pub(super) area: Area,
+    /// `None` if no node is in a city.
+    pub(super) projection: Option<Projection>,
+    pub(super) sites: Vec<Site>,
+    pub(super) panel: Option<Area>,
+    /// The areas that labels must leave free.
+    pub(super) taken: Vec<Area>,
+    /// The bend of each link: see [`routes`].
+    pub(super) bends: Vec<f64>,
+}
+
+impl Chart {
+    /// Returns the chart of a layout, if it is a map.
+    pub(super) fn of(layout: &Layout) -> Option<&Self> {
+        layout.own.as_ref()?.get()
+    }
+
+    /// Lists the first site of each place, with the place.
+    pub(super) fn places(&self) -> impl Iterator<Item = (Place, &Site)> {
+        self.sites.iter().filter_map(|site| site.title.and(Some((site.place?, site))))
+    }
+}
+
+/// Lays the nodes of `plain` out on a map. If they do not fit, the drawing grows downwards.
+pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout {
+    let mut extra_height = 0.0;
+    loop {
+        let frame = frame(room, contents.lines, extra_height);
+        if let Some(layout) = SIZES.iter().find_map(|it| attempt(plain, contents, frame, *it)) {
+            return layout;
+        }
+        extra_height += LINE_HEIGHT;
+    }
+}
+
+/// Divides a room into the map and the panel. The panel is below the map, unless the room is low.
+fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
+    let panel_height = |legend: u64| match lines {
+        0 => 0.0,
+        _ => LINE_HEIGHT * real(lines as u64 + legend) + 8.0,
+    };
+    let [room_width, room_height] = room.size_px.map_or([1_248.0, 436.0], |it| it.map(f64::from));
+    let below = panel_height(u64::from(room_width < BROAD_PANEL_WIDTH || room.form != Form::Wide));
+    let is_low = room_height < MAP_HEIGHT + below + extra_height;
+    let (width, height) = match room.form {
+        Form::Narrow => (366.0, NARROW_MAP_HEIGHT + extra_height + below),
+        Form::Wide if lines == 0 => room.filled(500.0, LOWEST + extra_height),
+        Form::Wide if is_low && room_width >= BROAD_PANEL_WIDTH => {
+            let least_height = (LOWEST + extra_height).max(panel_height(1));
+            let (width, height) = room.filled(SIDE_WIDTH + 450.0, least_height);
+            let panel = Area::new(width - SIDE_WIDTH, 0.0, SIDE_WIDTH, height);
+            return (Area::new(0.0, 0.0, panel.left, height), Some(panel));
+        }
+        Form::Wide => {
+            let least_height = if is_low { LOWEST } else { MAP_HEIGHT } + below + extra_height;
+            room.filled(room_width.clamp(500.0, BROAD_PANEL_WIDTH), least_height)
+        }
+    };
+    let panel = Area::new(0.0, height - below, width, below);
+    (Area::new(0.0, 0.0, width, panel.top), (lines > 0).then_some(panel))
+}
+
+/// Lays the nodes out in one size. Returns `None` if they do not fit.
+fn attempt(
+    plain: &Layout,
+    contents: &Contents,
+    (area, panel): (Area, Option<Area>),
+    sizes: Sizes,
+) -> Option<Layout> {
+    let mut places: Vec<Place> = Vec::new();
+    for place in contents.places.iter().flatten() {
+        if !places.contains(place) {
+            places.push(*place);
+        }
+    }
+    let cities: Vec<usize> = places.iter().filter_map(Place::city).collect();
+    let projection = Projection::fit(&cities, area);
+    let dots = dots(&places, projection, area);
+    let groups = groups(contents, &places, &dots, area, sizes);
+    let cover = groups.iter().map(|it| real(it.nodes.len() as u64) * it.cell.0 * it.cell.1);
+    if sizes.gap > 0.0 && cover.sum::<f64>() > MAX_COVER * area.width * area.height {
+        return None;
+    }
+    let width = panel.map_or(area.width, |panel| panel.left + panel.width);
+    let mut taken: Vec<Area> = dots.iter().map(|dot| Area::around(*dot, DOT_SIZE)).collect();
+    taken.push(Area::new(width - SWITCH_SIZE.0, 0.0, SWITCH_SIZE.0, SWITCH_SIZE.1));
+    let inside = Area::new(3.0, 3.0, area.width - 6.0, area.height - 6.0);
+    let spots = pack(&groups, inside, &taken, sizes.gap)?;
+
+    let mut layout = Layout {
+        width,
+        height: panel.map_or(area.height, Area::bottom),
+        ..with_nodes(plain, contents, &groups, &spots, sizes)
+    };
+    let site = |(group, spot): (&Group, &Spot)| {
+        let place = contents.places[group.nodes[0]];
+        let (width, height) = group.title;
+        let title = Area::new(spot.area.middle() - width / 2.0, spot.area.top, width, height);
+        Site {
+            place,
+            nodes: group.nodes.clone(),
+            area: spot.area,
+            title: (height > 0.0).then_some(title),
+            dot: place.map(|_| group.anchor),
+        }
+    };
+    let sites: Vec<Site> = groups.iter().zip(&spots).map(site).collect();
+    let bends = routes::bends(&layout, &sites, area);
+    taken.extend(sites.iter().map(|site| site.area));
+    let chart = Chart { contents: contents.clone(), area, projection, sites, panel, taken, bends };
+    (layout.own, layout.router) = (Some(Own::new(chart)), Some(Router(routes::route)));
+    Some(layout)
+}
+
+/// Returns the dot of each place. Places that the user named have no coordinates: they stand along
+/// the lower edge, or in a zigzag if there is no city.
+fn dots(places: &[Place], projection: Option<Projection>, area: Area) -> Vec<Point> {
+    let named = real(places.iter().filter(|place| place.city().is_none()).count() as u64);
+    let mut index = 0_u32;
+    let dot = |place: &Place| {
+        if let Some((city, projection)) = place.city().zip(projection) {
+            return projection.position(city);
+        }
+        index += 1;
+        let y = match projection {
+            Some(_) => area.height - DOT_SIZE.1 / 2.0,
+            None => area.height * if index % 2 == 1 { 0.75 } else { 0.25 },
+        };
+        Point::new(area.width * (f64::from(index) - 0.5) / named, y)
+    };
+    places.iter().map(dot).collect()
+}
+
+/// Groups the nodes by place, with servers apart from the others. All servers come first, so that
+/// they get the best spots.
+fn groups(
+    contents: &Contents,
+    places: &[Place],
+    dots: &[Point],
+    area: Area,
+    sizes: Sizes,
+) -> Vec<Group> {
+    let ring = 2.0 * (sizes.radius + RING_GAP + 2.0);
+    let disc = (ring.max(ROLE_WIDTH) + sizes.padding, ring + LABEL_DROP - RING_GAP + 3.0);
+    let card = (sizes.card.0 + sizes.padding, sizes.card.1 + sizes.padding);
+    let anchors = places.iter().copied().map(Some).zip(dots.iter().copied());
+    let anchors = anchors.chain([(None, Point::new(0.0, area.height))]);
+    let mut groups: Vec<Group> = Vec::new();
+    for is_server in [true, false] {
+        for (place, anchor) in anchors.clone() {
+            let nodes = contents.names.nodes().filter(|(node, name)| {
+                contents.places[node.index()] == place
+                    && matches!(name, NodeName::Server(_)) == is_server
+            });
+            let nodes: Vec<usize> = nodes.map(|(node, _)| node.index()).collect();
+            if nodes.is_empty() {
+                continue;
+            }
+            let is_named = place.is_some()
+                && groups.iter().any(|group| contents.places[group.nodes[0]] == place);
+            let title = if is_named { (0.0, 0.0) } else { (title_width(place), TITLE_HEIGHT) };
+            let cell = if is_server && contents.has_discs { disc } else { card };
+            groups.push(Group { nodes, anchor, cell, title });
+        }
+    }
+    groups
+}
+
+/// Returns the width of a place's name and its menu's icon, in the language that needs most.
+fn title_width(place: Option<Place>) -> f64 {
+    let widths = Language::ALL.map(|language| width(&language.place_title(place)));
+    1.15 * widths.into_iter().fold(0.0, f64::max) + 22.0
+}
+
+/// Returns a layout with each node in its cell. The lab still decides which nodes talk.
+fn with_nodes(
+    plain: &Layout,
+    contents: &Contents,
+    groups: &[Group],
+    spots: &[Spot],
+    sizes: Sizes,
+) -> Layout {
+    let Names { servers, clients, .. } = contents.names;
+    let (discs, clients) = if contents.has_discs { (servers, clients) } else { (0, 0) };
+    let mut centres = vec![Point::new(0.0, 0.0); contents.places.len()];
+    for (group, spot) in groups.iter().zip(spots) {
+        for (index, node) in group.nodes.iter().enumerate() {
+            let cell = group.cell_at(*spot, index);
+            let is_disc = *node < usize::from(discs);
+            let drop = if is_disc { sizes.radius + RING_GAP + 4.0 } else { cell.height / 2.0 };
+            centres[*node] = Point::new(cell.middle(), cell.top + drop);
+        }
+    }
+    let (servers, cards) = centres.split_at(discs.into());
+    let (clients, others) = cards.split_at(clients.into());
+    let card = |centre: &Point| -> Body { Area::around(*centre, sizes.card).card() };
+    Layout {
+        radius: sizes.radius,
+        entries: 0,
+        entry_height: 0.0,
+        card_width: sizes.card.0,
+        card_height: sizes.card.1,
+        servers: servers.to_vec(),
+        clients: clients.to_vec(),
+        others: others.iter().map(card).collect(),
+        colocated: 0,
+        has_own_clients: true,
+        ..plain.clone()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::sim::place::CITIES;
+
+    use super::*;
+    use crate::geometry::area::assert_apart;
+
+    /// Deals the nodes out over `places`, in turn.
+    fn dealt(names: Names, has_discs: bool, places: &[Option<Place>], lines: usize) -> Contents {
+        let places = places.iter().copied().cycle().take(names.count().into()).collect();
+        Contents { names, has_discs, places, lines }
+    }
+
+    fn assert_laid_out(contents: &Contents, room: Room) -> Layout {
+        let layout = lay_out(&Layout::new(1, 0, room), contents, room);
+        let (chart, what) = (Chart::of(&layout).expect("a map"), format!("{contents:?} {room:?}"));
+        assert_eq!(layout.bodies(), contents.places.len(), "{what}");
+        let mut areas = layout.drawn();
+        areas.extend(chart.sites.iter().filter_map(|site| site.title).chain(chart.panel));
+        assert_apart(&areas, (layout.width, layout.height), &what);
+        for dot in chart.sites.iter().filter_map(|site| site.dot) {
+            let dot = Area::around(dot, (8.0, 8.0));
+            assert!(chart.area.overlaps(dot) && !areas.iter().any(|it| it.overlaps(dot)), "{what}");
+        }
+        layout
+    }
+
+    #[test]
+    fn nothing_overlaps_and_no_node_is_dropped() {
+        let cities = CITIES.map(Some);
+        let named = ["eu-west-1", "a-name-of-twenty-four-ch", "home"].map(Place::named);
+        let mixed = [cities[0], named[0], None, cities[6], named[1]];
+        let queue = Names { producers: 4, keeper: true, ledger: true, ..Names::default() };
+        let casts = [(3, 1, Names::default()), (9, 4, Names::default()), (9, 8, queue)];
+        for room in Room::samples() {
+            for places in [&cities[..1], &cities[..2], &cities[3..], &cities, &named, &mixed] {
+                for (servers, clients, others) in casts {
+                    let lines = if others.keeper { 0 } else { places.len() + 2 };
+                    let names = Names { servers, clients, ..others };
+                    assert_laid_out(&dealt(names, !others.keeper, places, lines), room);
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn nine_servers_in_seven_cities_need_no_scrolling_on_a_projector() {
+        let names = Names { servers: 9, clients: 1, ..Names::default() };
+        for size_px in [[857, 240], [1_248, 436]] {
+            let room = Room { form: Form::Wide, size_px: Some(size_px) };
+            let layout = assert_laid_out(&dealt(names, true, &CITIES.map(Some), 9), room);
+            assert_eq!(room.lacks(&layout), [false; 2], "{size_px:?}");
+        }
+    }
+}

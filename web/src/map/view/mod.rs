@@ -1,0 +1,85 @@
+//! The map's additions to the stage.
+//!
+//! - `places`: the land, the dots and names of places, and their links;
+//! - `nodes`: the cards of all nodes but Raft's servers;
+//! - `write`: the arrows of the latest write;
+//! - `bars`: the panel that compares latencies;
+//! - `labels`: free spots for labels;
+//! - `menu`: the menu of a place.
+
+mod bars;
+mod labels;
+pub(crate) mod menu;
+mod nodes;
+mod places;
+mod write;
+
+use yew::prelude::*;
+
+use crate::geometry::Area;
+use crate::interventions::Interventions;
+use crate::map::layout::Chart;
+use crate::map::update::has_places;
+use crate::map::view::labels::Labels;
+use crate::map::{Action, Map};
+use crate::run::Run;
+use crate::stage::view::Details;
+use crate::ui::Page;
+use crate::words::number::tenths;
+
+/// The inputs of the map's views.
+struct Drawn<'a> {
+    run: &'a Run,
+    map: &'a Map,
+    chart: &'a Chart,
+    page: &'a Page<Action>,
+}
+
+/// Adds the map to the stage's details, if it is shown. `hides_costs` is true while a story has a
+/// question ahead, which the leader costs might answer.
+pub(crate) fn add_to(
+    details: &mut Details,
+    run: &Run,
+    interventions: &Interventions,
+    page: &Page<Action>,
+    hides_costs: bool,
+) {
+    let Some(chart) = Chart::of(&run.scene.layout) else { return };
+    let drawn = Drawn { run, map: &Map::of(run), chart, page };
+    let mut labels = Labels::new(chart);
+    nodes::shorten_roles(&drawn, &mut details.labels, &mut labels);
+    let write = write::path(&drawn, &mut labels);
+    details.backdrop = Some(html! {
+        <g class="map">
+            { places::land(chart) }
+            { places::links(&drawn, &mut labels) }
+            { places::sites(&drawn) }
+            { write }
+            { places::names(&drawn) }
+            { bars::panel(&drawn, hides_costs) }
+        </g>
+    });
+    details.cast = nodes::cards(&drawn, interventions);
+}
+
+/// Draws the button that switches between the map and the lab's own picture, if the run has places.
+pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Option<Html> {
+    let is_shown = run.scene.layout.is_map();
+    has_places(run).then(|| {
+        html! {
+            <button
+                class="button map-switch"
+                aria-pressed={is_shown.to_string()}
+                onclick={page.on::<MouseEvent>(Action::Show(!is_shown))}
+            >
+                { page.language.map() }
+            </button>
+        }
+    })
+}
+
+fn rectangle(class: &'static str, area: Area, radius: f64) -> Html {
+    let [x, y, width, height, rx] =
+        [area.left, area.top, area.width, area.height, radius].map(tenths);
+    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
+}

@@ -1,0 +1,96 @@
+//! The text of the map.
+
+use lockstep_core::analysis::write_path::LegKind;
+use lockstep_core::sim::place::{Place, PlaceAction};
+
+use crate::words::{Language, choose, say};
+
+impl Language {
+    /// Returns the name of a place, or says that there is none.
+    pub(crate) fn place_title(self, place: Option<Place>) -> String {
+        let Some(place) = place else { return say!(self, "no place", "tanpa lokasi") };
+        let singapore = choose!(self, "Singapore", "Singapura");
+        let names = ["Jakarta", singapore, "Tokyo", "Sydney", "Amsterdam", "Virginia", "São Paulo"];
+        place.city().map_or(place.name(), |city| names[city]).to_owned()
+    }
+
+    /// Returns the label of the switch between the map and the lab's own picture.
+    pub(super) const fn map(self) -> &'static str {
+        choose!(self, "Map", "Peta")
+    }
+
+    /// Returns the label of an item in a place's menu.
+    pub(crate) const fn place_item(self, action: PlaceAction) -> &'static str {
+        match action {
+            PlaceAction::CutOff => choose!(self, "Cut off", "Putuskan jaringan"),
+            PlaceAction::Reconnect => choose!(self, "Reconnect", "Sambungkan lagi"),
+            PlaceAction::PowerOff => choose!(self, "Cut the power", "Padamkan listrik"),
+            PlaceAction::PowerOn => choose!(self, "Restore the power", "Pulihkan listrik"),
+        }
+    }
+
+    /// Returns the label of the item that measures the leader costs from a place.
+    pub(super) const fn measure_from_here(self) -> &'static str {
+        choose!(self, "Time writes from here", "Ukur write dari sini")
+    }
+
+    /// Says how long a round trip between two places takes.
+    pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
+        let [one, other] = [one, other].map(|place| self.place_title(Some(place)));
+        let time = self.duration(time_us);
+        say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
+    }
+
+    /// Names a leg of a write that is drawn as an arrow. Returns `None` for any other leg.
+    pub(super) const fn leg(self, kind: LegKind) -> Option<&'static str> {
+        Some(match kind {
+            LegKind::Request => choose!(self, "request", "permintaan"),
+            LegKind::Replicate => choose!(self, "copy", "salin"),
+            LegKind::Acknowledge => choose!(self, "stored", "tersimpan"),
+            LegKind::Answer => choose!(self, "answer", "jawaban"),
+            LegKind::Detour | LegKind::Sync | LegKind::Wait => return None,
+        })
+    }
+
+    /// Names the three parts of a write's latency.
+    pub(super) const fn write_parts(self) -> [&'static str; 3] {
+        choose!(
+            self,
+            ["to the leader and back", "to a majority and back", "other delays"],
+            ["ke leader dan kembali", "ke mayoritas dan kembali", "jeda lain"],
+        )
+    }
+
+    /// Names the same parts in a narrow legend.
+    pub(super) const fn short_write_parts(self) -> [&'static str; 3] {
+        choose!(self, ["to leader", "to majority", "other"], ["ke leader", "ke mayoritas", "lain"])
+    }
+
+    /// Returns the title of the bars of leader costs.
+    pub(super) fn costs_title(self, origin: Option<Place>) -> String {
+        if origin.is_none() {
+            return say!(self, "One write, with the leader in …", "Satu write, leader di …");
+        }
+        let origin = self.place_title(origin);
+        say!(
+            self,
+            "One write from {origin}, with the leader in …",
+            "Satu write dari {origin}, dengan leader di …",
+        )
+    }
+
+    /// Returns the label of the latest write's bar.
+    pub(super) const fn latest_write(self) -> &'static str {
+        choose!(self, "Latest write", "Write terakhir")
+    }
+
+    /// Says that no write has been answered yet.
+    pub(super) const fn no_write_yet(self) -> &'static str {
+        choose!(self, "none answered yet", "belum ada yang dijawab")
+    }
+
+    /// Says that a leader in some place answered no write.
+    pub(super) const fn never_answered(self) -> &'static str {
+        choose!(self, "no answer at these timeouts", "timeout terlalu singkat")
+    }
+}

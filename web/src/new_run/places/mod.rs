@@ -1,0 +1,163 @@
+//! The places of a new run: regions that the nodes are dealt out over, exceptions for single nodes,
+//! and the user's own round trips.
+
+mod advice;
+#[cfg(test)]
+mod tests;
+pub(super) mod view;
+mod words;
+
+use lockstep_core::lab::config::Places;
+use lockstep_core::lab::config::places::ROUND_TRIP_US;
+use lockstep_core::lab::{LabConfig, Names, NodeName};
+use lockstep_core::sim::place::{CITIES, Place};
+
+use crate::new_run::NewRun;
+use crate::table::Own;
+use crate::ui::form::{Blank, Measure, Measured};
+
+/// The field of a round trip.
+const ROUND_TRIP: Blank = Blank::Own(Measured {
+    measure: Measure::Time,
+    low: ROUND_TRIP_US.low.cast_signed(),
+    high: ROUND_TRIP_US.high.cast_signed(),
+});
+
+/// The places, as entered so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct PlacesForm {
+    /// The places that nodes are dealt out over, in the order in which they were chosen.
+    regions: Vec<Place>,
+    /// The nodes whose place does not follow from the regions.
+    exceptions: Vec<(NodeName, Option<Place>)>,
+    /// The text of each round trip that was typed. The two places are in ascending order.
+    round_trips: Vec<([Place; 2], String)>,
+    /// The name of a place that is about to be added.
+    name: String,
+}
+
+impl PlacesForm {
+    /// Fills the form in from a configuration.
+    pub(super) fn of(config: &LabConfig) -> Self {
+        let Places { round_trips, .. } = &config.places;
+        let typed = round_trips.iter().map(|it| (it.between, it.time_us.cast_signed()));
+        Self {
+            regions: config.places.in_use(),
+            exceptions: config.names().nodes().map(|(_, it)| (it, config.places.of(it))).collect(),
+            round_trips: typed.map(|(pair, time_us)| (pair, ROUND_TRIP.write(time_us))).collect(),
+            name: String::new(),
+        }
+    }
+
+    /// Adds a region or removes it, and deals all nodes out again.
+    fn toggle(&mut self, place: Place) {
+        match self.regions.iter().position(|region| *region == place) {
+            Some(index) => drop(self.regions.remove(index)),
+            None => self.regions.push(place),
+        }
+        self.exceptions.clear();
+    }
+
+    /// Returns the place that the typed name stands for, if it is valid.
+    fn named(&self) -> Option<Place> {
+        Place::named(&self.name.trim().to_ascii_lowercase().replace(' ', "_"))
+    }
+
+    /// Adds the typed name as a region, if it is valid.
+    fn add_named(&mut self) {
+        let Some(place) = self.named() else { return };
+        self.regions.retain(|region| *region != place);
+        self.toggle(place);
+        self.name.clear();
+    }
+
+    /// Puts one node in a place, or in none.
+    fn put(&mut self, node: NodeName, place: Option<Place>) {
+        self.exceptions.retain(|(other, _)| *other != node);
+        self.exceptions.push((node, place));
+    }
+
+    /// Returns a node's place. Servers, homes and acceptors take the regions in turn; all other
+    /// nodes are in the first.
+    fn place_of(&self, node: NodeName) -> Option<Place> {
+        if let Some((_, place)) = self.exceptions.iter().find(|(other, _)| *other == node) {
+            return *place;
+        }
+        let turn = match node {
+            NodeName::Server(number) | NodeName::Home(number) | NodeName::Acceptor(number) => number,
+            _ => 1,
+        };
+        self.regions.iter().cycle().nth(usize::from(turn) - 1).copied()
+    }
+
+    /// Lists the places that can be chosen: the cities, and those that the user has named.
+    fn known(&self) -> Vec<Place> {
+        let mut known = CITIES.to_vec();
+        let in_trips = self.round_trips.iter().flat_map(|(pair, _)| pair);
+        for place in self.regions.iter().chain(in_trips) {
+            if !known.contains(place) {
+                known.push(*place);
+            }
+        }
+        known
+    }
+
+    /// Returns the text of a round trip, if one was typed.
+    fn typed(&self, pair: [Place; 2]) -> Option<&str> {
+        self.round_trips.iter().find(|(other, _)| *other == pair).map(|(_, text)| text.as_str())
+    }
+
+    fn type_round_trip(&mut self, pair: [Place; 2], text: String) {
+        self.round_trips.retain(|(other, _)| *other != pair);
+        self.round_trips.push((pair, text));
+    }
+
+    /// Returns the places of these nodes, with the round trips that are valid.
+    fn places(&self, names: Names) -> Places {
+        let mut places = Places::default();
+        names.nodes().for_each(|(_, node)| places.put(node, self.place_of(node)));
+        for ([one, other], text) in &self.round_trips {
+            places.set_round_trip(*one, *other, ROUND_TRIP.read(text).ok().map(i64::unsigned_abs));
+        }
+        places
+    }
+
+    /// Tells whether the round trip of a pair is invalid. An empty field means the published one.
+    fn is_wrong(&self, pair: [Place; 2]) -> bool {
+        match self.typed(pair).filter(|text| !text.trim().is_empty()) {
+            Some(text) => ROUND_TRIP.read(text).is_err(),
+            None => pair.iter().any(|place| place.city().is_none()),
+        }
+    }
+}
+
+/// Lists the pairs of places in use, each in ascending order.
+fn pairs(places: &Places) -> Vec<[Place; 2]> {
+    let used = places.in_use();
+    let with_earlier = |(index, one): (usize, &Place)| {
+        let one = *one;
+        used[..index].iter().map(move |other| [one.min(*other), one.max(*other)])
+    };
+    used.iter().enumerate().flat_map(with_earlier).collect()
+}
+
+impl NewRun {
+    /// Returns the configuration, or `None` while something is wrong with it.
+    #[must_use]
+    pub fn config(&self) -> Option<LabConfig> {
+        let (mut config, form) = (self.config_without_places()?, self.places_form());
+        config.places = form.places(config.names());
+        let is_wrong = pairs(&config.places).into_iter().any(|pair| form.is_wrong(pair));
+        (!is_wrong && config.check().is_ok()).then_some(config)
+    }
+
+    fn places_form(&self) -> PlacesForm {
+        self.places.as_ref().and_then(Own::get).cloned().unwrap_or_default()
+    }
+
+    fn change_places(&mut self, change: impl FnOnce(&mut PlacesForm)) {
+        let mut form = self.places_form();
+        change(&mut form);
+        self.places = Some(Own::new(form));
+    }
+}

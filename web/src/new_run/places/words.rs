@@ -1,0 +1,85 @@
+//! The text of the form's section about places.
+
+use crate::new_run::places::advice::Advice;
+use crate::words::{Language, choose, say};
+
+impl Language {
+    /// Returns the section's title and its hint.
+    pub(super) const fn places_section(self) -> [&'static str; 2] {
+        choose!(
+            self,
+            [
+                "Places",
+                "Choose your regions. Servers are spread over them in turn, and clients go to the \
+                 first. The delays above then apply only within a place.",
+            ],
+            [
+                "Lokasi",
+                "Pilih region Anda. Server disebar bergiliran, dan klien ditempatkan di region \
+                 pertama. Jeda di atas lalu hanya berlaku di dalam satu lokasi.",
+            ],
+        )
+    }
+
+    /// Returns the label of the field for a new place, that of its button, and the rule for names.
+    pub(super) const fn new_place(self) -> [&'static str; 3] {
+        choose!(
+            self,
+            ["Another place", "Add", "Use only the letters a to z, digits, - and _."],
+            ["Lokasi lain", "Tambah", "Gunakan hanya huruf a sampai z, angka, - dan _."],
+        )
+    }
+
+    /// Describes the field of a round trip, with the published time if there is one.
+    pub(super) fn published(self, time_us: Option<u64>) -> String {
+        match time_us.map(|time_us| self.duration(time_us)) {
+            Some(time) => say!(self, "Round trip. Azure: {time}", "Round trip. Azure: {time}"),
+            None => say!(self, "Round trip, as ping shows it", "Round trip, seperti hasil ping"),
+        }
+    }
+
+    /// Asks for a round trip that is not built in.
+    pub(super) const fn round_trip_needed(self) -> &'static str {
+        choose!(
+            self,
+            "Enter the round trip between these two places.",
+            "Isi waktu round trip antara kedua lokasi ini.",
+        )
+    }
+
+    /// Says which timeout is too short for the distances.
+    pub(super) fn distance_advice(self, advice: Advice) -> String {
+        match advice {
+            Advice::NoElection { majority_us } => {
+                let time = self.duration(majority_us);
+                say!(
+                    self,
+                    "Nobody can be elected: a majority's votes take at least {time} to come back. \
+                     Raise the election timeouts well above that.",
+                    "Tidak ada yang bisa terpilih: suara mayoritas butuh setidaknya {time} untuk \
+                     kembali. Naikkan election timeout jauh di atas itu.",
+                )
+            }
+            Advice::SlowElection { server, majority_us } => {
+                let time = self.duration(majority_us);
+                say!(
+                    self,
+                    "The election timeout is short for these distances: {server} waits {time} for \
+                     a majority's votes, so elections may take several tries.",
+                    "Election timeout terlalu singkat untuk jarak ini: {server} menunggu suara \
+                     mayoritas selama {time}, jadi pemilihan bisa berulang kali.",
+                )
+            }
+            Advice::ShortSetting { setting, round_trip_us } => {
+                let (name, time) = (self.setting(setting), self.duration(round_trip_us));
+                say!(
+                    self,
+                    "“{name}” is shorter than the longest round trip, {time}, so it can expire \
+                     before a reply arrives.",
+                    "“{name}” lebih singkat daripada round trip terpanjang, {time}, jadi bisa \
+                     habis sebelum balasan tiba.",
+                )
+            }
+        }
+    }
+}
