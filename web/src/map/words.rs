@@ -8,10 +8,7 @@ use crate::words::{Language, choose, say};
 impl Language {
     /// Returns the name of a place, or says that there is none.
     pub(crate) fn place_title(self, place: Option<Place>) -> String {
-        let Some(place) = place else { return say!(self, "no place", "tanpa lokasi") };
-        let singapore = choose!(self, "Singapore", "Singapura");
-        let names = ["Jakarta", singapore, "Tokyo", "Sydney", "Amsterdam", "Virginia", "São Paulo"];
-        place.city().map_or(place.name(), |city| names[city]).to_owned()
+        place.map_or_else(|| say!(self, "no place", "tanpa tempat"), |place| self.place(place))
     }
 
     /// Returns the label of the switch between the map and the lab's own picture.
@@ -20,12 +17,12 @@ impl Language {
     }
 
     /// Returns the label of an item in a place's menu.
-    pub(crate) const fn place_item(self, action: PlaceAction) -> &'static str {
+    pub(super) const fn place_item(self, action: PlaceAction) -> &'static str {
         match action {
             PlaceAction::CutOff => choose!(self, "Cut off", "Putuskan jaringan"),
             PlaceAction::Reconnect => choose!(self, "Reconnect", "Sambungkan lagi"),
-            PlaceAction::PowerOff => choose!(self, "Cut the power", "Padamkan listrik"),
-            PlaceAction::PowerOn => choose!(self, "Restore the power", "Pulihkan listrik"),
+            PlaceAction::PowerOff => choose!(self, "Cut the power", "Matikan listrik"),
+            PlaceAction::PowerOn => choose!(self, "Restore the power", "Hidupkan listrik"),
         }
     }
 
@@ -36,8 +33,7 @@ impl Language {
 
     /// Says how long a round trip between two places takes.
     pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
-        let [one, other] = [one, other].map(|place| self.place_title(Some(place)));
-        let time = self.duration(time_us);
+        let (one, other, time) = (self.place(one), self.place(other), self.duration(time_us));
         say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
     }
 
@@ -91,6 +87,6 @@ impl Language {
 
     /// Says that a leader in some place answered no write.
     pub(super) const fn never_answered(self) -> &'static str {
-        choose!(self, "no answer at these timeouts", "timeout terlalu singkat")
+        choose!(self, "no answer", "tidak dijawab")
     }
 }

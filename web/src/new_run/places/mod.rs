@@ -1,7 +1,6 @@
 //! The places of a new run: regions that the nodes are dealt out over, exceptions for single nodes,
 //! and the user's own round trips.
 
-mod advice;
 #[cfg(test)]
 mod tests;
 pub(super) mod view;
@@ -9,8 +8,10 @@ mod words;
 
 use lockstep_core::lab::config::Places;
 use lockstep_core::lab::config::places::ROUND_TRIP_US;
+use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{LabConfig, Names, NodeName};
 use lockstep_core::sim::place::{CITIES, Place};
+use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::new_run::NewRun;
 use crate::table::Own;
@@ -139,6 +140,20 @@ fn pairs(places: &Places) -> Vec<[Place; 2]> {
         used[..index].iter().map(move |other| [one.min(*other), one.max(*other)])
     };
     used.iter().enumerate().flat_map(with_earlier).collect()
+}
+
+/// Returns a timeout among the lab's settings that is shorter than the longest round trip, and that
+/// round trip in microseconds. The core's warnings cover Raft's timeouts.
+fn short_timeout(config: &LabConfig) -> Option<(AnySetting, u64)> {
+    let trip_us = |[one, other]: [Place; 2]| config.places.round_trip_us(one, other);
+    let longest_us = pairs(&config.places).into_iter().filter_map(trip_us).max()?;
+    let is_short = |setting: &AnySetting| {
+        let is_timeout = ["timeout", "election"].iter().any(|it| setting.name().contains(it));
+        let time_ms = config.setting(*setting).filter(|_| is_timeout && setting.is_time());
+        // 0 switches a timeout off.
+        time_ms.is_some_and(|time_ms| (1..longest_us).contains(&(time_ms * MILLISECOND_US)))
+    };
+    Some((AnySetting::of_lab(config.lab()).find(is_short)?, longest_us))
 }
 
 impl NewRun {

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::config::Places;
+use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::sim::place::{MAX_NAME_BYTES, Place, round_trip_us};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -9,8 +10,8 @@ use yew::prelude::*;
 use crate::interventions::numbers;
 use crate::new_run::Action;
 use crate::new_run::lab::Parts;
-use crate::new_run::places::advice::advice;
-use crate::new_run::places::{PlacesForm, ROUND_TRIP, pairs};
+use crate::new_run::places::{PlacesForm, ROUND_TRIP, pairs, short_timeout};
+use crate::words::capitalised;
 
 impl Parts<'_> {
     /// Draws the section. It is unfolded if the run that is shown has places.
@@ -20,7 +21,7 @@ impl Parts<'_> {
         let names = self.new_run.config_without_places().map(|it| it.names()).unwrap_or_default();
         let places = form.places(names);
         let is_wrong = pairs(&places).into_iter().any(|pair| form.is_wrong(pair));
-        let advice = self.new_run.config().and_then(|config| advice(&config));
+        let warning = self.distance_warning().filter(|_| !places.is_empty());
         let [title, hint] = language.places_section();
         // A browser ignores `selected` once the user has chosen, so new regions need new elements.
         let key = form.regions.iter().map(Place::name).collect::<Vec<_>>().join(" ");
@@ -34,7 +35,7 @@ impl Parts<'_> {
                 </div>
                 { self.new_place(&form) }
                 <p class="effect unwise" role="status">
-                    { for advice.map(|advice| format!("⚠ {}", language.distance_advice(advice))) }
+                    { for warning.map(|warning| format!("⚠ {warning}")) }
                 </p>
                 if !form.regions.is_empty() || !places.is_empty() {
                     <div class="node-places">{ for names.nodes().map(select) }</div>
@@ -42,6 +43,20 @@ impl Parts<'_> {
                 }
             </details>
         }
+    }
+
+    /// Says that a timeout is too short for the distances, if one is. Its field may be out of sight.
+    fn distance_warning(&self) -> Option<String> {
+        let language = self.page.language;
+        let is_of_distance = |warning: &&Warning| {
+            matches!(warning, Warning::SlowBroadcast { .. } | Warning::ShortRequests { .. })
+        };
+        if let Some(warning) = self.warnings.iter().find(is_of_distance) {
+            let field = language.field(warning.field()?);
+            return Some(format!("{}: {}", capitalised(field), language.warning(*warning)));
+        }
+        let (setting, round_trip_us) = short_timeout(&self.new_run.config()?)?;
+        Some(language.short_timeout(setting, round_trip_us))
     }
 
     /// Makes a callback that changes the places.
@@ -63,7 +78,7 @@ impl Parts<'_> {
                 aria-pressed={form.regions.contains(&place).to_string()}
                 onclick={self.on_places(move |form, _: MouseEvent| form.toggle(place))}
             >
-                { self.page.language.place_title(Some(place)) }
+                { self.page.language.place(place) }
             </button>
         }
     }
@@ -145,7 +160,7 @@ impl Parts<'_> {
                 "" => fault.map(|_| language.round_trip_needed().to_owned()),
                 _ => self.fault(ROUND_TRIP, fault),
             };
-            let title = pair.map(|place| language.place_title(Some(place))).join(" ↔ ");
+            let title = pair.map(|place| language.place(place)).join(" ↔ ");
             self.described(about, &title, control, (fault, None), language.published(published_us))
         };
         html! { <div class="numbers-form">{ for pairs(places).into_iter().map(row) }</div> }

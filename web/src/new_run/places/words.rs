@@ -1,6 +1,7 @@
 //! The text of the form's section about places.
 
-use crate::new_run::places::advice::Advice;
+use lockstep_core::lab::numbered::AnySetting;
+
 use crate::words::{Language, choose, say};
 
 impl Language {
@@ -14,9 +15,9 @@ impl Language {
                  first. The delays above then apply only within a place.",
             ],
             [
-                "Lokasi",
+                "Tempat",
                 "Pilih region Anda. Server disebar bergiliran, dan klien ditempatkan di region \
-                 pertama. Jeda di atas lalu hanya berlaku di dalam satu lokasi.",
+                 pertama. Jeda di atas lalu hanya berlaku di dalam satu tempat.",
             ],
         )
     }
@@ -26,7 +27,7 @@ impl Language {
         choose!(
             self,
             ["Another place", "Add", "Use only the letters a to z, digits, - and _."],
-            ["Lokasi lain", "Tambah", "Gunakan hanya huruf a sampai z, angka, - dan _."],
+            ["Tempat lain", "Tambah", "Gunakan hanya huruf a sampai z, angka, - dan _."],
         )
     }
 
@@ -43,43 +44,19 @@ impl Language {
         choose!(
             self,
             "Enter the round trip between these two places.",
-            "Isi waktu round trip antara kedua lokasi ini.",
+            "Isi waktu round trip antara kedua tempat ini.",
         )
     }
 
-    /// Says which timeout is too short for the distances.
-    pub(super) fn distance_advice(self, advice: Advice) -> String {
-        match advice {
-            Advice::NoElection { majority_us } => {
-                let time = self.duration(majority_us);
-                say!(
-                    self,
-                    "Nobody can be elected: a majority's votes take at least {time} to come back. \
-                     Raise the election timeouts well above that.",
-                    "Tidak ada yang bisa terpilih: suara mayoritas butuh setidaknya {time} untuk \
-                     kembali. Naikkan election timeout jauh di atas itu.",
-                )
-            }
-            Advice::SlowElection { server, majority_us } => {
-                let time = self.duration(majority_us);
-                say!(
-                    self,
-                    "The election timeout is short for these distances: {server} waits {time} for \
-                     a majority's votes, so elections may take several tries.",
-                    "Election timeout terlalu singkat untuk jarak ini: {server} menunggu suara \
-                     mayoritas selama {time}, jadi pemilihan bisa berulang kali.",
-                )
-            }
-            Advice::ShortSetting { setting, round_trip_us } => {
-                let (name, time) = (self.setting(setting), self.duration(round_trip_us));
-                say!(
-                    self,
-                    "“{name}” is shorter than the longest round trip, {time}, so it can expire \
-                     before a reply arrives.",
-                    "“{name}” lebih singkat daripada round trip terpanjang, {time}, jadi bisa \
-                     habis sebelum balasan tiba.",
-                )
-            }
-        }
+    /// Says that a timeout of the lab is too short for the longest round trip.
+    pub(super) fn short_timeout(self, setting: AnySetting, round_trip_us: u64) -> String {
+        let (name, time) = (self.setting(setting), self.duration(round_trip_us));
+        say!(
+            self,
+            "“{name}” is shorter than the longest round trip, {time}, so it can expire before a \
+             reply arrives.",
+            "“{name}” lebih singkat daripada round trip terpanjang, {time}, jadi bisa habis \
+             sebelum balasan tiba.",
+        )
     }
 }
