@@ -133,6 +133,9 @@ pub const fn is_fault(event: &Event) -> bool {
         | Choice::Set { .. }
         | Choice::Instruct { .. }
         | Choice::StopLying(_)
+        | Choice::Locate { .. }
         | Choice::Luck(_) => false,
+        // A loss of power counts through its crashes, which are events of their own.
+        Choice::AtPlace { .. } => choice.cuts(),
     }
 }

@@ -1,7 +1,20 @@
 //! The path of a write: where the time between a client's request and its answer went.
+//!
+//! The path is found by following causes backwards from the answer, so it needs no knowledge of a
+//! protocol's messages. It works wherever clients use the key-value store. The chain of causes can
+//! miss the request: the entry may have left with a heartbeat or with another client's write. The
+//! path then keeps the last round of replication, and counts the time before it as a wait.
 
-use crate::lab::view::MessageKind;
-use crate::lab::{NodeName, Session};
+use std::cmp::Ordering;
+
+use crate::lab::machine::Machine;
+use crate::lab::view::{MessageKind, message_kind};
+use crate::lab::{Event, Names, NodeName, Note, Session, What};
+use crate::raft::client::{Operated, Outcome};
+use crate::raft::store::Operation;
+use crate::sim::event::EventId;
+use crate::sim::process::NodeId;
+use crate::sim::time::Moment;
 
 /// The part that a leg plays in a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,6 +33,22 @@ pub enum LegKind {
     Sync,
     /// Any other wait on one node, such as for a timeout.
     Wait,
+}
+
+impl LegKind {
+    /// Returns the name used in results.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Request => "request",
+            Self::Replicate => "replicate",
+            Self::Acknowledge => "acknowledge",
+            Self::Answer => "answer",
+            Self::Detour => "detour",
+            Self::Sync => "sync",
+            Self::Wait => "wait",
+        }
+    }
 }
 
 /// One stretch of a write's path.
@@ -80,19 +109,155 @@ impl WritePath {
     /// This replays the steps of the write, so keep the result until another write is answered.
     #[must_use]
     pub fn latest(session: &Session, client: Option<NodeName>) -> Option<Self> {
-        todo!()
+        let names = session.names();
+        let clients = names.nodes().filter(|(_, name)| client.is_none_or(|it| it == *name));
+        let last = clients.filter_map(|(node, _)| Some((node, writes(session, node).next()?)));
+        let (node, write) = last.max_by_key(|(_, write)| write.completed_us)?;
+        Self::trace(session, node, write)
     }
 
     /// Returns the path of the write that `client` began at `begun_us`, if it was answered up to the
     /// cursor.
     #[must_use]
     pub fn of(session: &Session, client: NodeName, begun_us: u64) -> Option<Self> {
-        todo!()
+        let node = session.names().id(client)?;
+        Self::trace(session, node, writes(session, node).find(|it| it.invoked_us == begun_us)?)
     }
 
     /// Sums the legs by their kinds.
     #[must_use]
     pub fn breakdown(&self) -> Breakdown {
-        todo!()
+        let mut parts = Breakdown::default();
+        for leg in &self.legs {
+            *match leg.kind {
+                LegKind::Request | LegKind::Answer => &mut parts.client_to_leader_us,
+                LegKind::Replicate | LegKind::Acknowledge => &mut parts.leader_to_majority_us,
+                LegKind::Detour | LegKind::Sync | LegKind::Wait => &mut parts.other_us,
+            } += leg.duration_us;
+        }
+        parts
+    }
+
+    fn trace(session: &Session, client: NodeId, write: &Operated<Machine>) -> Option<Self> {
+        let (begun_us, answered_us) = (write.invoked_us, write.completed_us?);
+        let steps = |moment| session.steps_before(session.current_branch(), moment);
+        let last = steps(Moment::after(answered_us)).min(session.steps());
+        let events = session.events(steps(Moment::before(begun_us)), last);
+        let trace = Trace { events: &events, names: session.names(), client, begun_us };
+        let completion = events.iter().rfind(|event| {
+            let What::Noted(Note::Completed { request }) = event.what else { return false };
+            event.node == client && request == write.request
+        })?;
+        let (request, served) = trace.served(trace.cause(completion)?)?;
+        let mut asked = trace.chain(request, |_| false);
+        // Only the client's own attempts belong to the write.
+        let is_foreign = |event: &&Event| matches!(event.what, What::Delivered { id, .. } if id.from != client && id.to != client);
+        asked.drain(..asked.iter().rposition(is_foreign).map_or(0, |index| index + 1));
+        asked.extend(served);
+        let (client, leader) = (trace.names.name(client), trace.names.name(request.node));
+        Some(Self { client, leader, begun_us, answered_us, legs: trace.legs(&asked, request) })
+    }
+}
+
+/// Lists the answered writes of a node, newest first.
+fn writes(session: &Session, node: NodeId) -> impl Iterator<Item = &Operated<Machine>> {
+    let client = session.history().run().world.node(node).process.client();
+    let record = client.filter(|_| session.config().asks_store()).map(|client| client.record());
+    let all = record.into_iter().flat_map(|it| (0..it.len()).rev().filter_map(|nth| it.get(nth)));
+    all.filter(|operated| {
+        matches!(operated.outcome, Outcome::Ok(_))
+            && !matches!(operated.command.operation(), Operation::Get(_))
+    })
+}
+
+/// The events between the beginning of a write and its answer.
+struct Trace<'a> {
+    events: &'a [Event],
+    names: Names,
+    client: NodeId,
+    begun_us: u64,
+}
+
+impl<'a> Trace<'a> {
+    /// Returns the first cause of an event, unless it precedes the write.
+    fn cause(&self, event: &Event) -> Option<&'a Event> {
+        let id: EventId = *event.causes.first()?;
+        let first = self.events.partition_point(|other| other.id.step() < id.step());
+        let mut step = self.events[first..].iter().take_while(|it| it.id.step() == id.step());
+        step.find(|it| it.id == id).filter(|cause| cause.time_us >= self.begun_us)
+    }
+
+    /// Returns the chain of causes that ends in `last`, oldest first. It goes back no further than
+    /// an event for which `is_first` holds.
+    fn chain(&self, last: &'a Event, is_first: impl Fn(&Event) -> bool) -> Vec<&'a Event> {
+        let cause = |event: &&Event| self.cause(event).filter(|_| !is_first(event));
+        let mut chain: Vec<&Event> = std::iter::successors(Some(last), cause).collect();
+        chain.reverse();
+        chain
+    }
+
+    /// Tells whether an event is the arrival of one of the write's requests.
+    const fn is_request(&self, event: &Event) -> bool {
+        matches!(event.what, What::Delivered { id, sent_us, .. }
+            if id.from.0 == self.client.0 && sent_us >= self.begun_us)
+    }
+
+    /// Returns the arrival of the request that was served, and the events that lead from there to
+    /// the arrival of the `answer`.
+    fn served(&self, answer: &'a Event) -> Option<(&'a Event, Vec<&'a Event>)> {
+        let What::Delivered { id, .. } = answer.what else { return None };
+        let mut chain = self.chain(answer, |event| match event.what {
+            What::Delivered { id, .. } => id.from.0 >= self.names.servers,
+            What::TimedOut(_) => true,
+            _ => false,
+        });
+        if self.is_request(chain[0]) {
+            return Some((chain.remove(0), chain));
+        }
+        // The chain misses the request. Keep the answering server's last round, or else only its
+        // answer.
+        let is_sent =
+            |event: &&Event| event.node == id.from && matches!(event.what, What::Sent { .. });
+        let sends = (0..chain.len()).rev().filter(|index| is_sent(&chain[*index])).take(2);
+        let sends: Vec<usize> = sends.collect();
+        sends.into_iter().rev().find_map(|first| {
+            let before = self.events.iter().take_while(|it| it.id.step() < chain[first].id.step());
+            let requests = before.filter(|event| self.is_request(event));
+            let request = requests.max_by_key(|it| (it.node == id.from, it.id))?;
+            Some((request, chain[first..].to_vec()))
+        })
+    }
+
+    /// Turns a chain of events, one of which is the arrival of the served `request`, into legs.
+    fn legs(&self, chain: &[&Event], request: &Event) -> Vec<Leg> {
+        let (mut legs, mut before) = (Vec::new(), None::<&Event>);
+        for &event in chain {
+            let (mut from, begun_us) =
+                before.map_or((self.client, self.begun_us), |before| (before.node, before.time_us));
+            let is_caused = before.is_some_and(|before| event.causes.first() == Some(&before.id));
+            let (mut to, mut message) = (from, None);
+            let kind = match &event.what {
+                What::Delivered { id, message: payload, .. } if is_caused => {
+                    (from, to, message) = (id.from, id.to, Some(message_kind(payload)));
+                    match event.id.cmp(&request.id) {
+                        Ordering::Less => LegKind::Detour,
+                        Ordering::Equal => LegKind::Request,
+                        Ordering::Greater if to == self.client => LegKind::Answer,
+                        Ordering::Greater if from == request.node => LegKind::Replicate,
+                        Ordering::Greater => LegKind::Acknowledge,
+                    }
+                }
+                // A message that leaves later than its cause has waited for the disk.
+                What::Sent { .. } | What::Synced if is_caused => LegKind::Sync,
+                _ => LegKind::Wait,
+            };
+            let (from, to) = (self.names.name(from), self.names.name(to));
+            let duration_us = event.time_us - begun_us;
+            if duration_us > 0 {
+                legs.push(Leg { from, to, kind, message, begun_us, duration_us });
+            }
+            before = Some(event);
+        }
+        legs
     }
 }

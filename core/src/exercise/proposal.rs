@@ -10,6 +10,7 @@ use crate::lab::session::{Excess, watched};
 use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
 use crate::scenario::Scenario;
 use crate::scenario::exercise::{Allowed, MAX_MOVES, MoveKind, Permission, limited_nodes};
+use crate::sim::place::PlaceAction;
 use crate::sim::process::NodeId;
 use crate::sim::run::Goal;
 use crate::sim::time::{MILLISECOND_US, Moment};
@@ -67,6 +68,8 @@ const fn repair(fault: &MoveKind) -> Option<MoveKind> {
         MoveKind::Crash => Some(MoveKind::Restart),
         MoveKind::Pause => Some(MoveKind::Resume),
         MoveKind::Cut | MoveKind::Partition => Some(MoveKind::Heal),
+        MoveKind::AtPlace(PlaceAction::CutOff) => Some(MoveKind::AtPlace(PlaceAction::Reconnect)),
+        MoveKind::AtPlace(PlaceAction::PowerOff) => Some(MoveKind::AtPlace(PlaceAction::PowerOn)),
         MoveKind::Twin => Some(MoveKind::StopLying),
         _ => None,
     }
@@ -75,14 +78,14 @@ const fn repair(fault: &MoveKind) -> Option<MoveKind> {
 /// Lists the nodes of the same kinds as `named`. Returns none, which allows all, for a move on the
 /// network and where the list would name nothing but the solution's nodes.
 fn peers(kind: &MoveKind, named: &[NodeId], config: &LabConfig) -> Vec<NodeId> {
-    use MoveKind::{Clock, Crash, DestroyDisk, Pause, Request, Restart, Resume};
+    use MoveKind::{Clock, Crash, DestroyDisk, Locate, Pause, Request, Restart, Resume};
     let names = config.names();
     let is_peer =
         |name| named.iter().any(|it| discriminant(&names.name(*it)) == discriminant(&name));
     let peers: Vec<NodeId> = names.nodes().filter(|it| is_peer(it.1)).map(|it| it.0).collect();
     match kind {
         Request(_) => peers,
-        Crash | Restart | Pause | Resume | Clock | DestroyDisk if peers.len() > 1 => peers,
+        Crash | Restart | Pause | Resume | Clock | DestroyDisk | Locate if peers.len() > 1 => peers,
         _ => Vec::new(),
     }
 }

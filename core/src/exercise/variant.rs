@@ -201,6 +201,10 @@ impl Assignment {
             preset.voted_for = preset.voted_for.map(|candidate| variant.node(candidate));
         }
         own.start.config.presets.sort_by_key(|(server, _)| *server);
+        for (node, name) in names.nodes() {
+            let place = self.config().places.of(name);
+            own.start.config.places.put(names.name(variant.node(node)), place);
+        }
         let exercise = &mut own.exercise;
         exercise.vary = Variation::default();
         exercise.allow.from_us = variant.time_us(exercise.allow.from_us);

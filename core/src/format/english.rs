@@ -45,6 +45,10 @@ impl Kind {
             Self::Node => "the name of a node, such as \"n1\" or \"c1\"",
             Self::Message => "the name of a message, such as \"n1>n3#17\"",
             Self::Sides => "two lists of nodes such as [[\"n2\", \"c1\"], [\"n3\"]]",
+            Self::Place => {
+                "a place such as \"jakarta\", or a name of at most 24 letters from a to z, digits, \
+                 - and _"
+            }
             Self::Link => "two nodes such as [\"n1\", \"n3\"]",
             Self::Choice => "exactly one action",
             Self::Operation => "one of put, get, append, cas, with its string arguments",
@@ -180,6 +184,10 @@ impl fmt::Display for English {
             Must::DivideByGroups => formatter.write_str("be divisible by the number of groups"),
             Must::BelongToLab => formatter.write_str("be something that this lab has"),
             Must::BeAnswered => formatter.write_str("be followed by a caption that answers it"),
+            Must::HaveRoundTrips => {
+                formatter.write_str("be given: every pair of places in use needs a round trip")
+            }
+            Must::HaveFewPairs => formatter.write_str("have at most 120 pairs of places"),
             Must::LeaveChoice => formatter.write_str("have two answers or more"),
             Must::NameOtherBranch => {
                 formatter.write_str("name a branch other than the one the cursor is on")

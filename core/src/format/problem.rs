@@ -6,7 +6,6 @@
 
 use crate::encoding::NotText;
 use crate::registry::ScriptError;
-use crate::sim::place::Place;
 
 /// Something wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -200,8 +199,6 @@ pub enum Kind {
     Sides,
     /// The name of a place.
     Place,
-    /// Two places and their round trip.
-    RoundTrip,
 }
 
 impl Problem {
@@ -287,6 +284,8 @@ pub enum Must {
     LeaveChoice,
     /// Another branch than the one on which the run is opened.
     NameOtherBranch,
-    /// A round trip between these two places, which are both in use.
-    HaveRoundTrip(Place, Place),
+    /// A round trip for every pair of places in use. `Places::missing_round_trip` names the pair.
+    HaveRoundTrips,
+    /// At most 120 pairs of places.
+    HaveFewPairs,
 }

@@ -1,10 +1,11 @@
 //! The places of a world's nodes: their effect on links, and the choices that name a place.
 
+use super::bounds::Bounds;
 use super::choice::{Choice, Refusal};
 use super::event::EventId;
 use super::network::LinkSettings;
 use super::node_set::NodeSet;
-use super::place::{Place, PlaceAction, RoundTrip, round_trip_us};
+use super::place::{Place, PlaceAction, RoundTrip, delay_us, round_trip_us};
 use super::process::{NodeId, Process};
 use super::world::World;
 
@@ -63,7 +64,7 @@ impl<P: Process> World<P> {
     pub fn over_distance(&self, from: NodeId, to: NodeId, settings: LinkSettings) -> LinkSettings {
         let trip_us = self.place_of(from).and_then(|place| self.round_trip_to(place, to));
         let Some(trip_us) = trip_us else { return settings };
-        let (mut delay_min_us, mut delay_max_us) = (trip_us / 2, trip_us / 2 + trip_us / 20);
+        let Bounds { low: mut delay_min_us, high: mut delay_max_us } = delay_us(trip_us);
         let initial = &self.surroundings.network;
         if (settings.delay_min_us, settings.delay_max_us)
             != (initial.delay_min_us, initial.delay_max_us)
@@ -87,7 +88,8 @@ impl<P: Process> World<P> {
     /// Returns the reason why `node` cannot move to `place`, if any.
     pub(super) fn refusal_to_locate(&self, node: NodeId, place: &Place) -> Option<Refusal> {
         let own = self.geography.as_ref().map_or(&[][..], |geography| &geography.round_trips);
-        let is_unknown = |other: &Place| other != place && round_trip_us(own, place, other).is_none();
+        let is_unknown =
+            |other: &Place| other != place && round_trip_us(own, place, other).is_none();
         let mut others = self.all().without(node).iter().filter_map(|peer| self.place_of(peer));
         others.any(is_unknown).then_some(Refusal::NoRoundTrip)
     }
@@ -103,7 +105,7 @@ impl<P: Process> World<P> {
     }
 
     /// Returns the nodes that an action on a place affects now.
-    pub(super) fn affected(&self, place: &Place, action: PlaceAction) -> NodeSet {
+    fn affected(&self, place: &Place, action: PlaceAction) -> NodeSet {
         let is_affected = |node: &NodeId| {
             action.is_about_links() || self.node(*node).up == (action == PlaceAction::PowerOff)
         };
@@ -146,11 +148,6 @@ impl<P: Process> World<P> {
     /// `choice` is no such change or is complete.
     pub(super) fn next_part(&self, choice: &Choice<P::Operation>) -> Option<Choice<P::Operation>> {
         let Choice::AtPlace { place, action } = choice else { return None };
-        let node = self.affected(place, *action).iter().next()?;
-        match action {
-            PlaceAction::PowerOff => Some(Choice::Crash(node)),
-            PlaceAction::PowerOn => Some(Choice::Restart(node)),
-            PlaceAction::CutOff | PlaceAction::Reconnect => None,
-        }
+        choice.power_of(self.affected(place, *action).iter().next()?, Some(place))
     }
 }

@@ -12,6 +12,7 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
+use super::bounds::Bounds;
 use super::digest::{Digest, Encode};
 use super::time::MILLISECOND_US;
 
@@ -135,6 +136,12 @@ pub fn round_trip_us(own: &[RoundTrip], one: &Place, other: &Place) -> Option<u6
     let (one, other) = (one.city()?, other.city()?);
     let (row, column) = (one.max(other), one.min(other));
     Some(u64::from(PUBLISHED_MS[row * (row - 1) / 2 + column]) * MILLISECOND_US)
+}
+
+/// Returns the bounds of a message's delay over a distance with this round trip, in microseconds.
+#[must_use]
+pub const fn delay_us(round_trip_us: u64) -> Bounds {
+    Bounds::new(round_trip_us / 2, round_trip_us / 2 + round_trip_us / 20)
 }
 
 /// An intervention in all nodes of a place. Share links store the variant's index: **variants are

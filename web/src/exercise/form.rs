@@ -12,6 +12,7 @@ use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::scenario::text::{parse_whole, scaled};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use crate::interventions::condition;
@@ -33,7 +34,8 @@ pub struct MoveForm {
     pub(super) groups: Vec<(NodeId, u8)>,
     /// Whether only the direction from the first picked node to the second is meant.
     pub(super) is_one_way: bool,
-    /// A request's arguments, a clock rate, a delay in milliseconds or a setting's value.
+    /// A request's arguments, a clock rate, a delay in milliseconds, a setting's value or the name
+    /// of a place.
     pub(super) text: String,
 }
 
@@ -82,7 +84,11 @@ impl MoveForm {
                 MoveKind::StopLying => view.liars.iter().any(|liar| liar.node == *node),
                 MoveKind::Pause | MoveKind::Timeout | MoveKind::Twin => is_up && !is_paused,
                 MoveKind::Resume => is_paused,
-                MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay | MoveKind::Set(_) => false,
+                MoveKind::Lose
+                | MoveKind::Duplicate
+                | MoveKind::Delay
+                | MoveKind::Set(_)
+                | MoveKind::AtPlace(_) => false,
                 _ => true,
             }
         };
@@ -176,6 +182,12 @@ impl MoveForm {
             }
             (MoveKind::Set(setting), _) => {
                 Choice::Set { setting: setting.number(), value: parse_whole(self.text.trim())? }
+            }
+            (MoveKind::AtPlace(action), _) => {
+                Choice::AtPlace { place: Place::named(&self.text)?, action: *action }
+            }
+            (MoveKind::Locate, &[node]) => {
+                Choice::Locate { node, place: Place::named(&self.text)? }
             }
             (MoveKind::Partition, _) => Choice::Partition(self.partition()?),
             _ => return None,

@@ -7,6 +7,7 @@ use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names, Timed};
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
+use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 
 use crate::words::{Language, Word, capitalised, choose, say, words};
 
@@ -28,6 +29,11 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
         MoveKind::Twin => choose!(language, "Split into twins", "Pecah jadi kembaran"),
         MoveKind::StopLying => language.lie_button(true),
+        MoveKind::AtPlace(CutOff) => choose!(language, "Cut off a place", "Putus sebuah tempat"),
+        MoveKind::AtPlace(Reconnect) => choose!(language, "Reconnect a place", "Sambung tempat"),
+        MoveKind::AtPlace(PowerOff) => choose!(language, "Cut the power", "Matikan listrik"),
+        MoveKind::AtPlace(PowerOn) => choose!(language, "Restore the power", "Hidupkan listrik"),
+        MoveKind::Locate => choose!(language, "Move a node", "Pindahkan node"),
         MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),
         MoveKind::Set(setting) => language.setting(*setting),
     };

@@ -109,7 +109,7 @@ fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
         );
         html! { <p key={index} class="failure">{ text }</p> }
     };
-    let periods = periods(run.session.choices()).into_iter();
+    let periods = periods(&run.session, run.session.choices()).into_iter();
     periods.filter(takes_part).enumerate().map(sentence).collect()
 }
 

@@ -1,8 +1,9 @@
 //! The periods in which servers lie, and their hatched bands behind the lanes.
 
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
 
 use crate::timeline::frame::Frame;
 use crate::timeline::strokes::{self, Stroke};
@@ -17,13 +18,14 @@ pub(crate) struct Period {
 }
 
 /// Finds the periods in a branch's choices. It skips the lies that the kernel refuses: any by a
-/// node that is down, and the split of one that is paused.
-pub(crate) fn periods(choices: &[Timed]) -> Vec<Period> {
+/// node that is down, and the split of one that is paused. A loss of power counts for the nodes
+/// that are in its place at the cursor.
+pub(crate) fn periods(session: &Session, choices: &[Timed]) -> Vec<Period> {
     let (mut down, mut paused) = (NodeSet::EMPTY, NodeSet::EMPTY);
     let mut periods: Vec<Period> = Vec::new();
-    for (at, choice) in choices {
+    let mut see = |at: &Moment, choice: &Choice| {
         let (node, lies) = match *choice {
-            Choice::Twin { node, .. } if paused.contains(node) => continue,
+            Choice::Twin { node, .. } if paused.contains(node) => return,
             Choice::Twin { node, .. } | Choice::Tamper { node, .. } => (node, !down.contains(node)),
             Choice::StopLying(node) => (node, false),
             Choice::Crash(node) | Choice::DestroyDisk(node) => {
@@ -32,31 +34,44 @@ pub(crate) fn periods(choices: &[Timed]) -> Vec<Period> {
             }
             Choice::Restart(node) => {
                 down = down.without(node);
-                continue;
+                return;
             }
             Choice::Pause(node) if !down.contains(node) => {
                 paused = paused.with(node);
-                continue;
+                return;
             }
             Choice::Resume(node) => {
                 paused = paused.without(node);
-                continue;
+                return;
             }
-            _ => continue,
+            _ => return,
         };
         match (periods.iter_mut().find(|it| it.node == node && it.to_us == u64::MAX), lies) {
             (None, true) => periods.push(Period { node, from_us: at.time_us, to_us: u64::MAX }),
             (Some(open), false) => open.to_us = at.time_us,
             _ => {}
         }
+    };
+    for (at, choice) in choices {
+        see(at, choice);
+        for node in (0..session.config().servers).map(NodeId) {
+            if let Some(part) = choice.power_of(node, session.place_of(node).as_ref()) {
+                see(at, &part);
+            }
+        }
     }
     periods
 }
 
 /// Draws the periods that lie in the frame, up to `edge_us`.
-pub(super) fn bands(choices: &[Timed], frame: &Frame, edge_us: u64) -> Option<Stroke> {
+pub(super) fn bands(
+    session: &Session,
+    branch: usize,
+    frame: &Frame,
+    edge_us: u64,
+) -> Option<Stroke> {
     let mut path = String::new();
-    for Period { node, from_us, to_us } in periods(choices) {
+    for Period { node, from_us, to_us } in periods(session, session.choices_of(branch)) {
         let (from_us, to_us) = (from_us.max(frame.from_us), to_us.min(edge_us).min(frame.to_us));
         if from_us < to_us {
             strokes::level(&mut path, frame.x(from_us), frame.x(to_us), frame.y(node));
@@ -68,9 +83,9 @@ pub(super) fn bands(choices: &[Timed], frame: &Frame, edge_us: u64) -> Option<St
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::{LabConfig, Session};
+    use lockstep_core::lab::{LabConfig, NodeName};
+    use lockstep_core::sim::place::{CITIES, PlaceAction};
     use lockstep_core::sim::run::Goal;
-    use lockstep_core::sim::time::Moment;
 
     use super::*;
 
@@ -85,8 +100,10 @@ mod tests {
             Choice::Restart(node),
             Choice::Pause(node),
             Choice::Resume(node),
+            Choice::AtPlace { place: CITIES[0], action: PlaceAction::PowerOff },
         ];
-        let config = LabConfig { servers: 3, ..LabConfig::default() };
+        let mut config = LabConfig { servers: 3, ..LabConfig::default() };
+        config.places.put(NodeName::Server(1), Some(CITIES[0]));
         for code in 0..all.len().pow(4) {
             let pick = |place: u32| all[code / all.len().pow(place) % all.len()].clone();
             let choices: Vec<Timed> = (0..4)
@@ -94,7 +111,7 @@ mod tests {
                 .collect();
             let mut session = Session::open(&config, 1, choices.clone());
             session.go(Goal::Moment(Moment::after(50)));
-            let lies = periods(&choices).iter().any(|period| period.to_us > 50);
+            let lies = periods(&session, &choices).iter().any(|period| period.to_us > 50);
             assert_eq!(lies, !session.view(0).liars.is_empty(), "{choices:?}");
         }
     }

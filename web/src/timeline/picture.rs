@@ -231,7 +231,7 @@ pub fn states(input: &Input<'_>) -> Vec<Stroke> {
         let thickness = Some(frame.pitch);
         strokes.push(Stroke { class: "picked-lane".to_owned(), path, thickness });
     }
-    strokes.extend(lies::bands(session.choices_of(branch), &frame, edge_us));
+    strokes.extend(lies::bands(session, branch, &frame, edge_us));
     strokes.extend(lanes::paint(&session.lanes_of(branch, input.line), &frame, edge_us));
     strokes
 }

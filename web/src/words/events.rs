@@ -167,6 +167,8 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node} stops lying.", "{node} berhenti berbohong.")
             }
+            Choice::AtPlace { place, action } => self.at_place(*place, *action),
+            Choice::Locate { node, place } => self.located(name(node), *place),
             _ => self.network_choice(names, choice),
         }
     }
@@ -309,6 +311,9 @@ impl Language {
             Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) => {
                 format!("{} {}", names.name(*node), self.choice_icon(choice))
             }
+            Choice::AtPlace { place, .. } => {
+                format!("{} {}", self.place(*place), self.choice_icon(choice))
+            }
             _ => self.choice_icon(choice).to_owned(),
         }
     }
@@ -337,6 +342,8 @@ impl Language {
             Choice::ClockRate { .. } | Choice::ClockJump { .. } => choose!(self, "clock", "jam"),
             Choice::Operate { .. } => choose!(self, "operation", "operasi"),
             Choice::Plant { .. } => choose!(self, "bug", "bug"),
+            Choice::AtPlace { action, .. } => self.place_action(*action),
+            Choice::Locate { .. } => choose!(self, "move", "pindah"),
             Choice::Twin { .. } => choose!(self, "lies", "berbohong"),
             Choice::Tamper { .. } => choose!(self, "alters", "mengubah"),
             Choice::StopLying(_) => choose!(self, "stops lying", "jujur lagi"),
@@ -413,6 +420,12 @@ impl Language {
                     "tidak diizinkan, setidaknya saat ini"
                 )
             }
+            Refusal::EmptyPlace => choose!(self, "no node is there", "tidak ada node di sana"),
+            Refusal::NoRoundTrip => choose!(
+                self,
+                "the round trip to another node's place is unknown",
+                "waktu pulang-pergi ke tempat node lain tidak diketahui",
+            ),
             Refusal::Honest => {
                 choose!(self, "the node is not lying", "node tidak sedang berbohong")
             }

@@ -170,6 +170,13 @@ impl Language {
             Kind::Link => {
                 choose!(self, "two nodes such as [“n1”, “n3”]", "dua node seperti [“n1”, “n3”]")
             }
+            Kind::Place => choose!(
+                self,
+                "a place such as “jakarta”, or a name of at most 24 letters from a to z, digits, - \
+                 and _",
+                "tempat seperti “jakarta”, atau nama dengan paling banyak 24 huruf a sampai z, \
+                 angka, - dan _",
+            ),
             Kind::Sides => choose!(
                 self,
                 "two lists of nodes such as [[“n2”], [“n3”, “c1”]]",

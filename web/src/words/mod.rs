@@ -24,6 +24,7 @@ pub(crate) mod liars;
 pub(crate) mod messages;
 pub(crate) mod notes;
 pub mod number;
+pub(crate) mod places;
 pub(crate) mod problems;
 pub(crate) mod queries;
 pub(crate) mod rules;

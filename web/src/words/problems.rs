@@ -11,7 +11,7 @@ impl Language {
     /// What is wrong with something that came from outside, and where in it.
     #[must_use]
     pub fn problem(self, problem: &Problem) -> String {
-        let (place, wrong) = (self.place(&problem.place), self.wrong(&problem.wrong));
+        let (place, wrong) = (self.problem_place(&problem.place), self.wrong(&problem.wrong));
         if place.is_empty() { wrong } else { format!("{place}: {wrong}") }
     }
 
@@ -28,7 +28,7 @@ impl Language {
     }
 
     /// A place in a file is a path and needs no translation; a place in a link is said in words.
-    fn place(self, place: &str) -> String {
+    fn problem_place(self, place: &str) -> String {
         if place == "run" {
             return choose!(self, "the run", "simulasi").to_owned();
         }
@@ -228,6 +228,16 @@ impl Language {
                     "harus memuat setidaknya dua jawaban"
                 )
             }
+            Must::HaveRoundTrips => choose!(
+                self,
+                "must be given: every pair of places in use needs a round trip",
+                "harus diisi: tiap pasang tempat yang dipakai perlu waktu pulang-pergi",
+            ),
+            Must::HaveFewPairs => choose!(
+                self,
+                "must have at most 120 pairs of places",
+                "harus memuat paling banyak 120 pasang tempat",
+            ),
             Must::NameOtherBranch => choose!(
                 self,
                 "must name a branch other than the cursor's",

@@ -104,6 +104,7 @@ impl Language {
             Story::Happened(incident) => self.incident(incident),
             Story::Exam(story) => self.exam(story),
             Story::Clocks(story) => self.clock_story(story),
+            Story::Places(story) => self.place_story(story),
             _ => words(story.section().lab()).story(self, story),
         }
     }

@@ -178,9 +178,8 @@ impl Past<'_> {
         found: &mut Vec<Obstacle>,
     ) {
         let event = self.event(meddling.filter(|_| reason != LossReason::Chance).unwrap_or(own));
-        let is_cut = event.as_ref().is_some_and(|event| {
-            matches!(event.what, What::Chosen(Choice::Cut { .. } | Choice::Partition(_)))
-        });
+        let is_cut =
+            event.as_ref().is_some_and(|it| matches!(&it.what, What::Chosen(made) if made.cuts()));
         let kind = match reason {
             LossReason::Chance => Hindrance::Lost,
             LossReason::Cut => Hindrance::Cut,
@@ -197,9 +196,17 @@ impl Past<'_> {
     /// Whether a node has stood still at some time since the timer was set, and since which choice.
     fn stopped(&self, node: NodeId, waits: NodeId) -> Option<Obstacle> {
         let (mut stop, mut ended) = (None::<(Hindrance, &Timed)>, None);
+        let mut place = self.session.config().places.of(self.session.names().name(node));
         for timed in self.choices() {
             let (at, choice) = timed;
-            let goes_on = match (choice, stop) {
+            if let Choice::Locate { node: moved, place: to } = choice
+                && *moved == node
+                && self.chosen(timed).is_some()
+            {
+                place = Some(*to);
+            }
+            let part = choice.power_of(node, place.as_ref());
+            let goes_on = match (part.as_ref().unwrap_or(choice), stop) {
                 (
                     Choice::Crash(one) | Choice::DestroyDisk(one),
                     None | Some((Hindrance::Paused, _)),

@@ -141,6 +141,13 @@ impl<'a> RandomMoves<'a> {
                 Choice::Twin { node, sides: [one, other] }
             }
             MoveKind::StopLying => Choice::StopLying(node),
+            MoveKind::AtPlace(action) => {
+                let place = *draws.pick(&start.config.places.in_use())?;
+                Choice::AtPlace { place, action: *action }
+            }
+            MoveKind::Locate => {
+                Choice::Locate { node, place: *draws.pick(&start.config.places.known())? }
+            }
             MoveKind::Lose => Choice::Lose(message(draws)?),
             MoveKind::Duplicate => Choice::Duplicate(message(draws)?),
             MoveKind::Delay => {

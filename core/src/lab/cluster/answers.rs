@@ -5,6 +5,8 @@ use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness};
 use crate::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
 use crate::raft::client::Outcome;
+use crate::sim::node_set::NodeSet;
+use crate::sim::time::MILLISECOND_US;
 
 /// The query topics for Raft servers, whatever their state machine.
 pub(crate) static OF_SERVERS: [Topic; 9] = [
@@ -28,13 +30,15 @@ const TOLD: Values = Values::Text(&["ok", "true", "false", "—", "unknown", "no
 const OUTCOMES: Values = Values::Text(&["ok", "true", "false", "—", "committed", "uncommitted"]);
 
 /// The query topics for the key-value store and its clients.
-pub(crate) static OF_STORE: [Topic; 6] = [
+pub(crate) static OF_STORE: [Topic; 8] = [
     Topic::new("kept", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
     Topic::open("copies", &[Subject::Client], Values::Count),
     Topic::open("told", &[Subject::Client], TOLD).optional(),
     Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
     Topic::new("answered", &[Subject::Client], Answers::OneOf(&["yes", "no"])).optional(),
     Topic::open("outcome", &[Subject::Client, Subject::Request], OUTCOMES).optional(),
+    Topic::open("latency", &[Subject::Client], Values::Count).optional(),
+    Topic::open("survivors", &[], Values::Count).optional(),
 ];
 
 /// Returns the store's keys on the server that has applied the most entries.
@@ -141,6 +145,16 @@ pub(crate) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
                 _ if commits.is_kept((node, operated.request), world) => "committed".to_owned(),
                 _ => "uncommitted".to_owned(),
             }
+        }
+        "latency" => {
+            let last = client()?.1.last().filter(|last| matches!(last.outcome, Outcome::Ok(_)))?;
+            ((last.completed_us? - last.invoked_us) / MILLISECOND_US).to_string()
+        }
+        "survivors" => {
+            let servers = NodeSet::first(run.config.servers);
+            let together = |node| Some(world.nodes_in(world.place_of(node)?).intersection(servers));
+            let most = servers.iter().filter_map(together).map(NodeSet::len).max()?;
+            u64::from(servers.len() - most).to_string()
         }
         "value" if let Some(machine) = commits.wiped(world) => {
             let mut pairs = machine.store()?.iter();

@@ -302,9 +302,6 @@ impl LabConfig {
     pub fn allows(&self, choice: &Choice) -> bool {
         let nodes = self.names().count();
         let exist = choice.nodes().iter().all(|node| node.0 < nodes) && self.has(choice);
-        if let Choice::AtPlace { place, .. } | Choice::Locate { place, .. } = choice {
-            return exist && self.places.knows(place);
-        }
         if let Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) =
             choice
         {

@@ -110,7 +110,7 @@ impl Places {
             return problem("places", Must::BelongToLab);
         }
         if round_trips.len() > MAX_ROUND_TRIPS {
-            return problem("round_trips", Must::HaveEntries(MAX_ROUND_TRIPS as u64));
+            return problem("round_trips", Must::HaveFewPairs);
         }
         if !round_trips.is_sorted_by(|one, other| one.between < other.between)
             || round_trips.iter().any(|trip| trip.between[0] >= trip.between[1])
@@ -118,10 +118,13 @@ impl Places {
             return problem("round_trips", Must::NameEachOnce);
         }
         if round_trips.iter().any(|trip| !ROUND_TRIP_US.contains(trip.time_us)) {
-            return problem("round_trips", Must::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high));
+            return problem(
+                "round_trips",
+                Must::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high),
+            );
         }
         match self.missing_round_trip() {
-            Some([one, other]) => problem("round_trips", Must::HaveRoundTrip(one, other)),
+            Some(_) => problem("round_trips", Must::HaveRoundTrips),
             None => Ok(()),
         }
     }

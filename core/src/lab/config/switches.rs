@@ -12,7 +12,8 @@ impl LabConfig {
         lab.setup().usual()
     }
 
-    /// Tells whether this lab has the operation, bug, setting, instruction or lie of a choice.
+    /// Tells whether this lab has the operation, bug, setting, instruction, lie or place of a
+    /// choice.
     #[must_use]
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();
@@ -25,6 +26,9 @@ impl LabConfig {
             Choice::Instruct { .. } => lab.has_raft(),
             Choice::Twin { .. } | Choice::StopLying(_) => lab.can_lie(),
             Choice::Tamper { edit, .. } => lab.edits().contains(edit),
+            Choice::AtPlace { place, .. } | Choice::Locate { place, .. } => {
+                self.places.knows(place)
+            }
             _ => true,
         }
     }

@@ -30,7 +30,8 @@ impl Timing {
     pub(super) fn foresee(&mut self, choice: &Choice) {
         self.is_surveyed = false;
         let broken = match choice {
-            Choice::Pause(_) | Choice::Cut { .. } | Choice::Partition(_) => Assumption::NodesFailed,
+            Choice::Pause(_) => Assumption::NodesFailed,
+            _ if choice.cuts() => Assumption::NodesFailed,
             Choice::Lose(_) | Choice::Duplicate(_) | Choice::Deliver(_) => {
                 Assumption::LinksDisorderly
             }

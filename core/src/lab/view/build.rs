@@ -58,8 +58,8 @@ pub(super) fn view_of_servers(
         })
         .collect();
     let cuts = links(names, |from, to| !world.link(from, to).up);
-    let usual = world.network();
-    let clogged = links(names, |from, to| world.link(from, to).settings != usual);
+    let usual = |from, to| world.over_distance(from, to, world.network());
+    let clogged = links(names, |from, to| world.link(from, to).settings != usual(from, to));
     let is_in = |phase: Phase| {
         let up = |node: NodeId| world.node(node).up;
         links(names, |from, to| {

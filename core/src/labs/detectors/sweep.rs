@@ -123,6 +123,8 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
                 | Choice::Partition(_)
                 | Choice::Network(_)
                 | Choice::Link { .. }
+                | Choice::AtPlace { .. }
+                | Choice::Locate { .. }
                 | Choice::ClockRate { .. }
                 | Choice::ClockJump { .. }
                 | Choice::Operate { .. }

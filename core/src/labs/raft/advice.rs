@@ -8,11 +8,13 @@
 //! All arithmetic is on whole numbers, and on means where a mean decides: a single slow message
 //! does no harm.
 
-use crate::lab::LabConfig;
 use crate::lab::config::fields::Field;
+use crate::lab::{LabConfig, NodeName};
 use crate::raft::client::MAX_TRIES;
 use crate::raft::setting::{Features, Reads, Setting};
+use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
+use crate::sim::place::delay_us;
 use crate::sim::time::SECOND_US;
 
 /// Something unwise about a configuration. Times are in microseconds.
@@ -92,6 +94,34 @@ fn mean_delay_us(network: &LinkSettings) -> u64 {
     u64::midpoint(delay_min_us, delay_max_us) + u64::try_from(held_up).unwrap_or(u64::MAX)
 }
 
+/// Lists the round trips from a node to the servers, in microseconds; `None` within a place.
+fn trips_us(config: &LabConfig, from: NodeName) -> impl Iterator<Item = Option<u64>> {
+    let places = &config.places;
+    let trip_us = move |to| places.round_trip_us(places.of(from)?, places.of(to)?);
+    (1..=config.servers).map(NodeName::Server).map(trip_us)
+}
+
+/// Returns the longest round trip that any server needs to reach a majority, in microseconds.
+fn majority_trip_us(config: &LabConfig) -> Option<u64> {
+    let of_server = |number| {
+        let mut trips_us: Vec<_> = trips_us(config, NodeName::Server(number)).collect();
+        trips_us.sort_unstable();
+        trips_us[trips_us.len() / 2]
+    };
+    (1..=config.servers).filter_map(of_server).max()
+}
+
+/// Returns the longest round trip between a client and a server, in microseconds.
+fn client_trip_us(config: &LabConfig) -> Option<u64> {
+    (1..=config.clients).flat_map(|it| trips_us(config, NodeName::Client(it))).flatten().max()
+}
+
+/// Returns the settings of a link with this round trip; `None` stands for a link within a place.
+fn over(config: &LabConfig, trip_us: Option<u64>) -> LinkSettings {
+    let Some(Bounds { low, high }) = trip_us.map(delay_us) else { return config.network };
+    LinkSettings { delay_min_us: low, delay_max_us: high, ..config.network }
+}
+
 /// How often somebody loses so many heartbeats in a row that its timer may run out, in a minute.
 fn false_alarms_a_minute(config: &LabConfig) -> u64 {
     let in_a_row = config.election_min_us / config.heartbeat_us.max(1);
@@ -106,7 +136,7 @@ fn false_alarms_a_minute(config: &LabConfig) -> u64 {
 /// What is unwise about a configuration. It was checked.
 #[must_use]
 pub fn warnings(config: &LabConfig) -> Vec<Warning> {
-    let network = &config.network;
+    let network = &over(config, majority_trip_us(config));
     let mut found = Vec::new();
     let delay_us = mean_delay_us(network);
     let sync_us = u64::midpoint(config.sync_min_us, config.sync_max_us);
@@ -138,7 +168,8 @@ pub fn warnings(config: &LabConfig) -> Vec<Warning> {
     }
     if config.clients > 0 {
         // To the leader, to the followers and back, and to the client; written once on the way.
-        let answer_us = 4 * network.delay_max_us + config.sync_max_us;
+        let to_leader_us = over(config, client_trip_us(config)).delay_max_us;
+        let answer_us = 2 * (to_leader_us + network.delay_max_us) + config.sync_max_us;
         // Clients of other machines always ask again, and the machine knows them.
         let own = !config.lab().has_store();
         let tries = if config.features.retries || own { MAX_TRIES } else { 1 };

@@ -390,10 +390,10 @@ fn servers(reader: &EventReader) -> impl Iterator<Item = (NodeId, &Server<Machin
 fn parted(choices: &[Timed], time_us: u64) -> Option<Milestone> {
     let before = choices.iter().take_while(|(moment, _)| moment.time_us <= time_us);
     let last = before.filter(|(_, choice)| {
-        use crate::sim::choice::Choice::{Cut, Heal, HealAll, Partition};
-        matches!(choice, Cut { .. } | Heal { .. } | HealAll | Partition(_))
+        use crate::sim::choice::Choice::{AtPlace, Heal, HealAll};
+        use crate::sim::place::PlaceAction::Reconnect;
+        choice.cuts() || matches!(choice, Heal { .. } | HealAll | AtPlace { action: Reconnect, .. })
     });
     let (moment, choice) = last.last()?;
-    let cuts = matches!(choice, Choice::Cut { .. } | Choice::Partition(_));
-    cuts.then(|| Milestone { time_us: moment.time_us, turn: Turn::Parted(choice.clone()) })
+    choice.cuts().then(|| Milestone { time_us: moment.time_us, turn: Turn::Parted(choice.clone()) })
 }

@@ -30,9 +30,11 @@ pub(super) fn has_default_settings(config: &LabConfig) -> bool {
 /// Returns the assumption that `choice` takes away for the rest of the run, if any.
 pub(super) const fn taken_by(choice: &Choice) -> Option<Assumption> {
     match choice {
-        Choice::Set { .. } | Choice::Network(_) | Choice::Link { .. } | Choice::Instruct { .. } => {
-            Some(Assumption::SettingsChanged)
-        }
+        Choice::Set { .. }
+        | Choice::Network(_)
+        | Choice::Link { .. }
+        | Choice::Locate { .. }
+        | Choice::Instruct { .. } => Some(Assumption::SettingsChanged),
         Choice::ClockRate { .. } | Choice::ClockJump { .. } => Some(Assumption::ClocksStray),
         Choice::DestroyDisk(_) => Some(Assumption::DisksDestroyed),
         Choice::Operate { operation: Ask::Broker(_) | Ask::Lock(Order::Stop), .. } => {

@@ -7,6 +7,7 @@ use crate::lab::declared::TimerRole;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, Lab, LabConfig};
 use crate::raft::participant::Timer;
+use crate::sim::place::PlaceAction;
 use crate::sim::process::TimerKind;
 
 /// A kind of move.
@@ -46,9 +47,13 @@ pub enum MoveKind {
     Twin,
     /// The end of a server's lies.
     StopLying,
+    /// This action on a whole place.
+    AtPlace(PlaceAction),
+    /// The move of a node to a place.
+    Locate,
 }
 
-const FAULTS: [(MoveKind, &str); 15] = [
+const FAULTS: [(MoveKind, &str); 20] = [
     (MoveKind::Crash, "crash"),
     (MoveKind::Restart, "restart"),
     (MoveKind::Pause, "pause"),
@@ -64,6 +69,11 @@ const FAULTS: [(MoveKind, &str); 15] = [
     (MoveKind::DestroyDisk, "destroy_disk"),
     (MoveKind::Twin, "twin"),
     (MoveKind::StopLying, "stop_lying"),
+    (MoveKind::AtPlace(PlaceAction::CutOff), PlaceAction::CutOff.name()),
+    (MoveKind::AtPlace(PlaceAction::Reconnect), PlaceAction::Reconnect.name()),
+    (MoveKind::AtPlace(PlaceAction::PowerOff), PlaceAction::PowerOff.name()),
+    (MoveKind::AtPlace(PlaceAction::PowerOn), PlaceAction::PowerOn.name()),
+    (MoveKind::Locate, "place"),
 ];
 
 /// Tells whether the lab's servers have an election timer.
@@ -79,6 +89,7 @@ impl MoveKind {
         let faults = faults.filter(|kind| match kind {
             Self::Timeout => has_elections(config.lab()),
             Self::Twin | Self::StopLying => config.lab().can_lie(),
+            Self::AtPlace(_) | Self::Locate => !config.places.is_empty(),
             _ => true,
         });
         let requests = config.request_forms().into_iter().map(|it| Self::Request(it.verb.into()));
@@ -110,6 +121,8 @@ impl MoveKind {
             Choice::DestroyDisk(_) => Self::DestroyDisk,
             Choice::Twin { .. } => Self::Twin,
             Choice::StopLying(_) => Self::StopLying,
+            Choice::AtPlace { action, .. } => Self::AtPlace(*action),
+            Choice::Locate { .. } => Self::Locate,
             Choice::Operate { operation, .. } => {
                 // A request with more than its text says, such as a repeat count, cannot be typed.
                 let (verb, arguments) = operation.typed();

@@ -64,7 +64,8 @@ pub struct Allowed {
 pub struct Permission {
     /// The kind.
     pub kind: MoveKind,
-    /// The nodes; empty for all. For twins, these are the servers that may be split.
+    /// The nodes; empty for all. For twins, these are the servers that may be split. A move on a
+    /// whole place names no node.
     pub nodes: Vec<NodeId>,
 }
 

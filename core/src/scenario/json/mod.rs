@@ -11,6 +11,7 @@
 mod choice;
 mod exercise;
 mod place;
+pub(super) mod places;
 mod read;
 mod settings;
 mod syntax;

@@ -2,8 +2,9 @@
 
 use lockstep_core::analysis::goal::value_names;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Choice, LabConfig, Names};
+use lockstep_core::lab::{Choice, LabConfig, Names, Session};
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -97,7 +98,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
                 { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
             }
             <ul>{ for nodes.iter().map(chip) }</ul>
-            { arguments.unwrap_or_else(|| details(form, config.names(), page)) }
+            { arguments.unwrap_or_else(|| details(form, &run.session, page)) }
             if is_of_messages {
                 { messages(form, run, page) }
             } else if !form.takes_one_pick() {
@@ -133,6 +134,10 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
             "pilih pesan yang sedang dikirim, atau pindah ke saat ada pesan.",
         ),
         MoveKind::Set(_) => choose!(language, "choose the new value.", "pilih nilai barunya."),
+        MoveKind::AtPlace(_) => choose!(language, "pick a place.", "pilih sebuah tempat."),
+        MoveKind::Locate => {
+            choose!(language, "pick a node and its place.", "pilih node dan tempatnya.")
+        }
         _ if has_no_nodes => {
             choose!(language, "no node can do this now.", "saat ini tidak ada node yang bisa.")
         }
@@ -204,9 +209,9 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
     }
 }
 
-/// Draws the rest of a form: a link's direction, a setting's values, or a text field.
-fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
-    let language = page.language;
+/// Draws the rest of a form: a link's direction, a setting's values, places, or a text field.
+fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, session.names());
     let option = |label: String, changed: MoveForm| {
         let pressed = (changed == *form).to_string();
         let onclick = page.on::<MouseEvent>(Action::Form(Some(changed)));
@@ -225,6 +230,14 @@ fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
             let one = say!(language, "Only {from} → {to}", "Hanya {from} → {to}");
             let way = |(label, is_one_way)| option(label, MoveForm { is_one_way, ..form.clone() });
             return html! { <ul>{ for [(both, false), (one, true)].map(way) }</ul> };
+        }
+        (kind @ (MoveKind::AtPlace(_) | MoveKind::Locate), _) => {
+            let now = session.places();
+            let places = if *kind == MoveKind::Locate { now.known() } else { now.in_use() };
+            let place = |place: Place| {
+                option(language.place(place), MoveForm { text: place.to_string(), ..form.clone() })
+            };
+            return html! { <ul>{ for places.into_iter().map(place) }</ul> };
         }
         (MoveKind::Set(setting), _) if !value_names(*setting).is_empty() => {
             let value = |value: u64| {

@@ -67,7 +67,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
 fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Html {
     let (language, names, kind) = (page.language, draft.solved.config.names(), &permission.kind);
     let needed = draft.needs(kind);
-    let has_nodes = !matches!(kind, MoveKind::Set(_));
+    let has_nodes = !matches!(kind, MoveKind::Set(_) | MoveKind::AtPlace(_));
     let nodes = match &permission.nodes[..] {
         _ if !has_nodes => String::new(),
         [] => words::ALL_NODES.of(language).to_owned(),

@@ -31,7 +31,7 @@ pub(in crate::find) static WEEKS: [Week; 14] = [
     },
     Week {
         name: ["Consensus: log and membership", "Konsensus: log dan keanggotaan"],
-        topics: &[&REPLICATION, &MEMBERSHIP],
+        topics: &[&REPLICATION, &MEMBERSHIP, &PLACES],
         chapters: ["8.2", "5, 9"],
     },
     Week {

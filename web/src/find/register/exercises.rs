@@ -4,7 +4,7 @@ use crate::find::catalogue::Topic;
 use crate::find::register::agreement::*;
 use crate::find::register::topics::*;
 
-static EXERCISES: [(&Topic, &[&str]); 18] = [
+static EXERCISES: [(&Topic, &[&str]); 19] = [
     (&GENERALS, &["lone-general"]),
     (&HEARTBEATS, &["false-suspicion"]),
     (&DEADLOCK, &["cycle-of-three"]),
@@ -12,6 +12,7 @@ static EXERCISES: [(&Topic, &[&str]); 18] = [
     (&ELECTION, &["split-vote", "disruptive-follower"]),
     (&SPLIT_BRAIN, &["two-leaders", "no-majority", "stale-lease"]),
     (&REPLICATION, &["vanishing-entry", "overwritten-majority", "lost-write"]),
+    (&PLACES, &["place-five-servers"]),
     (&DUPLICATES, &["unknown-outcome", "applied-twice"]),
     (&SINGLE_DECREE, &["chosen-unknown", "overruled-majority"]),
     (&BYZANTINE, &["outvoted-backup"]),

@@ -32,7 +32,7 @@ pub(super) static SHELVES: [Shelf; 9] = [
         // The first page has just shown the first election.
         opening: Story::SplitVote,
         picture: pictures::two_candidates,
-        topics: &[&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP, &EXAMS],
+        topics: &[&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP, &PLACES, &EXAMS],
     },
     Shelf {
         labs: &[Lab::Paxos],

@@ -5,7 +5,7 @@
 
 use lockstep_core::scenario::gallery::{
     BrokerStory, CacheStory, ClockStory, DetectorStory, ExamStory, GeneralsStory, Incident,
-    LockStory, Story, SystemStory, TourPart,
+    LockStory, PlaceStory, Story, SystemStory, TourPart,
 };
 
 use crate::find::catalogue::Topic;
@@ -100,6 +100,23 @@ pub(super) static REPLICATION: Topic = Topic {
         (
             Story::LyingLeader,
             ["Byzantine fault, liar, twins", "gangguan Bizantium, pembohong, kembaran"],
+        ),
+    ],
+};
+
+pub(super) static PLACES: Topic = Topic {
+    name: ["Across the world", "Lintas benua"],
+    terms: [
+        "places, regions, geo-replication, multi-region, WAN, latency, round trip",
+        "tempat, region, geo-replikasi, multi-region, WAN, latensi, pulang-pergi",
+    ],
+    stories: &[
+        (Story::Places(PlaceStory::FarLeader), ["leader placement", "penempatan leader"]),
+        (Story::Places(PlaceStory::FarFollowerFails), ["region outage", "region padam"]),
+        (Story::Places(PlaceStory::NearFollowerFails), ["nearest quorum", "kuorum terdekat"]),
+        (
+            Story::Places(PlaceStory::FiveContinents),
+            ["timeout too short", "timeout terlalu pendek"],
         ),
     ],
 };

@@ -152,6 +152,32 @@ impl Asked<'_> {
                 ),
             ],
             "outcome" => self.outcome(),
+            "latency" => [
+                say!(language, "How long did {of} wait, in ms?", "Berapa ms {of} menunggu?"),
+                match answer {
+                    NOTHING => say!(language, "{of} has no answer", "{of} tidak mendapat jawaban"),
+                    _ => say!(
+                        language,
+                        "{of}'s request took {answer} ms",
+                        "permintaan {of} butuh {answer} ms",
+                    ),
+                },
+            ],
+            "survivors" => [
+                say!(
+                    language,
+                    "How many servers are outside the largest place?",
+                    "Berapa server yang ada di luar tempat terbesar?",
+                ),
+                match answer {
+                    NOTHING => say!(language, "no server has a place", "server tak punya tempat"),
+                    _ => self.how_many([
+                        "server is outside the largest place",
+                        "servers are outside the largest place",
+                        "server ada di luar tempat terbesar",
+                    ]),
+                },
+            ],
             _ => self.value(),
         }
     }

@@ -19,7 +19,7 @@ impl Language {
                 let (what, node) = match choice {
                     Choice::Crash(node) => (choose!(self, "crashes", "mematikan"), Some(*node)),
                     Choice::Pause(node) => (choose!(self, "pauses", "menjeda"), Some(*node)),
-                    Choice::Cut { .. } | Choice::Partition(_) => {
+                    _ if choice.cuts() => {
                         (choose!(self, "cuts the network", "memutus jaringan"), None)
                     }
                     _ => return None,
