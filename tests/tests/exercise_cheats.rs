@@ -4,6 +4,7 @@ use lockstep_core::exercise::{Attempt, Breach, Difference, Objection};
 use lockstep_core::scenario::Scenario;
 
 use crate::exercise_class::Case;
+use crate::exercise_solving::placement;
 
 /// Reviews a link with these moves after `change` has edited it, and returns the objection.
 fn objection(name: &str, moves: &str, change: impl FnOnce(&mut Scenario)) -> Option<Objection> {
@@ -63,6 +64,7 @@ fn a_move_on_another_node_is_refused() {
     for (name, choice) in [
         // A paused witness keeps its opinion.
         ("false-suspicion", "pause: 'n2'"),
+        ("place-five-servers", "place: 'c1', in: 'virginia'"),
         // The parcel is only late.
         ("sold-not-shipped", "crash: 'n1'"),
         ("cycle-of-three", "client: 'c1', run: 'lock ledger x'"),
@@ -99,6 +101,18 @@ fn an_edited_run_is_refused() {
 #[test]
 fn an_allowed_shortcut_misses_the_goal() {
     for (name, moves) in [
+        // The leader is still far away.
+        ("place-five-servers", &*placement([2, 3, 4], ["jakarta", "jakarta", "singapore"])),
+        // The third server of the majority is too far away.
+        ("place-five-servers", &placement([1, 2, 3], ["jakarta", "singapore", "sydney"])),
+        // The write is fast enough, but Tokyo must not fail.
+        ("place-five-servers", &placement([1, 2, 3], ["tokyo"; 3])),
+        // The last server moves after the write.
+        (
+            "place-five-servers",
+            "{ at: '800ms', place: 'n1', in: 'jakarta' }, { at: '800ms', place: 'n2', in: 'jakarta' },
+             { at: '1800ms', place: 'n3', in: 'singapore' }",
+        ),
         // A participant that is down keeps its lock, but is not running.
         ("still-in-doubt", "{ at: '580ms', crash: 'n2' }, { at: '580ms', crash: 'n3' }"),
         // All are in doubt, but nothing has committed.

@@ -58,6 +58,20 @@ pub(crate) fn no_majority(student: &Student<'_>) -> Attempts {
     )
 }
 
+/// Brings the leader and a majority close to the client, but not into one city.
+pub(crate) fn place_five_servers(student: &Student<'_>) -> Attempts {
+    let moves = |cities| placement([1, 2, 3], cities);
+    translated(student, &moves(["jakarta", "jakarta", "singapore"]), &moves(["jakarta"; 3]))
+}
+
+/// Returns the moves that put these servers in these cities.
+pub(crate) fn placement(servers: [u8; 3], cities: [&str; 3]) -> String {
+    let moves = servers.iter().zip(cities);
+    moves
+        .map(|(server, city)| format!("{{ at: '800ms', place: 'n{server}', in: '{city}' }},"))
+        .collect()
+}
+
 /// Loses the reply, and not the request.
 pub(crate) fn unknown_outcome(student: &Student<'_>) -> Attempts {
     translated(
