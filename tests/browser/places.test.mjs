@@ -34,7 +34,7 @@ test("an engineer picks three regions and sees what a leader in each costs", () 
     const totals = (await trimmed(page.locator(".cost .bar-total"))).map((text) => parseInt(text, 10));
     // The round trips to the leader and from there to its nearest follower, plus jitter and local hops.
     [40, 40 + 40, 245 + 237].forEach((least, row) => {
-      assert.ok(totals[row] >= least && totals[row] < least * 1.1 + 35, `${totals}`);
+      assert.ok(totals[row] >= least && totals[row] < least * 1.1 + 6, `${totals}`);
     });
     assert.deepEqual(await trimmed(page.locator(".round-trip")), ["40 ms", "245 ms", "237 ms"]);
     await assertAccessible(page);

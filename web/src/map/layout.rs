@@ -20,8 +20,10 @@ pub(super) const LINE_HEIGHT: f64 = 20.0;
 const SIDE_WIDTH: f64 = 300.0;
 /// The least width of a panel whose title and legend share a line.
 pub(super) const BROAD_PANEL_WIDTH: f64 = 700.0;
-/// The least height of a map with the panel below it.
-const MAP_HEIGHT: f64 = 270.0;
+/// The height that a map with the panel below it gets, if the room allows.
+const MAP_HEIGHT: f64 = 280.0;
+/// The least height of such a map. In a lower room, the panel moves beside it.
+const MIN_MAP_HEIGHT: f64 = 215.0;
 /// The least height of the map on a phone.
 const NARROW_MAP_HEIGHT: f64 = 300.0;
 /// The height of a place's name.
@@ -40,16 +42,17 @@ struct Sizes {
     padding: f64,
     /// The distance that groups keep where they can.
     gap: f64,
+    /// The largest share of the map that nodes of these sizes may cover.
+    max_cover: f64,
 }
 
 /// The sizes that are tried, from the roomiest.
-const SIZES: [Sizes; 3] = [
-    Sizes { radius: 28.0, card: (108.0, 42.0), padding: 14.0, gap: 60.0 },
-    Sizes { radius: 22.0, card: (92.0, 38.0), padding: 10.0, gap: 36.0 },
-    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 0.0 },
+const SIZES: [Sizes; 4] = [
+    Sizes { radius: 28.0, card: (108.0, 42.0), padding: 14.0, gap: 64.0, max_cover: 0.16 },
+    Sizes { radius: 22.0, card: (92.0, 38.0), padding: 10.0, gap: 44.0, max_cover: 0.26 },
+    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 30.0, max_cover: 0.45 },
+    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 0.0, max_cover: 1.0 },
 ];
-/// The largest share of the map that nodes of the roomier sizes may cover.
-const MAX_COVER: f64 = 0.3;
 /// The width of a server's role.
 const ROLE_WIDTH: f64 = 66.0;
 
@@ -126,7 +129,7 @@ fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
     };
     let [room_width, room_height] = room.size_px.map_or([1_248.0, 436.0], |it| it.map(f64::from));
     let below = panel_height(u64::from(room_width < BROAD_PANEL_WIDTH || room.form != Form::Wide));
-    let is_low = room_height < MAP_HEIGHT + below + extra_height;
+    let is_low = room_height < MIN_MAP_HEIGHT + below + extra_height;
     let (width, height) = match room.form {
         Form::Narrow => (366.0, NARROW_MAP_HEIGHT + extra_height + below),
         Form::Wide if lines == 0 => room.filled(500.0, LOWEST + extra_height),
@@ -137,7 +140,8 @@ fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
             return (Area::new(0.0, 0.0, panel.left, height), Some(panel));
         }
         Form::Wide => {
-            let least_height = if is_low { LOWEST } else { MAP_HEIGHT } + below + extra_height;
+            let map_height = (room_height - below).min(MAP_HEIGHT + extra_height);
+            let least_height = map_height.max(MIN_MAP_HEIGHT + extra_height) + below;
             room.filled(room_width.clamp(500.0, BROAD_PANEL_WIDTH), least_height)
         }
     };
@@ -163,7 +167,7 @@ fn attempt(
     let dots = dots(&places, projection, area);
     let groups = groups(contents, &places, &dots, area, sizes);
     let cover = groups.iter().map(|it| real(it.nodes.len() as u64) * it.cell.0 * it.cell.1);
-    if sizes.gap > 0.0 && cover.sum::<f64>() > MAX_COVER * area.width * area.height {
+    if cover.sum::<f64>() > sizes.max_cover * area.width * area.height {
         return None;
     }
     let width = panel.map_or(area.width, |panel| panel.left + panel.width);
@@ -216,8 +220,7 @@ fn dots(places: &[Place], projection: Option<Projection>, area: Area) -> Vec<Poi
     places.iter().map(dot).collect()
 }
 
-/// Groups the nodes by place, with servers apart from the others. All servers come first, so that
-/// they get the best spots.
+/// Groups the nodes by place, with servers apart from the others.
 fn groups(
     contents: &Contents,
     places: &[Place],
@@ -231,8 +234,8 @@ fn groups(
     let anchors = places.iter().copied().map(Some).zip(dots.iter().copied());
     let anchors = anchors.chain([(None, Point::new(0.0, area.height))]);
     let mut groups: Vec<Group> = Vec::new();
-    for is_server in [true, false] {
-        for (place, anchor) in anchors.clone() {
+    for (place, anchor) in anchors {
+        for is_server in [true, false] {
             let nodes = contents.names.nodes().filter(|(node, name)| {
                 contents.places[node.index()] == place
                     && matches!(name, NodeName::Server(_)) == is_server
@@ -254,7 +257,7 @@ fn groups(
 /// Returns the width of a place's name and its menu's icon, in the language that needs most.
 fn title_width(place: Option<Place>) -> f64 {
     let widths = Language::ALL.map(|language| width(&language.place_title(place)));
-    1.15 * widths.into_iter().fold(0.0, f64::max) + 22.0
+    1.16 * widths.into_iter().fold(0.0, f64::max) + 30.0
 }
 
 /// Returns a layout with each node in its cell. The lab still decides which nodes talk.

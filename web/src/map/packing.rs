@@ -11,6 +11,8 @@ const STEP: f64 = 8.0;
 const MIN_GAP: f64 = 4.0;
 /// The cost of a group that stands between another one and its dot, as a distance.
 const CROSSING_COST: f64 = 90.0;
+/// The distance from its anchor at which a group's cost has doubled, so that none strays far.
+const FAR: f64 = 90.0;
 /// The number of rounds. After the first, each group moves once it has seen all others.
 const ROUNDS: usize = 3;
 
@@ -88,7 +90,8 @@ fn best_spot(
             for left in steps(area.left, area.left + area.width - width) {
                 let spot = Area::new(left, top, width, height);
                 let centre = Point::new(left + width / 2.0, top + height / 2.0);
-                let distance = centre.distance(group.anchor) + width.max(height) / 2.0;
+                let far = centre.distance(group.anchor);
+                let distance = far * (1.0 + far / FAR) + width.max(height) / 2.0;
                 if distance >= best_cost || reserved.iter().any(|it| it.overlaps(spot)) {
                     continue;
                 }
@@ -96,7 +99,7 @@ fn best_spot(
                     let crossings = u8::from(crosses(centre, group.anchor, *other))
                         + u8::from(crosses(other.card().centre(), *anchor, spot));
                     let gap = gap(spot, *other);
-                    let crowding = 2.0 * (wanted_gap - gap).max(0.0);
+                    let crowding = 3.0 * (wanted_gap - gap).max(0.0);
                     (gap >= MIN_GAP).then(|| crowding + CROSSING_COST * f64::from(crossings))
                 };
                 let Some(nuisance) = others.iter().map(nuisance).sum::<Option<f64>>() else {

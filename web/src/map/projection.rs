@@ -56,7 +56,10 @@ impl Projection {
     pub(super) fn position(&self, city: usize) -> Point {
         let ((east, north), middle) = (COORDINATES[city], self.area.card().centre());
         let east = (east - self.centre.0 + 180.0).rem_euclid(360.0) - 180.0;
-        Point::new(middle.x + east * self.scale.0, middle.y - (north - self.centre.1) * self.scale.1)
+        Point::new(
+            middle.x + east * self.scale.0,
+            middle.y - (north - self.centre.1) * self.scale.1,
+        )
     }
 
     /// Returns the visible part of the world, in degrees east and south.

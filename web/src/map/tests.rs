@@ -23,7 +23,7 @@ const VIRGINIA: usize = 5;
 fn three_regions() -> Model {
     let mut model = page();
     let file = r#"{
-        "lockstep": 1, "until": "5s",
+        "lockstep": 1, "lab": "raft", "until": "5s",
         "config": {"servers": 3, "clients": 1, "places":
             {"n1": "jakarta", "n2": "singapore", "n3": "virginia", "c1": "jakarta"}},
         "choices": [{"at": "1ms", "timeout": "n1"}, 
@@ -62,7 +62,10 @@ fn every_lab_shows_all_its_nodes_on_a_map_and_switches_back() {
         assert!(layout.is_map() && layout.bodies() == usize::from(names.count()), "{lab:?}");
         act(&mut model, [Any::Map(Action::Show(false))]);
         assert!(*model.run.scene.layout == *own, "{lab:?}");
-        act(&mut model, [Any::Map(Action::Show(true)), Any::Page(Page::Window(Window::Stage([900, 300])))]);
+        act(
+            &mut model,
+            [Any::Map(Action::Show(true)), Any::Page(Page::Window(Window::Stage([900, 300])))],
+        );
         assert!(model.run.scene.layout.is_map(), "{lab:?}");
     }
 }

@@ -33,7 +33,8 @@ impl Language {
 
     /// Says how long a round trip between two places takes.
     pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
-        let (one, other, time) = (self.place_name(one), self.place_name(other), self.duration(time_us));
+        let (one, other, time) =
+            (self.place_name(one), self.place_name(other), self.duration(time_us));
         say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
     }
 
@@ -62,12 +63,19 @@ impl Language {
         choose!(self, ["to leader", "to majority", "other"], ["ke leader", "ke mayoritas", "lain"])
     }
 
-    /// Returns the title of the bars of leader costs.
-    pub(super) fn costs_title(self, origin: Option<Place>) -> String {
+    /// Returns the title of the bars of leader costs, in fewer words unless the panel is broad.
+    pub(super) fn costs_title(self, origin: Option<Place>, is_broad: bool) -> String {
         if origin.is_none() {
             return say!(self, "One write, with the leader in …", "Satu write, leader di …");
         }
         let origin = self.place_title(origin);
+        if !is_broad {
+            return say!(
+                self,
+                "Write from {origin}, leader in …",
+                "Write dari {origin}, leader di …"
+            );
+        }
         say!(
             self,
             "One write from {origin}, with the leader in …",

@@ -62,7 +62,7 @@ pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
     };
     let title_index = usize::from(latest.is_some());
     let title = map.costs.as_ref().filter(|_| !costs.is_empty()).map(|costs| {
-        let (line, text) = (line(title_index), language.costs_title(costs.origin()));
+        let (line, text) = (line(title_index), language.costs_title(costs.origin(), is_broad));
         fitted("bars-title", Point::new(line.left, line.top + BASE), &text, line.width)
     });
     let legend_line = line(if is_broad { title_index } else { lines - 1 });

@@ -48,6 +48,9 @@ pub(crate) fn add_to(
     let drawn = Drawn { run, map: &Map::of(run), chart, page };
     let mut labels = Labels::new(chart);
     nodes::shorten_roles(&drawn, &mut details.labels, &mut labels);
+    if let Some(fences) = places::fences(&drawn, &mut labels) {
+        (details.partition, details.divide) = (fences, None);
+    }
     let write = write::path(&drawn, &mut labels);
     details.backdrop = Some(html! {
         <g class="map">

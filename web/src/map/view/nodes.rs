@@ -11,10 +11,10 @@ use crate::interventions::{Interventions, condition};
 use crate::map::view::labels::Labels;
 use crate::map::view::{Drawn, rectangle};
 use crate::run::{self, Selection};
+use crate::stage::client;
 use crate::stage::drawn::{fitted, width};
 use crate::stage::message::translate;
 use crate::stage::server::{self, Label};
-use crate::stage::client;
 use crate::ui::icons::state_class;
 use crate::words::words;
 
@@ -46,7 +46,8 @@ pub(super) fn cards(drawn: &Drawn<'_>, interventions: &Interventions) -> Html {
             selected.then_some("selected"),
             interventions.concerns(run, node).then_some("armed"),
         );
-        let line = |class, y, text| fitted(class, Point::new(7.0 - size.0 / 2.0, y), text, size.0 - 14.0);
+        let line =
+            |class, y, text| fitted(class, Point::new(7.0 - size.0 / 2.0, y), text, size.0 - 14.0);
         let (name, touch) = (name.to_string(), run::Action::Touch(node));
         html! {
             <g

@@ -1,6 +1,5 @@
 //! The land, the dots and names of places, and the links between places.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -73,7 +72,7 @@ fn hub(drawn: &Drawn<'_>) -> Option<Place> {
         Some(Selection::Node(node)) => Some(node),
         _ => None,
     };
-    let leader = run.scene.view.situation.leader.and_then(|it: NodeName| chart.contents.names.id(it));
+    let leader = run.scene.view.situation.leader.and_then(|it| chart.contents.names.id(it));
     let place_of = |node: NodeId| chart.contents.places[node.index()];
     (selected.and_then(place_of))
         .or(map.touched.filter(|_| map.is_menu_open))
@@ -106,6 +105,33 @@ pub(super) fn sites(drawn: &Drawn<'_>) -> Html {
         }
     };
     html! { <g>{ for drawn.chart.sites.iter().map(site) }</g> }
+}
+
+/// Draws a fence round the sites of each place that is cut off. Returns `None` if no place is.
+pub(super) fn fences(drawn: &Drawn<'_>, labels: &mut Labels) -> Option<Html> {
+    let is_cut_off = |site: &&Site| site.place.is_some_and(|it| drawn.run.session.is_cut_off(it));
+    let text = drawn.page.language.cut_off();
+    let fence = |site: &Site| {
+        let (area, size) = (site.area, (1.1 * width(text), 16.0));
+        let beside = f64::midpoint(area.width, size.0) + 3.0;
+        let spots = [
+            Point::new(area.middle(), area.top - 9.0),
+            Point::new(area.middle(), area.bottom() + 9.0),
+            Point::new(area.middle() + beside, area.top + 12.0),
+            Point::new(area.middle() - beside, area.top + 12.0),
+        ];
+        let is_free =
+            |at: &Point| site.title.is_some() && labels.take(Area::around(*at, size), None);
+        let at = spots.into_iter().find(is_free);
+        html! {
+            <g key={site.nodes[0]}>
+                { rectangle("divide-line", area, 12.0) }
+                { for at.map(|at| word("beside-mark bad", Point::new(at.x, at.y + 4.5), text)) }
+            </g>
+        }
+    };
+    let fences: Vec<Html> = drawn.chart.sites.iter().filter(is_cut_off).map(fence).collect();
+    (!fences.is_empty()).then(|| html! { <g>{ for fences }</g> })
 }
 
 /// Draws the name of each place, as the button of its menu if it has one.

@@ -60,12 +60,17 @@ pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
         let lane = arrows.iter().find(|arrow| arrow.part == part)?.lane;
         let (time, meaning) = (language.duration(time_us), language.write_parts()[part]);
         let beside = |across: f64, along: f64| {
-            [1.0, 1.7].map(|far| [(0.0, along), (0.0, -along), (across, 0.0), (-across, 0.0)]
-                .map(|(x, y)| (far * x, far * y))).concat()
+            [1.0, 1.7]
+                .map(|far| {
+                    [(0.0, along), (0.0, -along), (across, 0.0), (-across, 0.0)]
+                        .map(|(x, y)| (far * x, far * y))
+                })
+                .concat()
         };
         let is_long = lane.from.distance(lane.to) >= 2.0 * MIN_NAMED_LENGTH;
         let size = (width(meaning), 34.0);
-        let explained = is_long.then(|| labels.near(lane, 0.5, size, &beside(90.0, 30.0))).flatten();
+        let explained =
+            is_long.then(|| labels.near(lane, 0.5, size, &beside(90.0, 30.0))).flatten();
         let size = (1.35 * width(&time), 18.0);
         let at = match explained {
             Some(at) => Point::new(at.x, at.y - 8.0),

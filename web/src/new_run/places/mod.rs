@@ -6,14 +6,15 @@ mod tests;
 pub(super) mod view;
 mod words;
 
-use lockstep_core::lab::config::Places;
 use lockstep_core::lab::config::places::ROUND_TRIP_US;
+use lockstep_core::lab::config::{Field, Places};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{LabConfig, Names, NodeName};
 use lockstep_core::sim::place::{CITIES, Place};
 use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::new_run::NewRun;
+use crate::new_run::lab::form;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
 
@@ -23,6 +24,9 @@ const ROUND_TRIP: Blank = Blank::Own(Measured {
     low: ROUND_TRIP_US.low.cast_signed(),
     high: ROUND_TRIP_US.high.cast_signed(),
 });
+
+/// The shortest and the longest delay within a data centre, in microseconds.
+const LOCAL_DELAYS_US: [i64; 2] = [200, 500];
 
 /// The places, as entered so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -85,7 +89,9 @@ impl PlacesForm {
             return *place;
         }
         let turn = match node {
-            NodeName::Server(number) | NodeName::Home(number) | NodeName::Acceptor(number) => number,
+            NodeName::Server(number) | NodeName::Home(number) | NodeName::Acceptor(number) => {
+                number
+            }
             _ => 1,
         };
         self.regions.iter().cycle().nth(usize::from(turn) - 1).copied()
@@ -172,7 +178,30 @@ impl NewRun {
 
     fn change_places(&mut self, change: impl FnOnce(&mut PlacesForm)) {
         let mut form = self.places_form();
+        let had_regions = !form.regions.is_empty();
         change(&mut form);
+        if had_regions == form.regions.is_empty() {
+            self.switch_delays(!had_regions);
+        }
         self.places = Some(Own::new(form));
+    }
+
+    /// Replaces the lab's default delays by those of a data centre, or the other way round. The
+    /// defaults would make a hop within a place as slow as one to the next city. Delays that the
+    /// user has changed stay.
+    fn switch_delays(&mut self, to_local: bool) {
+        let network = form(self.lab).usual().network;
+        let default_us = [network.delay_min_us, network.delay_max_us].map(u64::cast_signed);
+        let (from_us, to_us) =
+            if to_local { (default_us, LOCAL_DELAYS_US) } else { (LOCAL_DELAYS_US, default_us) };
+        let fields = [Field::DelayMin, Field::DelayMax];
+        if fields.map(|field| self.value(field)) != from_us.map(|time_us| Ok(Some(time_us))) {
+            return;
+        }
+        for (field, text) in Field::ALL.into_iter().zip(&mut self.texts) {
+            if let Some(index) = fields.iter().position(|other| *other == field) {
+                *text = Blank::Field(field).write(to_us[index]);
+            }
+        }
     }
 }

@@ -1,10 +1,8 @@
 //! Places in the form, without a browser.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::config::Field;
 
 use super::*;
-use crate::new_run::lab::form;
 
 const fn place(name: &str) -> Place {
     Place::named(name).expect("it is a valid name")
@@ -35,6 +33,18 @@ fn servers_take_the_regions_in_turn_and_follow_a_change_of_their_number() {
     new_run.change_places(|form| form.put(NodeName::Server(1), None));
     set(&mut new_run, Field::Servers, "4");
     assert_eq!(placed(&new_run), "n2:sydney n3:tokyo n4:sydney c1:tokyo");
+}
+
+#[test]
+fn default_delays_become_local_ones_while_there_are_regions() {
+    let longest_us = |new_run: &NewRun| new_run.config().map(|it| it.network.delay_max_us);
+    let mut new_run = with_regions(Lab::Raft, &["tokyo"]);
+    assert_eq!(longest_us(&new_run), Some(500));
+    new_run.change_places(|form| form.toggle(place("tokyo")));
+    assert_eq!(new_run.config(), Some(LabConfig::default()));
+    set(&mut new_run, Field::DelayMax, "20");
+    new_run.change_places(|form| form.toggle(place("tokyo")));
+    assert_eq!(longest_us(&new_run), Some(20_000), "the user's own delays stay");
 }
 
 #[test]
