@@ -191,7 +191,7 @@ fn an_error_in_a_file_names_its_cause() {
         ("places: { n1: 7 }", "", "config.places.n1: must be a place"),
         (&pair("sidney", "1ms"), "", "did you mean \"sydney\"?"),
         (&pair("tokyo", "1ms"), "", "tokyo.tokyo: is listed more than once"),
-        (&pair("oslo", "61s"), "", "oslo.tokyo: must last between 2us and 60s"),
+        (&pair("oslo", "61s"), "", "oslo.tokyo: must last between 0.002ms and 60s"),
         ("round_trips: { a: { b: '1s' }, b: { a: '2s' } }", "", "b.a: is listed more than once"),
         (SPREAD, "{ at: 0, power_off: 'virgina' }", "did you mean \"virginia\"?"),
         (SPREAD, "{ at: 0, place: 'n1' }", "choices[0].in: must be given"),

@@ -22,7 +22,7 @@ fn seeds() -> u64 {
 fn placed(config: &LabConfig, seed: u64) -> LabConfig {
     let (mut config, rng) = (config.clone(), Luck::new(seed));
     for (node, name) in config.names().nodes() {
-        let city = usize::try_from(rng.between(0, node.0.into(), 0, 7)).unwrap();
+        let city = usize::try_from(rng.between(node.0.into(), 0, 0, 7)).unwrap();
         config.places.put(name, CITIES.get(city).copied());
     }
     let divisor = [1, 8, 50][usize::try_from(seed % 3).unwrap()];

@@ -62,7 +62,7 @@ fn assert_whole(write: &WritePath) {
 #[test]
 fn a_write_takes_within_a_fifth_of_its_round_trips_and_syncs() {
     let mut worst_permille = 0;
-    for seed in 0..200 {
+    for seed in 0..100 {
         let (rng, servers) = (Luck::new(seed), 3 + 2 * (seed % 3));
         let city = |node| CITIES[usize::try_from(rng.between(node, 0, 0, 6)).unwrap()];
         let places: String = (1..=servers).map(|it| format!("n{it}: '{}', ", city(it))).collect();

@@ -12,7 +12,6 @@ use crate::lab::view::{MessageKind, message_kind};
 use crate::lab::{Event, Names, NodeName, Note, Session, What};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::store::Operation;
-use crate::sim::event::EventId;
 use crate::sim::process::NodeId;
 use crate::sim::time::Moment;
 
@@ -31,7 +30,7 @@ pub enum LegKind {
     Detour,
     /// A wait for a node's disk.
     Sync,
-    /// Any other wait on one node, such as for a timeout.
+    /// Any other wait, such as for a timeout.
     Wait,
 }
 
@@ -56,7 +55,7 @@ impl LegKind {
 pub struct Leg {
     /// The sender, or the node that waits.
     pub from: NodeName,
-    /// The receiver, or the node that waits.
+    /// The receiver, or the node that acts after the wait.
     pub to: NodeName,
     /// The leg's part in the write.
     pub kind: LegKind,
@@ -181,7 +180,7 @@ struct Trace<'a> {
 impl<'a> Trace<'a> {
     /// Returns the first cause of an event, unless it precedes the write.
     fn cause(&self, event: &Event) -> Option<&'a Event> {
-        let id: EventId = *event.causes.first()?;
+        let id = *event.causes.first()?;
         let first = self.events.partition_point(|other| other.id.step() < id.step());
         let mut step = self.events[first..].iter().take_while(|it| it.id.step() == id.step());
         step.find(|it| it.id == id).filter(|cause| cause.time_us >= self.begun_us)
@@ -235,14 +234,14 @@ impl<'a> Trace<'a> {
             let (mut from, begun_us) =
                 before.map_or((self.client, self.begun_us), |before| (before.node, before.time_us));
             let is_caused = before.is_some_and(|before| event.causes.first() == Some(&before.id));
-            let (mut to, mut message) = (from, None);
+            let mut message = None;
             let kind = match &event.what {
                 What::Delivered { id, message: payload, .. } if is_caused => {
-                    (from, to, message) = (id.from, id.to, Some(message_kind(payload)));
+                    (from, message) = (id.from, Some(message_kind(payload)));
                     match event.id.cmp(&request.id) {
                         Ordering::Less => LegKind::Detour,
                         Ordering::Equal => LegKind::Request,
-                        Ordering::Greater if to == self.client => LegKind::Answer,
+                        Ordering::Greater if id.to == self.client => LegKind::Answer,
                         Ordering::Greater if from == request.node => LegKind::Replicate,
                         Ordering::Greater => LegKind::Acknowledge,
                     }
@@ -251,7 +250,7 @@ impl<'a> Trace<'a> {
                 What::Sent { .. } | What::Synced if is_caused => LegKind::Sync,
                 _ => LegKind::Wait,
             };
-            let (from, to) = (self.names.name(from), self.names.name(to));
+            let (from, to) = (self.names.name(from), self.names.name(event.node));
             let duration_us = event.time_us - begun_us;
             if duration_us > 0 {
                 legs.push(Leg { from, to, kind, message, begun_us, duration_us });
