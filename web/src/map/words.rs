@@ -8,7 +8,7 @@ use crate::words::{Language, choose, say};
 impl Language {
     /// Returns the name of a place, or says that there is none.
     pub(crate) fn place_title(self, place: Option<Place>) -> String {
-        place.map_or_else(|| say!(self, "no place", "tanpa tempat"), |place| self.place_name(place))
+        place.map_or_else(|| say!(self, "no place", "tanpa tempat"), |place| self.place(place))
     }
 
     /// Returns the label of the switch between the map and the lab's own picture.
@@ -34,7 +34,7 @@ impl Language {
     /// Says how long a round trip between two places takes.
     pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
         let (one, other, time) =
-            (self.place_name(one), self.place_name(other), self.duration(time_us));
+            (self.place(one), self.place(other), self.duration(time_us));
         say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
     }
 

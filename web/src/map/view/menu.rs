@@ -62,7 +62,7 @@ pub(crate) fn menu(run: &Run, page: &Page<Action>) -> Option<Html> {
                 xmlns="http://www.w3.org/1999/xhtml"
                 class="menu place-menu"
                 role="group"
-                aria-label={language.place_name(place)}
+                aria-label={language.place(place)}
             >
                 { for items.into_iter().enumerate().map(button) }
             </div>

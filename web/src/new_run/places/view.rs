@@ -78,7 +78,7 @@ impl Parts<'_> {
                 aria-pressed={form.regions.contains(&place).to_string()}
                 onclick={self.on_places(move |form, _: MouseEvent| form.toggle(place))}
             >
-                { self.page.language.place_name(place) }
+                { self.page.language.place(place) }
             </button>
         }
     }
@@ -160,7 +160,7 @@ impl Parts<'_> {
                 "" => fault.map(|_| language.round_trip_needed().to_owned()),
                 _ => self.fault(ROUND_TRIP, fault),
             };
-            let title = pair.map(|place| language.place_name(place)).join(" ↔ ");
+            let title = pair.map(|place| language.place(place)).join(" ↔ ");
             self.described(about, &title, control, (fault, None), language.published(published_us))
         };
         html! { <div class="numbers-form">{ for pairs(places).into_iter().map(row) }</div> }
