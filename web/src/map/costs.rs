@@ -2,8 +2,10 @@
 
 use lockstep_core::analysis::leader_costs::leader_costs;
 use lockstep_core::analysis::write_path::{Breakdown, WritePath};
-use lockstep_core::lab::{LabConfig, NodeName, Session};
+use lockstep_core::lab::{LabConfig, NodeName};
 use lockstep_core::sim::place::Place;
+
+use crate::run::Run;
 
 /// The client whose writes are measured. It is moved to the place in question.
 const CLIENT: NodeName = NodeName::Client(1);
@@ -19,11 +21,13 @@ pub(super) struct Costs {
 
 impl Costs {
     /// Returns the configuration to measure: the places at the cursor, with a client in `origin`.
-    /// The default origin is the first client's place, or the first place if there is no client.
-    pub(super) fn config(session: &Session, origin: Option<Place>) -> LabConfig {
+    /// The default origin is the first client's place, and the laboratory adds a client in the
+    /// first place if there is none.
+    pub(super) fn config(run: &Run, origin: Option<Place>) -> LabConfig {
+        let session = &run.session;
         let mut config = LabConfig { places: session.places(), ..session.config().clone() };
         let mut origin = origin.or_else(|| config.places.of(CLIENT));
-        if config.clients == 0 && config.lab().has_store() {
+        if config.clients == 0 && config.lab().has_store() && !run.is_told() {
             config.clients = 1;
             origin = origin.or_else(|| config.places.in_use().first().copied());
         }

@@ -248,10 +248,24 @@ fn groups(
                 && groups.iter().any(|group| contents.places[group.nodes[0]] == place);
             let title = if is_named { (0.0, 0.0) } else { (title_width(place), TITLE_HEIGHT) };
             let cell = if is_server && contents.has_discs { disc } else { card };
-            groups.push(Group { nodes, anchor, cell, title });
+            let target = target(anchor, dots, area, is_server);
+            groups.push(Group { nodes, anchor, target, cell, title });
         }
     }
     groups
+}
+
+/// Returns the point near which a group of the place at `dot` stands. Servers move away from the
+/// nearest other dot and outwards. Clients move inwards, so that their arrows pass no server.
+fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
+    let moved = |from: Point, to: Point, by: f64| from.towards(to, by / from.distance(to).max(1.0));
+    let (centre, reach) = (area.card().centre(), (area.width / 10.0).min(90.0));
+    if !is_server {
+        return moved(dot, Point::new(centre.x, dot.y), 1.2 * reach);
+    }
+    let others = dots.iter().filter(|other| (0.1..reach).contains(&other.distance(dot)));
+    let nearest = others.min_by(|one, other| one.distance(dot).total_cmp(&other.distance(dot)));
+    moved(nearest.map_or(dot, |other| moved(dot, *other, -40.0)), centre, -0.6 * reach)
 }
 
 /// Returns the width of a place's name and its menu's icon, in the language that needs most.

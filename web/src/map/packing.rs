@@ -1,6 +1,6 @@
 //! The search for a free spot for each group of nodes, near its place's dot.
 
-use std::iter::successors;
+use std::iter::{repeat, successors};
 
 use crate::geometry::{Area, Point, length};
 use crate::words::number::real;
@@ -11,17 +11,19 @@ const STEP: f64 = 8.0;
 const MIN_GAP: f64 = 4.0;
 /// The cost of a group that stands between another one and its dot, as a distance.
 const CROSSING_COST: f64 = 90.0;
-/// The distance from its anchor at which a group's cost has doubled, so that none strays far.
+/// The distance from its target at which a group's cost has doubled, so that none strays far.
 const FAR: f64 = 90.0;
-/// The number of rounds. After the first, each group moves once it has seen all others.
-const ROUNDS: usize = 3;
+/// The share of the wanted gap in each round. Groups first get near their targets, then move apart.
+const ROUNDS: [f64; 4] = [0.0, 0.5, 1.0, 1.0];
 
 /// A group of nodes that stand in a grid.
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     pub(super) nodes: Vec<usize>,
-    /// The point to stand near.
+    /// The point that its line leads to.
     pub(super) anchor: Point,
+    /// The point to stand near.
+    pub(super) target: Point,
     /// The width and height of a node's cell.
     pub(super) cell: (f64, f64),
     /// The width and height of the name above the grid.
@@ -62,11 +64,13 @@ pub(super) fn pack(
     wanted_gap: f64,
 ) -> Option<Vec<Spot>> {
     let mut spots: Vec<Option<Spot>> = vec![None; groups.len()];
-    for index in (0..ROUNDS).flat_map(|_| 0..groups.len()) {
+    for (gap, index) in
+        ROUNDS.iter().flat_map(|share| repeat(share * wanted_gap).zip(0..groups.len()))
+    {
         spots[index] = None;
         let placed = spots.iter().zip(groups);
         let others: Vec<_> = placed.filter_map(|(it, of)| Some(((*it)?.area, of.anchor))).collect();
-        spots[index] = Some(best_spot(&groups[index], area, reserved, &others, wanted_gap)?);
+        spots[index] = Some(best_spot(&groups[index], area, reserved, &others, gap)?);
     }
     spots.into_iter().collect()
 }
@@ -90,7 +94,7 @@ fn best_spot(
             for left in steps(area.left, area.left + area.width - width) {
                 let spot = Area::new(left, top, width, height);
                 let centre = Point::new(left + width / 2.0, top + height / 2.0);
-                let far = centre.distance(group.anchor);
+                let far = centre.distance(group.target);
                 let distance = far * (1.0 + far / FAR) + width.max(height) / 2.0;
                 if distance >= best_cost || reserved.iter().any(|it| it.overlaps(spot)) {
                     continue;

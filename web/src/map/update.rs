@@ -95,7 +95,7 @@ pub(crate) fn arrange(run: &mut Run) {
 /// Measures the leader costs and reads the latest write, unless they are known.
 fn measure(map: &mut Map, run: &Run) {
     let session = &run.session;
-    let config = Costs::config(session, map.origin);
+    let config = Costs::config(run, map.origin);
     if map.costs.as_ref().is_none_or(|costs| costs.config != config) {
         map.costs = Some(Rc::new(Costs::measure(config, session.seed())));
     }

@@ -33,8 +33,7 @@ impl Language {
 
     /// Says how long a round trip between two places takes.
     pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
-        let (one, other, time) =
-            (self.place(one), self.place(other), self.duration(time_us));
+        let (one, other, time) = (self.place(one), self.place(other), self.duration(time_us));
         say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
     }
 

@@ -53,7 +53,8 @@ pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
     let totals = latest.iter().chain(&costs).filter_map(|row| Some(row.write.ok()?.total_us()));
     let longest_us = totals.max().unwrap_or(0);
 
-    let is_broad = area.width >= BROAD_PANEL_WIDTH;
+    // The width of a drawing is rounded when it fills its room.
+    let is_broad = area.width + 0.5 >= BROAD_PANEL_WIDTH;
     let lines = chart.contents.lines + usize::from(!is_broad || costs.is_empty());
     let top = area.top + (area.height - LINE_HEIGHT * real(lines as u64)) / 2.0;
     let line = |index: usize| {

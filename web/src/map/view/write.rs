@@ -99,7 +99,7 @@ pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
 fn pill(number: u32, arrow: &Arrow, labels: &mut Labels) -> Option<Html> {
     let is_long = arrow.lane.from.distance(arrow.lane.to) >= MIN_NAMED_LENGTH;
     let named = is_long.then(|| format!("{number}. {}", arrow.name));
-    let offsets = [(0.0, 0.0), (0.0, -8.0), (0.0, 8.0), (-10.0, 0.0), (10.0, 0.0)];
+    let offsets = [0.0, 9.0, -9.0, 16.0, -16.0].map(|by| [(0.0, by), (by, 0.0)]).concat();
     named.into_iter().chain([number.to_string()]).find_map(|text| {
         let size = (width(&text) + 13.0, PILL_HEIGHT);
         let at = labels.near(arrow.lane, if is_long { 0.25 } else { 0.42 }, size, &offsets)?;
