@@ -110,7 +110,8 @@ fn an_allowed_shortcut_misses_the_goal() {
         // The last server moves after the write.
         (
             "place-five-servers",
-            "{ at: '800ms', place: 'n1', in: 'jakarta' }, { at: '800ms', place: 'n2', in: 'jakarta' },
+            "{ at: '800ms', place: 'n1', in: 'jakarta' },
+             { at: '800ms', place: 'n2', in: 'jakarta' },
              { at: '1800ms', place: 'n3', in: 'singapore' }",
         ),
         // A participant that is down keeps its lock, but is not running.

@@ -164,7 +164,8 @@ fn a_node_that_moves_takes_its_new_distances_and_fate() {
 #[test]
 fn own_round_trips_replace_published_ones_and_define_new_places() {
     let config = "places: { n1: 'Frankfurt', n2: 'São Paulo', n3: 'tokyo' },
-        round_trips: { frankfurt: { sao_paulo: '200ms', tokyo: '220ms' }, tokyo: { 'sao-paulo': '1s' } }";
+        round_trips: { frankfurt: { sao_paulo: '200ms', tokyo: '220ms' },
+            tokyo: { 'sao-paulo': '1s' } }";
     let choices = "{ at: '1ms', place: 'n4', in: 'sydney' }, { at: '1ms', cut_off: 'frankfurt' },
         { at: '1ms', place: 'n5', in: 'frankfurt' }";
     let scenario = scenario(config, choices);

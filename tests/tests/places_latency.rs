@@ -70,7 +70,8 @@ fn a_write_takes_within_a_fifth_of_its_round_trips_and_syncs() {
             "{{ lockstep: 1, lab: 'raft', seed: {seed}, until: '2s', config: {{
                 servers: {servers}, election_timeout: ['1s', '2s'], heartbeat: '100ms', {LOCAL},
                 disk: {{ sync: ['1.1ms', '1.4ms'] }}, places: {{ {places} c1: '{}' }} }},
-               choices: [{{ at: 0, timeout: 'n1' }}, {{ at: '1s', client: 'c1', put: ['x', '1'] }}] }}",
+               choices: [{{ at: 0, timeout: 'n1' }},
+                {{ at: '1s', client: 'c1', put: ['x', '1'] }}] }}",
             city(0),
         ));
         let asked = &session.operations()[0];

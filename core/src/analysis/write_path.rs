@@ -115,8 +115,8 @@ impl WritePath {
         Self::trace(session, node, write)
     }
 
-    /// Returns the path of the write that `client` began at `begun_us`, if it was answered up to the
-    /// cursor.
+    /// Returns the path of the write that `client` began at `begun_us`, if it was answered up to
+    /// the cursor.
     #[must_use]
     pub fn of(session: &Session, client: NodeName, begun_us: u64) -> Option<Self> {
         let node = session.names().id(client)?;
@@ -150,7 +150,10 @@ impl WritePath {
         let (request, served) = trace.served(trace.cause(completion)?)?;
         let mut asked = trace.chain(request, |_| false);
         // Only the client's own attempts belong to the write.
-        let is_foreign = |event: &&Event| matches!(event.what, What::Delivered { id, .. } if id.from != client && id.to != client);
+        let is_foreign = |event: &&Event| match event.what {
+            What::Delivered { id, .. } => id.from != client && id.to != client,
+            _ => false,
+        };
         asked.drain(..asked.iter().rposition(is_foreign).map_or(0, |index| index + 1));
         asked.extend(served);
         let (client, leader) = (trace.names.name(client), trace.names.name(request.node));

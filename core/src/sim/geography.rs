@@ -94,7 +94,7 @@ impl<P: Process> World<P> {
         others.any(is_unknown).then_some(Refusal::NoRoundTrip)
     }
 
-    /// Moves a node to a place. Messages in flight keep their arrival times, and cut links stay cut.
+    /// Moves a node to a place. Messages in flight arrive as planned, and cut links stay cut.
     pub(super) fn locate(&mut self, node: NodeId, place: Place) {
         let places = &mut self.geography.get_or_insert_default().places;
         while places.len() <= node.index() {

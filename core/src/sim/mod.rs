@@ -14,8 +14,8 @@
 //! Protocols can add reliable delivery on top of datagrams ([`reliable`]) or of streams that break
 //! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
 //! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
-//! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]). Nodes can be far
-//! apart ([`place`], [`geography`]).
+//! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]).
+//! Nodes can be far apart ([`place`], [`geography`]).
 //!
 //! The [`history`] is a tree of branches in which any moment can be reached. A [`reader`]
 //! regenerates the events of any range of steps, [`density`] indexes step counts over time, and

@@ -212,3 +212,16 @@ fn a_twin_starts_with_even_sides_and_a_tap_moves_a_peer_on() {
     assert_eq!(sides_after(2), [vec![1, 2, 3], vec![2, 4]], "both");
     assert_eq!(sides_after(2), [vec![1, 3], vec![4]], "neither");
 }
+
+#[test]
+fn a_node_and_a_place_make_a_move_that_is_worded_in_both_languages() {
+    let assignment = BuiltIn::named("place-five-servers").expect("it is built in").assignment();
+    let (config, text) = (assignment.config(), "singapore".to_owned());
+    let mut form = MoveForm::new(&assignment.exercise().allow.moves[0], &assignment);
+    form.pick(NodeId(1), config);
+    assert_eq!(form.choice(config), None);
+    let choice = MoveForm { text, ..form }.choice(config).expect("the form is complete");
+    let languages = [crate::words::Language::English, crate::words::Language::Indonesian];
+    let sentences = languages.map(|language| language.choice(config.names(), &choice));
+    assert_eq!(sentences, ["n2 moves to Singapore.", "n2 pindah ke Singapura."]);
+}

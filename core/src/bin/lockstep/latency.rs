@@ -44,7 +44,10 @@ fn parts(write: Option<&WritePath>) -> Value {
 }
 
 fn path(write: &WritePath) -> Value {
-    let leg = |Leg { from, to, kind, duration_us, .. }: &Leg| json!({ "from": from, "to": to, "kind": kind.name(), "duration_us": duration_us });
+    let leg = |leg: &Leg| {
+        let Leg { from, to, kind, duration_us, .. } = leg;
+        json!({ "from": from, "to": to, "kind": kind.name(), "duration_us": duration_us })
+    };
     let mut value = parts(Some(write));
     value["leader"] = json!(write.leader);
     value["begun_us"] = write.begun_us.into();

@@ -59,8 +59,8 @@ impl Session {
         places
     }
 
-    /// Tells whether a place is cut off at the cursor: a choice cut it off, and none has reconnected
-    /// it or healed all links since.
+    /// Tells whether a place is cut off at the cursor: a choice cut it off, and none has
+    /// reconnected it or healed all links since.
     #[must_use]
     pub fn is_cut_off(&self, place: Place) -> bool {
         let world = &self.history.run().world;
