@@ -197,6 +197,8 @@ pub enum Kind {
     Address,
     /// The peers of the two copies of a liar.
     Sides,
+    /// The name of a place.
+    Place,
 }
 
 impl Problem {
@@ -282,4 +284,8 @@ pub enum Must {
     LeaveChoice,
     /// Another branch than the one on which the run is opened.
     NameOtherBranch,
+    /// A round trip for every pair of places in use. `Places::missing_round_trip` names the pair.
+    HaveRoundTrips,
+    /// At most 120 pairs of places.
+    HaveFewPairs,
 }
