@@ -203,6 +203,7 @@ fn only_the_faults_happen_that_are_allowed_and_each_has_its_end() {
     }
     assert!(end.view(0).servers.iter().all(|server| server.up));
     assert!(feared("role n1 is down at any time", &[Family::Cuts, Family::Pauses]).is_none());
+    assert!(feared("answered c1 is no for 2s", &[Family::SlowDisks]).is_some());
     assert!(feared("role n1 is down", &[Family::Crashes]).is_none(), "it is restarted");
 }
 

@@ -32,6 +32,7 @@ pub const fn process_of(event: &Event) -> Option<NodeId> {
         What::Chosen(choice) => match choice {
             Choice::Crash(_)
             | Choice::DestroyDisk(_)
+            | Choice::Disk { .. }
             | Choice::Restart(_)
             | Choice::Pause(_)
             | Choice::Resume(_)

@@ -11,6 +11,7 @@ use crate::lab::Note;
 use crate::lab::cluster::Rule;
 use crate::lab::{Choice, Event, What};
 pub use crate::registry::OwnLandmark;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::event::EventId;
 use crate::sim::process::NodeId;
 
@@ -106,6 +107,7 @@ const fn turns(event: &Event) -> bool {
 pub const fn is_fault(event: &Event) -> bool {
     let What::Chosen(choice) = &event.what else { return false };
     match choice {
+        Choice::Disk { speed, .. } => !matches!(speed, DiskSpeed::Normal),
         Choice::Crash(_)
         | Choice::DestroyDisk(_)
         | Choice::Pause(_)

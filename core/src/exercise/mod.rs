@@ -174,7 +174,8 @@ impl Assignment {
         let names = self.config().names();
         let is_client = |name| matches!(name, NodeName::Client(_) | NodeName::Producer(_));
         let has_clients = names.nodes().any(|(_, name)| is_client(name));
-        let fits = |name: NodeName| match permission.kind {
+        let fits = |node: NodeId, name: NodeName| match permission.kind {
+            MoveKind::Disk => self.config().has_disk(node),
             MoveKind::Request(_) if !permission.nodes.is_empty() => true,
             MoveKind::Request(_) if has_clients => is_client(name),
             MoveKind::Request(_) | MoveKind::Timeout | MoveKind::Twin | MoveKind::StopLying => {
@@ -182,7 +183,8 @@ impl Assignment {
             }
             _ => true,
         };
-        let nodes = names.nodes().filter(|(node, name)| permission.covers(*node) && fits(*name));
+        let nodes =
+            names.nodes().filter(|(node, name)| permission.covers(*node) && fits(*node, *name));
         nodes.map(|(node, _)| node).collect()
     }
 

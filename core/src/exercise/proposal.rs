@@ -75,14 +75,14 @@ const fn repair(fault: &MoveKind) -> Option<MoveKind> {
 /// Lists the nodes of the same kinds as `named`. Returns none, which allows all, for a move on the
 /// network and where the list would name nothing but the solution's nodes.
 fn peers(kind: &MoveKind, named: &[NodeId], config: &LabConfig) -> Vec<NodeId> {
-    use MoveKind::{Clock, Crash, DestroyDisk, Pause, Request, Restart, Resume};
+    use MoveKind::{Clock, Crash, DestroyDisk, Disk, Pause, Request, Restart, Resume};
     let names = config.names();
     let is_peer =
         |name| named.iter().any(|it| discriminant(&names.name(*it)) == discriminant(&name));
     let peers: Vec<NodeId> = names.nodes().filter(|it| is_peer(it.1)).map(|it| it.0).collect();
     match kind {
         Request(_) => peers,
-        Crash | Restart | Pause | Resume | Clock | DestroyDisk if peers.len() > 1 => peers,
+        Crash | Restart | Pause | Resume | Clock | DestroyDisk | Disk if peers.len() > 1 => peers,
         _ => Vec::new(),
     }
 }

@@ -231,6 +231,15 @@ pub enum Note<N = Infallible> {
         /// Whether it knew that it led, and all that was committed: see [`Note::keeps_rule`].
         by_rule: bool,
     },
+    /// A member answers a read from its own state, without asking any other server.
+    ReadLocally {
+        /// The client.
+        client: NodeId,
+        /// The client's number for the read.
+        request: u64,
+        /// The index up to which the state was applied.
+        index: Index,
+    },
     /// A server does not carry out a command again that its client's session has seen (§6.3).
     Skipped {
         /// Whose.
@@ -388,6 +397,7 @@ impl<N: OwnNote> Note<N> {
             Self::SnapshotIgnored { .. } => "snapshot_ignored",
             Self::ReadHeld { .. } => "read_held",
             Self::ReadServed { .. } => "read_served",
+            Self::ReadLocally { .. } => "read_locally",
             Self::Skipped { .. } => "skipped",
             Self::Retried { .. } => "retried",
             Self::StreamBroken { .. } => "stream_broken",
@@ -437,6 +447,7 @@ impl<N: OwnNote> Note<N> {
             | Self::GaveUp { .. }
             | Self::ReadHeld { .. }
             | Self::ReadServed { .. }
+            | Self::ReadLocally { .. }
             | Self::Skipped { .. }
             | Self::Retried { .. } => Topic::Clients,
             Self::Own(_) => Topic::Own,

@@ -8,6 +8,9 @@
 //!
 //! A read is held with the commit index of its moment, the *read index*, and served once both the
 //! round is answered and the state has come that far.
+//!
+//! A *local* read gives up both guarantees: any member answers at once from the state that it has
+//! applied, as for etcd's serializable reads.
 
 use std::rc::Rc;
 
@@ -117,18 +120,46 @@ impl<S: StateMachine> Server<S> {
 
     fn serve(&mut self, read: &HeldRead<S>, lease: bool, context: &mut ServerContext<'_, S>) {
         let &HeldRead { client, request, attempt, .. } = read;
-        let index = self.last_applied;
-        // A read changes nothing: that it is carried out on a copy only makes sure of it.
-        let term = self.current_term();
-        let origin = Origin { client: Some(client), request, index, term };
-        let answer = self.machine.clone().apply(&origin, &read.command, &mut Effects::default());
-        self.served = Some(Served { client, request, index });
+        let (index, answer) = self.read(client, request, &read.command);
         // By a lease that may be trusted, or by a round that was begun for it.
         let leads = if lease { !self.leading.lease_ended } else { read.round > 0 };
         let by_rule = leads && self.knows_committed();
         context.note(|| Note::ReadServed { client, request, index, lease, by_rule });
         let reply = Reply::Applied(answer);
         context.send(client, Message::Answer { request, attempt, reply });
+    }
+
+    /// Tells whether this server may answer `command` from its own state. A server outside the
+    /// cluster receives no entries, so it refuses like any follower.
+    pub(super) fn can_read_locally(&self, command: &S::Command) -> bool {
+        S::is_read(command)
+            && self.machine.allows_stale_reads()
+            && self.configuration().members().contains(self.id())
+    }
+
+    /// Answers a read from this server's own state, however old that is.
+    #[cold]
+    pub(super) fn serve_locally(
+        &mut self,
+        client: NodeId,
+        (request, attempt): (u64, u32),
+        command: &S::Command,
+        context: &mut ServerContext<'_, S>,
+    ) {
+        let (index, answer) = self.read(client, request, command);
+        context.note(|| Note::ReadLocally { client, request, index });
+        // Applied entries are committed, so the answer need not wait for this server's disk.
+        let reply = Reply::Applied(answer);
+        context.send_without_sync(client, Message::Answer { request, attempt, reply });
+    }
+
+    /// Evaluates a read on the applied state. Returns that state's index, and the answer.
+    fn read(&mut self, client: NodeId, request: u64, command: &S::Command) -> (Index, S::Answer) {
+        let (index, term) = (self.last_applied, self.current_term());
+        let origin = Origin { client: Some(client), request, index, term };
+        self.served = Some(Served { client, request, index });
+        // A read changes nothing: that it is carried out on a copy only makes sure of it.
+        (index, self.machine.clone().apply(&origin, command, &mut Effects::default()))
     }
 
     /// A leader that steps down cannot answer: its clients must ask another.

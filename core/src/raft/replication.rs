@@ -14,6 +14,7 @@ use super::note::Note;
 use super::old::OldRule;
 use super::server::{Role, Server, ServerContext};
 use super::session::Seen;
+use super::setting::Reads;
 use super::state_machine::{LeaderTask, StateMachine};
 use crate::sim::process::NodeId;
 
@@ -26,6 +27,10 @@ impl<S: StateMachine> Server<S> {
         command: Rc<S::Command>,
         context: &mut ServerContext<'_, S>,
     ) {
+        // A local read needs no leader (etcd's serializable read).
+        if self.settings.features.reads == Reads::Local && self.can_read_locally(&command) {
+            return self.serve_locally(client, (request, attempt), &command, context);
+        }
         // "The prior leader stops accepting new client requests" while it hands over (dissertation
         // §3.10).
         if !self.is_leader() || self.leading.transfer.is_some() {

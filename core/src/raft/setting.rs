@@ -47,7 +47,8 @@ pub enum Setting {
     Pipeline,
     /// How reads are answered: through the log (0), by a round of heartbeats (1, `ReadIndex`,
     /// §6.4), or while a lease lasts without asking anybody (2, §6.4.1). Each is cheaper than the
-    /// one before; the lease trusts clocks.
+    /// one before; the lease trusts clocks. Or by any member from its own state (3): these reads
+    /// may be stale.
     Reads,
     /// Servers remember each client's last command and its answer (§6.3). Buys: a command that
     /// arrives twice is carried out once. Costs: a table that is replicated and kept in snapshots.
@@ -124,7 +125,7 @@ impl Setting {
         match self {
             Self::SnapshotEvery => Bounds::new(0, MAX_BETWEEN_SNAPSHOTS),
             Self::Pipeline => Bounds::new(1, MAX_IN_FLIGHT),
-            Self::Reads => Bounds::new(0, 2),
+            Self::Reads => Bounds::new(0, 3),
             _ => Bounds::SWITCH,
         }
     }
@@ -140,6 +141,8 @@ pub enum Reads {
     ReadIndex,
     /// The leader answers by itself while its lease lasts (§6.4.1).
     Lease,
+    /// Any member answers from its own state, which may be stale: etcd's serializable reads.
+    Local,
 }
 
 impl Reads {
@@ -150,7 +153,7 @@ impl Reads {
     }
 
     /// Every way, in the order of its number.
-    pub const ALL: [Self; 3] = [Self::Log, Self::ReadIndex, Self::Lease];
+    pub const ALL: [Self; 4] = [Self::Log, Self::ReadIndex, Self::Lease, Self::Local];
 
     /// Its name in a scenario file.
     #[must_use]
@@ -159,6 +162,7 @@ impl Reads {
             Self::Log => "log",
             Self::ReadIndex => "read_index",
             Self::Lease => "lease",
+            Self::Local => "local",
         }
     }
 }

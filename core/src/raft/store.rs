@@ -155,6 +155,10 @@ impl StateMachine for Store {
     fn is_read(command: &Operation) -> bool {
         matches!(command, Operation::Get(_))
     }
+
+    fn allows_stale_reads(&self) -> bool {
+        true
+    }
 }
 
 impl Sampled for Store {

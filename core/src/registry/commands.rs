@@ -14,6 +14,7 @@ use crate::labs::locks::protocol::table::LockTable;
 use crate::raft::state_machine::StateMachine;
 use crate::raft::store::{self, Operation, Store, Text};
 use crate::sim::digest::{Digest, Encode};
+use crate::sim::process::NodeId;
 
 /// A command for any state machine.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -158,6 +159,8 @@ pub enum Ask {
     Detector(detector::message::Order),
     /// A request to a node of a declared lab.
     Declared(Request),
+    /// A request to a client of the Raft lab to talk to this server from now on.
+    Connect(NodeId),
 }
 
 impl Ask {
@@ -165,7 +168,7 @@ impl Ask {
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self {
-            Self::Store(_) => Lab::Raft,
+            Self::Store(_) | Self::Connect(_) => Lab::Raft,
             Self::Lock(_) => Lab::Locks,
             Self::Cache(_) => Lab::Cache,
             Self::Broker(_) => Lab::Brokers,
@@ -215,6 +218,7 @@ impl fmt::Display for Ask {
             Self::Broker(order) => write!(formatter, "{order}"),
             Self::Detector(order) => write!(formatter, "{order}"),
             Self::Declared(request) => write!(formatter, "{request}"),
+            Self::Connect(server) => write!(formatter, "connect n{}", u64::from(server.0) + 1),
         }
     }
 }
@@ -228,6 +232,8 @@ impl Encode for Ask {
             Self::Broker(order) => order.encode(digest),
             Self::Detector(order) => order.encode(digest),
             Self::Declared(request) => request.encode(digest),
+            // The tag follows those of the store's operations.
+            Self::Connect(server) => digest.word(6 | u64::from(server.0) << 8),
         }
     }
 }
@@ -246,6 +252,7 @@ enum Wire {
     Detector(detector::message::Order),
     Add(Text, u32),
     Declared(Request),
+    Connect(NodeId),
 }
 
 impl From<Wire> for Ask {
@@ -261,6 +268,7 @@ impl From<Wire> for Ask {
             Wire::Detector(order) => order.into(),
             Wire::Add(key, amount) => Operation::Add(key, amount).into(),
             Wire::Declared(request) => Self::Declared(request),
+            Wire::Connect(server) => Self::Connect(server),
         }
     }
 }
@@ -280,6 +288,7 @@ impl From<Ask> for Wire {
             Ask::Broker(order) => Self::Broker(order),
             Ask::Detector(order) => Self::Detector(order),
             Ask::Declared(request) => Self::Declared(request),
+            Ask::Connect(server) => Self::Connect(server),
         }
     }
 }

@@ -55,6 +55,14 @@ impl Lab {
         matches!(self, Self::Raft)
     }
 
+    /// Tells whether some of the lab's nodes write to disk.
+    #[must_use]
+    pub fn has_disks(self) -> bool {
+        matches!(self, Self::Brokers | Self::Detectors)
+            || self.has_raft()
+            || self.manifest().is_some_and(|manifest| manifest.has_disks)
+    }
+
     /// Tells whether the lab's servers can be made to [lie](crate::sim::liar).
     #[must_use]
     pub fn can_lie(self) -> bool {

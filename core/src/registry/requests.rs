@@ -4,13 +4,15 @@
 
 use super::Lab;
 use super::commands::Ask;
-use crate::lab::LabConfig;
 use crate::lab::declared::Request;
+use crate::lab::{LabConfig, NodeName};
 use crate::labs::brokers::protocol::message::Order as QueueOrder;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::cache::protocol::operation::Operation as Access;
 use crate::labs::locks::protocol::payload::Order as LockOrder;
+use crate::raft::setting::Reads;
 use crate::raft::store::Operation;
+use crate::sim::process::NodeId;
 
 /// A kind of request that can be typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +54,9 @@ impl LabConfig {
             let defaults: Vec<_> = row.arguments.iter().map(|it| it.text(it.default)).collect();
             RequestForm { verb: row.name, example: defaults.join(" ") }
         });
-        typed.iter().map(form).chain(declared).collect()
+        let has_endpoints = self.lab().has_store() && self.features.reads == Reads::Local;
+        let connect = has_endpoints.then_some(&("connect", "n1"));
+        typed.iter().chain(connect).map(form).chain(declared).collect()
     }
 }
 
@@ -79,6 +83,10 @@ impl Ask {
             {
                 operation.into()
             }
+            (Lab::Raft, "connect", [server]) => match server.parse().ok()? {
+                NodeName::Server(number) => Self::Connect(NodeId(number.checked_sub(1)?)),
+                _ => return None,
+            },
             (Lab::Cache, ..) => access(verb, &words)?.into(),
             (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
             (Lab::Locks, "stop", []) => LockOrder::Stop.into(),

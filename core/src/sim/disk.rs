@@ -11,9 +11,26 @@
 //! A pause stops the whole machine, including its disk. A write in progress becomes durable after
 //! the node resumes, and is lost if the node crashes first.
 //!
+//! A choice can change one disk's [speed](DiskSpeed). A sync in progress then starts again at the
+//! new speed. The speed belongs to the hardware: it outlasts a crash, and ends when the disk is
+//! destroyed. Reading always works, so a node with a hung disk can restart.
+//!
 //! Writes are numbered, so that a message can wait for the write it depends on.
 
+use serde::{Deserialize, Serialize};
+
 use super::event::EventId;
+
+/// The speed of one disk. Links store a variant's index: **new variants come at the end.**
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum DiskSpeed {
+    /// Syncs take as long as the run's configuration says.
+    Normal,
+    /// Every sync takes this many microseconds.
+    Slow(u64),
+    /// No sync completes.
+    Hung,
+}
 
 /// A write that is not yet synced.
 #[derive(Clone, Debug)]
@@ -34,6 +51,7 @@ pub struct Disk<D> {
     requested: u64,
     /// The number of times this node's disk was destroyed.
     destroyed: u32,
+    pub(super) speed: DiskSpeed,
 }
 
 impl<D> Disk<D> {
@@ -47,6 +65,7 @@ impl<D> Disk<D> {
             waiting: None,
             requested: 0,
             destroyed: 0,
+            speed: DiskSpeed::Normal,
         }
     }
 
@@ -60,6 +79,12 @@ impl<D> Disk<D> {
     #[must_use]
     pub const fn destroyed(&self) -> u32 {
         self.destroyed
+    }
+
+    /// Returns the disk's speed.
+    #[must_use]
+    pub const fn speed(&self) -> DiskSpeed {
+        self.speed
     }
 
     /// Returns the number of the newest write request. A message sent now must wait for it.
@@ -140,6 +165,7 @@ impl<D> Disk<D> {
         self.lose_unsynced();
         self.synced = new;
         self.destroyed += 1;
+        self.speed = DiskSpeed::Normal;
     }
 }
 

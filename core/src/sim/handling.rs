@@ -8,9 +8,12 @@
 
 use super::connection::{Connection, Ending};
 use super::digest::Encode;
+use super::disk::DiskSpeed;
 use super::event::{EventId, LossReason, What};
 use super::network::{DeliveryPlan, MessageId};
 use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
+use super::queue::HELD;
+use super::time::LONGEST_RUN_US;
 use super::timers::Setting;
 use super::world::{Flight, Item, Node, Outgoing, Stepped, Surroundings, World};
 
@@ -256,9 +259,45 @@ impl<P: Process> World<P> {
         let Surroundings { sync_min_us, sync_max_us, .. } = self.surroundings;
         let Node { disk, sync_luck, .. } = &self.nodes[node.index()];
         let number = disk.running().expect("a sync begins with a write");
-        let delay_us = sync_luck.between(number, 0, sync_min_us, sync_max_us);
+        let speed = disk.speed;
+        let delay_us = match speed {
+            DiskSpeed::Slow(sync_us) => sync_us,
+            _ => sync_luck.between(number, 0, sync_min_us, sync_max_us),
+        };
         let key = (self.now_us + delay_us, self.next_sequence());
+        let key = if matches!(speed, DiskSpeed::Hung) { HELD } else { key };
         self.queue.push(key, Item::Sync { node, number });
+    }
+
+    /// Takes a node's sync out of the queue. Returns `false` if it had none there.
+    fn cancel_sync(&mut self, at: NodeId) -> bool {
+        let queued = self.queue.len();
+        self.queue.retain(|item| !matches!(item, Item::Sync { node, .. } if *node == at));
+        self.queue.len() < queued
+    }
+
+    /// Changes the speed of a node's disk, and starts its sync again. A sync that has already
+    /// finished, and waits only for its paused node, stays finished.
+    pub(super) fn set_disk(&mut self, at: NodeId, speed: DiskSpeed) {
+        let before = std::mem::replace(&mut self.nodes[at.index()].disk.speed, speed);
+        if before != speed && self.cancel_sync(at) {
+            self.begin_sync(at);
+        }
+        self.survey_disks();
+    }
+
+    /// Recomputes [`Self::max_sync_us`] after a disk has changed, or a node has crashed or restarted.
+    #[inline(never)]
+    pub(super) fn survey_disks(&mut self) {
+        self.max_sync_us = self.surroundings.sync_max_us;
+        for node in &self.nodes {
+            let sync_us = match node.disk.speed {
+                DiskSpeed::Slow(sync_us) if node.up => sync_us,
+                DiskSpeed::Hung if node.up => LONGEST_RUN_US,
+                _ => 0,
+            };
+            self.max_sync_us = self.max_sync_us.max(sync_us);
+        }
     }
 
     pub(super) fn complete_sync(&mut self, at: NodeId, number: u64) {
@@ -305,7 +344,8 @@ impl<P: Process> World<P> {
         node.process = node.process.recover(node.disk.synced());
         let backlog = std::mem::take(&mut node.backlog);
         self.timers.stop_all(at);
-        self.queue.retain(|item| !matches!(item, Item::Sync { node, .. } if *node == at));
+        self.cancel_sync(at);
+        self.survey_disks();
         for item in backlog {
             if let Item::Arrived(flight) = item {
                 self.lose(&flight, LossReason::Down);

@@ -1,6 +1,7 @@
 //! The disk: what waits for it, and what it keeps.
 
 use lockstep_core::sim::choice::Choice;
+use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::world::Surroundings;
 
@@ -166,4 +167,54 @@ fn a_write_on_a_disk_that_takes_no_time_is_still_a_step_of_its_own() {
     assert_eq!(bench.departures(A), []);
     bench.through(0);
     assert_eq!(bench.departures(A), [(0, Word::Ping(1))]);
+}
+
+const fn disk(speed: DiskSpeed) -> Choice<Request> {
+    Choice::Disk { node: A, speed }
+}
+
+#[test]
+fn a_sync_in_progress_starts_again_at_the_new_speed() {
+    let mut bench = Bench::quiet();
+    bench.ask(A, Request::Write(1)).ask(A, Request::Ping { to: B, counter: 1 });
+    bench.before(100).choose(disk(DiskSpeed::Slow(50_000)));
+    // The same speed again changes nothing, and other disks keep theirs.
+    bench.before(200).choose(disk(DiskSpeed::Slow(50_000)));
+    bench.ask(B, Request::Write(1)).through(200 + SYNC_US);
+    assert_eq!(bench.world().node(B).disk.synced().written, 1);
+    bench.through(100_000);
+    assert_eq!(bench.departures(A), [(50_100, Word::Ping(1))]);
+}
+
+#[test]
+fn a_hung_disk_holds_writes_and_messages_until_it_recovers() {
+    let mut bench = Bench::quiet();
+    bench.ask(A, Request::Write(1)).ask(A, Request::Ping { to: B, counter: 1 });
+    bench.before(100).choose(disk(DiskSpeed::Hung)).before(900_000);
+    assert_eq!((bench.departures(A), syncs(&bench)), (vec![], vec![]));
+    bench.choose(disk(DiskSpeed::Normal)).through(1_000_000);
+    assert_eq!(bench.departures(A), [(900_000 + SYNC_US, Word::Ping(1))]);
+}
+
+#[test]
+fn a_hung_disk_outlasts_a_crash_but_not_its_destruction() {
+    let mut bench = Bench::quiet();
+    let normal_us = bench.world().max_sync_us();
+    bench.choose(disk(DiskSpeed::Hung)).ask(A, Request::Write(1)).choose(Choice::Crash(A));
+    assert_eq!(bench.world().max_sync_us(), normal_us, "a node that is down does not count");
+    bench.choose(Choice::Restart(A)).ask(A, Request::Write(2)).before(100_000);
+    assert_eq!(bench.world().node(A).disk.synced().written, 0);
+    assert!(bench.world().max_sync_us() > normal_us);
+    bench.choose(Choice::DestroyDisk(A)).choose(Choice::Restart(A));
+    bench.ask(A, Request::Write(3)).through(100_000 + SYNC_US);
+    assert_eq!(bench.world().node(A).disk.synced().written, 3);
+    assert_eq!(bench.world().max_sync_us(), normal_us);
+}
+
+#[test]
+fn a_sync_that_finished_during_a_pause_stays_finished() {
+    let mut bench = Bench::quiet();
+    bench.ask(A, Request::Write(1)).ask(A, Request::Write(2)).choose(Choice::Pause(A));
+    bench.before(10_000).choose(disk(DiskSpeed::Hung)).choose(Choice::Resume(A)).through(100_000);
+    assert_eq!(bench.world().node(A).disk.synced().written, 1);
 }

@@ -134,7 +134,7 @@ pub enum Group {
 
 impl Shortcut {
     /// Every shortcut, in the order in which they are listed.
-    pub const ALL: [Self; 62] = [
+    pub const ALL: [Self; 63] = [
         Self::PlayPause,
         Self::StepForward,
         Self::StepBack,
@@ -182,6 +182,7 @@ impl Shortcut {
         Self::Do(Command::Network),
         Self::Do(Command::Luck),
         Self::Do(Command::Clock),
+        Self::Do(Command::Disk),
         Self::Do(Command::Lie),
         Self::Do(Command::Operate),
         Self::Do(Command::Settings),

@@ -46,6 +46,8 @@ struct Told {
     headline: String,
     servers: Vec<(NodeName, LaneState)>,
     cuts: usize,
+    /// The sentences about the disks that are slow or hung.
+    disks: String,
     /// The sentences about the servers that lie, and about the harm that liars have done.
     lies: String,
     harm: Option<String>,
@@ -66,6 +68,7 @@ impl Told {
             headline: page(scene.lab).head(language, &scene.view).0,
             servers: scene.view.servers.iter().map(|server| (server.name, state(server))).collect(),
             cuts: scene.view.cuts.len(),
+            disks: language.disk_faults(&scene.view, names),
             lies: language.lies(&scene.view.liars),
             harm: language.main_harm_by_liars(&scene.checks, names),
             failing: failing.collect(),
@@ -145,6 +148,12 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
         if told.cuts != now.cuts {
             let cuts = now.cuts;
             said.push(say!(language, "Cut links: {cuts}.", "Jalur putus: {cuts}."));
+        }
+        if told.disks != now.disks {
+            said.push(match now.disks.as_str() {
+                "" => say!(language, "All disks work normally.", "Semua disk bekerja normal."),
+                disks => disks.to_owned(),
+            });
         }
         if told.lies != now.lies {
             said.push(match now.lies.as_str() {

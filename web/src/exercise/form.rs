@@ -10,6 +10,7 @@ use lockstep_core::lab::{Choice, LabConfig, LabView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::scenario::text::{parse_whole, scaled};
+use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -23,6 +24,15 @@ pub(super) const GROUPS: u8 = 3;
 /// The group of the peers that both twins talk to. Groups 0 and 1 are the twins' own.
 pub(super) const BOTH_SIDES: u8 = 2;
 
+/// The disk speeds that a move can choose from.
+pub(super) const DISK_SPEEDS: [DiskSpeed; 5] = [
+    DiskSpeed::Hung,
+    DiskSpeed::Slow(20_000),
+    DiskSpeed::Slow(200_000),
+    DiskSpeed::Slow(2_000_000),
+    DiskSpeed::Normal,
+];
+
 /// A move that is being put together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MoveForm {
@@ -33,7 +43,8 @@ pub struct MoveForm {
     pub(super) groups: Vec<(NodeId, u8)>,
     /// Whether only the direction from the first picked node to the second is meant.
     pub(super) is_one_way: bool,
-    /// A request's arguments, a clock rate, a delay in milliseconds or a setting's value.
+    /// A request's arguments, a clock rate, a delay in milliseconds, a setting's value or an index
+    /// into [`DISK_SPEEDS`].
     pub(super) text: String,
 }
 
@@ -43,6 +54,7 @@ impl MoveForm {
         let config = assignment.config();
         let text = match &permission.kind {
             MoveKind::Clock => "1".to_owned(),
+            MoveKind::Disk => "0".to_owned(),
             MoveKind::Delay => "100".to_owned(),
             MoveKind::Set(setting) => config.setting(*setting).unwrap_or(0).to_string(),
             MoveKind::Request(verb) => example(verb, config),
@@ -163,6 +175,9 @@ impl MoveForm {
             (MoveKind::Pause, &[node]) => Choice::Pause(node),
             (MoveKind::Resume, &[node]) => Choice::Resume(node),
             (MoveKind::DestroyDisk, &[node]) => Choice::DestroyDisk(node),
+            (MoveKind::Disk, &[node]) => {
+                Choice::Disk { node, speed: *DISK_SPEEDS.get(self.text.parse::<usize>().ok()?)? }
+            }
             (MoveKind::Twin, &[node]) => {
                 Choice::Twin { node, sides: [0, 1].map(|it| self.side(it)) }
             }

@@ -26,6 +26,7 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::Delay => choose!(language, "Delay a message", "Tunda pesan"),
         MoveKind::Clock => choose!(language, "Clock rate", "Laju jam"),
         MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
+        MoveKind::Disk => choose!(language, "Disk speed", "Kecepatan disk"),
         MoveKind::Twin => choose!(language, "Split into twins", "Pecah jadi kembaran"),
         MoveKind::StopLying => language.lie_button(true),
         MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),

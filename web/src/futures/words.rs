@@ -192,6 +192,7 @@ impl Language {
             Family::Members => choose!(self, "member changes", "anggota berganti"),
             Family::Requests => choose!(self, "extra requests", "permintaan baru"),
             Family::Disks => choose!(self, "lost disks", "disk hilang"),
+            Family::SlowDisks => choose!(self, "slow disks", "disk lambat"),
         }
     }
 

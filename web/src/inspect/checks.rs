@@ -7,6 +7,7 @@ use lockstep_core::check::Verdict;
 use lockstep_core::check::linearizability::Verdict as Linearizability;
 use lockstep_core::lab::Names;
 use lockstep_core::lab::session::CheckReport;
+use lockstep_core::lab::view::OperationView;
 use yew::prelude::*;
 
 use crate::futures::form::from_when;
@@ -18,12 +19,14 @@ use crate::search::Search;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
 use crate::words::liars::failure_by_liars;
-use crate::words::{Language, Word, words};
+use crate::words::{Language, Word, choose, words};
 
 /// The class of a check that fails.
 const FAILS: &str = "fails";
 /// The class of a check that too many liars have broken. It is void, but listed with the failures.
 const BROKEN_BY_LIARS: &str = "void by-liars";
+/// The class of a history with a stale local read. It too is void, but listed with the failures.
+const STALE_READ: &str = "void stale";
 
 fn verdict_class(verdict: &Verdict) -> &'static str {
     match verdict {
@@ -50,11 +53,12 @@ fn verdict_icon(verdict: &Verdict) -> Html {
         Verdict::Holds => "M-5 .5-1.5 4 5-3.5",
         Verdict::Fails(_) => CROSS,
         Verdict::NotReached => "M-3.5 0h7",
-        Verdict::AssumptionVoid(_) => "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8 2.8 2.8-2.8",
+        Verdict::AssumptionVoid(_) => EMPTY_SET,
     })
 }
 
 const CROSS: &str = "M-4-4 4 4M4-4-4 4";
+const EMPTY_SET: &str = "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8 2.8 2.8-2.8";
 
 fn mark(path: &'static str) -> Html {
     html! {
@@ -83,8 +87,9 @@ fn entries(
     let all: Vec<_> = all.chain(history).collect();
     let count = |class| all.iter().filter(|(other, _)| other.starts_with(class)).count();
     let tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
-    let (failed, others) =
-        all.into_iter().partition(|(class, _)| [FAILS, BROKEN_BY_LIARS].contains(class));
+    let (failed, others) = all
+        .into_iter()
+        .partition(|(class, _)| [FAILS, BROKEN_BY_LIARS, STALE_READ].contains(class));
     let drawn = |entries: Vec<(&str, Html)>| entries.into_iter().map(|(_, it)| it).collect();
     Entries { failed: drawn(failed), others: drawn(others), tally }
 }
@@ -132,6 +137,10 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
     if run.session.names().clients == 0 {
         return None;
     }
+    if stale_read(run).is_some() {
+        let word = choose!(page.language, "stale read", "bacaan usang");
+        return Some((STALE_READ, mark(EMPTY_SET), word));
+    }
     let mut like = Verdict::NotReached;
     let mut word = page.word(Word::NotReached);
     if run.session.completed_operations() > 0 {
@@ -146,6 +155,11 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
         }
     }
     Some((verdict_class(&like), verdict_icon(&like), word))
+}
+
+/// Returns the stale local read that makes the history not linearizable, if there is one.
+fn stale_read(run: &Run) -> Option<&OperationView> {
+    run.watch.last_judged(&run.session)?.stale_read()
 }
 
 fn linearizability_line(run: &Run, page: &Page<Action>) -> History {
@@ -173,7 +187,9 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
                     <span class="verdict">{ word }</span>
                 </p>
                 <p class="meaning">{ page.language.check_meaning(check) }</p>
-                if run.watch.last_judged(&run.session).and_then(Judged::violation).is_some() {
+                if let Some(read) = stale_read(run) {
+                    <p class="failure">{ page.language.stale_read(read) }</p>
+                } else if run.watch.last_judged(&run.session).and_then(Judged::violation).is_some() {
                     { from_when(Outcome::Fails(Some(check)), &page.of(Action::Futures)) }
                 }
                 if words(run.session.config().lab()).lists_history() {

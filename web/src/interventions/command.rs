@@ -43,17 +43,20 @@ pub enum Command {
     Settings,
     /// The selected server starts to lie, or stops.
     Lie,
+    /// The selected node's disk slows down, hangs or recovers.
+    Disk,
 }
 
 impl Command {
     /// Every intervention.
-    pub const ALL: [Self; 20] = [
+    pub const ALL: [Self; 21] = [
         Self::Crash,
         Self::Restart,
         Self::Pause,
         Self::TimeOut,
         Self::CutLink,
         Self::Clock,
+        Self::Disk,
         Self::Lie,
         Self::Lose,
         Self::Duplicate,
@@ -94,6 +97,7 @@ impl Command {
             Self::Transfer => ";",
             Self::Members => "'",
             Self::Lie => "#",
+            Self::Disk => "@",
         }
     }
 
@@ -102,13 +106,14 @@ impl Command {
         [Self::Lose, Self::Duplicate, Self::Delay, Self::Hold, Self::Deliver];
 
     /// The interventions in a node's menu.
-    pub(crate) const OF_NODES: [Self; 7] = [
+    pub(crate) const OF_NODES: [Self; 8] = [
         Self::Crash,
         Self::Restart,
         Self::Pause,
         Self::TimeOut,
         Self::CutLink,
         Self::Clock,
+        Self::Disk,
         Self::Lie,
     ];
 

@@ -8,6 +8,7 @@ use lockstep_core::lab::Choice;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{OwnView, RoleView, ServerView};
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::raft::setting::Reads;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use crate::interventions::{Command, OperationForm, OperationKind, Tool, lie};
@@ -64,6 +65,12 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
             let node = selected_node(run)?;
             let rate_ppm = run.session.clock_rate_ppm(node);
             Ok(Deed::Ask(Tool::Numbers(NumberForm::clock(node, rate_ppm))))
+        }
+        Command::Disk => {
+            let node = selected_node(run)?;
+            let form = NumberForm::disk(node, run.session.disk_speed(node));
+            let has_disk = run.session.config().has_disk(node);
+            if has_disk { Ok(Deed::Ask(Tool::Numbers(form))) } else { Err(Reason::NoDisk) }
         }
         Command::Operate => operate(run),
         Command::Lie => lie::toggle(run, selected_node(run)?).map(Deed::Make),
@@ -194,8 +201,10 @@ fn operate(run: &Run) -> Result<Deed, Reason> {
     if !client.up {
         return Err(Reason::IsDown);
     }
+    let is_local = run.session.features().reads == Reads::Local;
     Ok(Deed::Ask(Tool::Operate(OperationForm {
         client: client.node,
+        server: run.session.endpoint(client.node).filter(|_| is_local),
         kind: OperationKind::default(),
         key: "x".to_owned(),
         old: "1".to_owned(),

@@ -31,6 +31,7 @@ use std::fmt::Debug;
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
@@ -122,6 +123,8 @@ pub enum Way {
 pub struct OperationForm {
     /// The client.
     pub client: NodeId,
+    /// The server that the client asks first. It can be chosen while reads are local.
+    pub server: Option<NodeId>,
     /// What to do.
     pub kind: OperationKind,
     /// The key.
@@ -197,6 +200,8 @@ pub enum Action {
     },
     /// Cuts all links between a node and its peers.
     Isolate(NodeId, Way),
+    /// Changes the speed of a node's disk.
+    Disk(NodeId, DiskSpeed),
     /// Changes the sides or the edit of a liar, or stops its lie.
     Lie(Choice),
     /// Sends a write to one copy of a liar: 0 for the first, 1 for the second.
@@ -260,7 +265,7 @@ impl Tool {
             Self::Partition { side } => side.contains(&node),
             Self::Operate(form) => form.client == node,
             Self::Own { node: own, .. } => *own == node,
-            Self::Numbers(form) => form.asked == Asked::Clock(node),
+            Self::Numbers(form) => [Asked::Clock(node), Asked::Disk(node)].contains(&form.asked),
             Self::Members { voters, learners, .. } => voters.union(*learners).contains(node),
         }
     }

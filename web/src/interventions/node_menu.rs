@@ -126,7 +126,7 @@ mod tests {
             let layout = &model.run.scene.layout;
             for node in 0..layout.bodies() {
                 let area =
-                    place(layout, node, size(layout.form, if lab.can_lie() { 10 } else { 8 }));
+                    place(layout, node, size(layout.form, if lab.can_lie() { 11 } else { 9 }));
                 let drawing = Area::new(0.0, 0.0, layout.width, layout.height);
                 assert!(overlap(area, drawing) > area.width * area.height - 0.1, "{lab:?} {node}");
                 let centre = Area::around(layout.place(node), (20.0, 20.0));

@@ -1,11 +1,13 @@
 //! Numbers to be filled in: with their units, and what is wrong with them beside them.
 
-use lockstep_core::lab::Names;
+use lockstep_core::sim::disk::DiskSpeed;
+use lockstep_core::sim::process::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::interventions::Action;
 use crate::interventions::view::cancel;
+use crate::run::Run;
 use crate::ui::form::{Asked, Blank, Fault, NumberForm};
 use crate::ui::{ENTER, Page};
 use crate::words::Language;
@@ -14,7 +16,8 @@ use crate::words::Language;
 const DELAYS: [i64; 4] = [5_000, 20_000, 100_000, 500_000];
 
 /// The row below the stage that asks for a few numbers.
-pub(crate) fn bar(page: &Page<Action>, names: Names, form: &NumberForm) -> Html {
+pub(crate) fn bar(page: &Page<Action>, run: &Run, form: &NumberForm) -> Html {
+    let names = run.session.names();
     let send = page.dispatch.clone();
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
@@ -41,9 +44,10 @@ pub(crate) fn bar(page: &Page<Action>, names: Names, form: &NumberForm) -> Html 
     let found = form.asked.blanks().iter().zip(&read);
     let mut faults = found.filter_map(|(blank, read)| Some((read.err()?, blank.measure())));
     let fault = faults.next().map(|(fault, measure)| page.language.fault(fault, measure));
-    let (title, delays) = match form.asked {
+    let (title, buttons) = match form.asked {
         Asked::Delay(message) => (names.message(message).to_string(), presets(page, form)),
         Asked::Clock(node) => (names.name(node).to_string(), Html::default()),
+        Asked::Disk(node) => (format!("{} · Disk", names.name(node)), speeds(page, run, node)),
         Asked::Link { from, to, both_ways } => {
             let arrow = if both_ways { "↔" } else { "→" };
             (format!("{} {arrow} {}", names.name(from), names.name(to)), Html::default())
@@ -53,7 +57,7 @@ pub(crate) fn bar(page: &Page<Action>, names: Names, form: &NumberForm) -> Html 
     html! {
         <form class="tools asking" aria-label={title.clone()} {onsubmit}>
             <strong class="ask">{ title }</strong>
-            <span class="pair">{ delays }</span>
+            <span class="pair">{ buttons }</span>
             <span class="pair numbers">{ for blanks.map(input) }</span>
             <span class="wrong" role="alert">
                 { fault.clone().unwrap_or_default() }
@@ -69,6 +73,16 @@ pub(crate) fn bar(page: &Page<Action>, names: Names, form: &NumberForm) -> Html 
             { cancel(page) }
         </form>
     }
+}
+
+/// Draws the buttons that hang a disk or let it recover, except the one for its current speed.
+fn speeds(page: &Page<Action>, run: &Run, node: NodeId) -> Html {
+    let button = |speed: DiskSpeed| {
+        let onclick = page.on::<MouseEvent>(Action::Disk(node, speed));
+        html! { <button type="button" class="button" {onclick}>{ page.language.disk_button(speed) }</button> }
+    };
+    let speeds = [DiskSpeed::Hung, DiskSpeed::Normal].into_iter();
+    html! { <>{ for speeds.filter(|speed| *speed != run.session.disk_speed(node)).map(button) }</> }
 }
 
 /// Delays to choose from.

@@ -1,6 +1,7 @@
 //! Intervening: from a button, a key or a pointer to the core's own choice.
 
-use lockstep_core::lab::{Choice, Names, NodeName};
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, Names, NodeName, Session};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -50,7 +51,7 @@ pub(crate) fn update(
             interventions.tool = Tool::Operate(form);
         }
         Action::Numbers(form) => interventions.tool = Tool::Numbers(form),
-        Action::Confirm => return confirm(&mut interventions.tool, run.session.names()),
+        Action::Confirm => return confirm(&mut interventions.tool, &run.session),
         Action::Cancel => interventions.tool = Tool::None,
         Action::Set(setting, value) => {
             let choice = Choice::Set { setting: setting.number(), value };
@@ -71,6 +72,10 @@ pub(crate) fn update(
                 Request::Make(Choice::Cut { from, to, both_ways: way == Way::Both })
             };
             return peers.map(cut).collect();
+        }
+        Action::Disk(node, speed) => {
+            interventions.tool = Tool::None;
+            return vec![Request::Make(Choice::Disk { node, speed })];
         }
         Action::Lie(choice) => {
             return vec![lie::checked(run, choice).map_or_else(Request::Say, Request::Make)];
@@ -166,7 +171,8 @@ pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) 
 }
 
 /// What is put together is done, if nothing is missing.
-fn confirm(tool: &mut Tool, names: Names) -> Vec<Request> {
+fn confirm(tool: &mut Tool, session: &Session) -> Vec<Request> {
+    let names = session.names();
     let choices = match &*tool {
         Tool::None | Tool::Cut { .. } | Tool::Transfer { .. } => return Vec::new(),
         Tool::Own { .. } => return vec![Request::ConfirmOwn],
@@ -181,7 +187,12 @@ fn confirm(tool: &mut Tool, names: Names) -> Vec<Request> {
         },
         Tool::Operate(form) if form.key.is_empty() => return Vec::new(),
         Tool::Operate(form) => match operation(form) {
-            Some(asked) => vec![Choice::Operate { node: form.client, operation: asked.into() }],
+            Some(asked) => {
+                let node = form.client;
+                let other = form.server.filter(|server| session.endpoint(node) != Some(*server));
+                let asks = other.map(Ask::Connect).into_iter().chain([asked.into()]);
+                asks.map(|operation| Choice::Operate { node, operation }).collect()
+            }
             None => return vec![Request::Say(Reason::NoAmount)],
         },
         Tool::Partition { side } => {

@@ -11,7 +11,7 @@ use crate::geometry::flight;
 use crate::interventions::drag::{Aim, MENU_HEIGHT, MENU_WIDTH, menu_corner};
 use crate::interventions::update::parted;
 use crate::interventions::{
-    Action, Command, Interventions, OperationForm, OperationKind, Tool, Way, numbers,
+    Action, Command, Interventions, OperationForm, OperationKind, Tool, Way, asking, numbers,
 };
 use crate::run;
 use crate::run::{Reason, Run, Selection};
@@ -61,7 +61,7 @@ pub(crate) fn bar(
         Tool::Partition { side } => partition_bar(page, names, side),
         Tool::Operate(form) => operation_bar(page, names, form),
         Tool::Own { form, .. } => own(form),
-        Tool::Numbers(form) => numbers::bar(page, names, form),
+        Tool::Numbers(form) => numbers::bar(page, run, form),
     };
     html! { <div class="tools-box">{ row }</div> }
 }
@@ -360,6 +360,7 @@ fn operation_bar(page: &Page<Action>, names: Names, form: &OperationForm) -> Htm
         <form class="tools asking" aria-label={page.word(Word::Operate)} {onsubmit}>
             <strong class="ask">{ names.name(form.client).to_string() }</strong>
             { kinds(page, form) }
+            { for form.server.map(|server| servers(page, names, form, server)) }
             { field(page, form, Word::Key, &form.key, |form, text| form.key = text) }
             <span class="field-box">
                 if has_old {
@@ -378,6 +379,16 @@ fn operation_bar(page: &Page<Action>, names: Names, form: &OperationForm) -> Htm
             { cancel(page) }
         </form>
     }
+}
+
+/// Draws the choice of the server that the client asks first.
+fn servers(page: &Page<Action>, names: Names, form: &OperationForm, server: NodeId) -> Html {
+    let form = form.clone();
+    let choose = page
+        .dispatch
+        .reform(move |id| Action::Form(OperationForm { server: Some(NodeId(id)), ..form.clone() }));
+    let options = (0..names.servers).map(|id| (id, names.name(NodeId(id)).to_string()));
+    asking::choice(choose!(page.language, "at server", "di server"), server.0, options, choose)
 }
 
 fn kinds(page: &Page<Action>, form: &OperationForm) -> Html {

@@ -32,6 +32,7 @@ impl Language {
             Command::Network => return choose!(self, "Network", "Jaringan"),
             Command::Luck => return choose!(self, "Reseed", "Ganti seed"),
             Command::Clock => return choose!(self, "Clock", "Jam"),
+            Command::Disk => return "Disk",
             Command::Settings => return choose!(self, "Settings", "Setelan"),
             Command::Transfer => return choose!(self, "Transfer leadership", "Alihkan leader"),
             Command::Members => return choose!(self, "Members", "Anggota"),
@@ -88,6 +89,11 @@ impl Language {
             Command::Clock => {
                 choose!(self, "Change the selected node's clock", "Ubah jam node terpilih")
             }
+            Command::Disk => choose!(
+                self,
+                "Slow down or hang the selected node's disk",
+                "Perlambat atau macetkan disk node terpilih",
+            ),
             Command::Settings => choose!(
                 self,
                 "Toggle a feature, or compare the run with and without it",
@@ -216,6 +222,7 @@ impl Language {
             // It stands in a row that says what it is.
             Blank::Own(_) => "",
             Blank::DelayBy => choose!(self, "delay by", "tunda selama"),
+            Blank::DiskSync => choose!(self, "or each sync takes", "atau tiap sync butuh"),
             Blank::ClockRate => choose!(self, "runs at", "berjalan pada"),
             Blank::ClockJump => choose!(self, "jumps by", "melompat"),
         }

@@ -13,7 +13,7 @@ use std::any::Any;
 use std::fmt::Debug;
 
 use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::config::{Field, Preset};
+use lockstep_core::lab::config::{Field, Like, Preset};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Lab, Session, Timed};
@@ -149,6 +149,24 @@ impl NewRun {
     #[must_use]
     pub fn defaults(&self) -> Self {
         Self { seed: self.seed, ..Self::of(&form(self.lab).usual()) }
+    }
+
+    /// Returns this form with a preset's values. What the preset does not set stays as it was typed.
+    #[must_use]
+    pub fn like(&self, like: Like) -> Self {
+        use Field::{DelayMax, DelayMin, ElectionMax, ElectionMin, Heartbeat, Servers};
+        let mut config = LabConfig::default();
+        like.apply(&mut config);
+        let Self { mut texts, settings, transport, .. } = Self::of(&config);
+        for ((field, text), typed) in Field::ALL.into_iter().zip(&mut texts).zip(&self.texts) {
+            if !matches!(
+                field,
+                Servers | ElectionMin | ElectionMax | Heartbeat | DelayMin | DelayMax
+            ) {
+                text.clone_from(typed);
+            }
+        }
+        Self { texts, settings, transport, ..self.clone() }
     }
 
     /// What a number is read as.
@@ -432,6 +450,14 @@ mod tests {
         new_run.settings[usize::from(Setting::Pipeline.number())] = "0".to_owned();
         assert_eq!(new_run.setting(Setting::Pipeline.into()), Err(Fault::OutOfBounds(1, 8)));
         assert_eq!(new_run.config(), None);
+    }
+
+    #[test]
+    fn a_preset_gives_the_same_run_in_the_form_as_in_a_file() {
+        let mut config = LabConfig { clients: 3, load_us: Some(70_000), ..LabConfig::default() };
+        let new_run = NewRun::of(&config).like(Like::Etcd);
+        Like::Etcd.apply(&mut config);
+        assert_eq!((new_run.config(), new_run.warnings()), (Some(config), Vec::new()));
     }
 
     #[test]

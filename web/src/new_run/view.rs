@@ -2,7 +2,7 @@
 //! what is wrong or unwise about it.
 
 use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::config::Field;
+use lockstep_core::lab::config::{Field, Like};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::raft::advice::Warning;
@@ -56,6 +56,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
             <form class="new-run-form" {onsubmit}>
                 <p class="hint">{ page.language.begins_from() }</p>
                 { parts.which_lab(shown) }
+                { for lab.has_store().then(|| parts.like_etcd()) }
                 <div class="numbers-form">
                     { for basic.map(|field| parts.row(field)) }
                 </div>
@@ -116,6 +117,28 @@ impl Parts<'_> {
                 <select id="lab" name="lab" class="field" {onchange}>
                     { for Lab::ALL.map(option) }
                 </select>
+            </div>
+        }
+    }
+
+    /// Draws the button of the preset. It is pressed while the form has the preset's values.
+    fn like_etcd(&self) -> Html {
+        let [name, effect] = self.page.language.like_etcd();
+        let like = self.new_run.like(Like::Etcd);
+        let pressed = (like == *self.new_run).to_string();
+        let onclick = self.page.on::<MouseEvent>(Action::Change(Box::new(like)));
+        html! {
+            <div class="like">
+                <button
+                    type="button"
+                    class="button"
+                    aria-pressed={pressed}
+                    aria-describedby="about-like"
+                    {onclick}
+                >
+                    { name }
+                </button>
+                <small id="about-like" class="effect">{ effect }</small>
             </div>
         }
     }

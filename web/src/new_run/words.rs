@@ -8,6 +8,18 @@ use crate::ui::form::Measure;
 use crate::words::{Language, choose, say};
 
 impl Language {
+    /// Returns the name of the preset, and what it sets.
+    pub(crate) const fn like_etcd(self) -> [&'static str; 2] {
+        [
+            choose!(self, "Like etcd", "Seperti etcd"),
+            choose!(
+                self,
+                "Three servers in one data centre, with etcd's default timeouts and protocol options.",
+                "Tiga server di satu pusat data, dengan timeout dan opsi protokol bawaan etcd.",
+            ),
+        ]
+    }
+
     /// Which lab a new run is of: what is asked.
     #[must_use]
     pub const fn which_lab(self) -> &'static str {

@@ -88,6 +88,8 @@ pub enum Reason {
     NoAmount,
     /// The node is no server, or the lab's servers cannot lie.
     CannotLie,
+    /// The node writes to no disk.
+    NoDisk,
     /// Every client is down, paused or waiting for an answer.
     ClientsBusy,
 }

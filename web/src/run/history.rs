@@ -7,10 +7,12 @@
 
 use std::rc::Rc;
 
+use lockstep_core::check::Assumption;
 use lockstep_core::check::linearizability::{Verdict, Violation};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge};
 use lockstep_core::lab::view::OperationView;
 use lockstep_core::lab::{NodeName, Session};
+use lockstep_core::raft::store::Operation;
 
 /// How many steps a slice of the judgement takes: a few milliseconds of work.
 const SLICE: u64 = 1_500;
@@ -47,6 +49,8 @@ pub struct Judged {
     pub operations: Rc<[OperationView]>,
     /// The verdict.
     pub verdict: Verdict,
+    /// Whether local reads explain a violation.
+    has_stale_reads: bool,
 }
 
 impl Judged {
@@ -69,6 +73,15 @@ impl Judged {
     pub fn unorderable(&self) -> impl Iterator<Item = &OperationView> {
         let places = self.violation().map_or(&[][..], |violation| &violation.unorderable);
         places.iter().filter_map(|place| self.operations.get(*place))
+    }
+
+    /// Returns the stale read, if local reads explain the violation. Of two reads that contradict
+    /// each other, it is the later one.
+    #[must_use]
+    pub fn stale_read(&self) -> Option<&OperationView> {
+        let is_read = |it: &&OperationView| matches!(it.operation, Operation::Get(_));
+        let reads = self.unorderable().filter(is_read);
+        reads.max_by_key(|read| read.invoked_us).filter(|_| self.has_stale_reads)
     }
 
     /// Whether what was found holds at a place, too.
@@ -146,7 +159,12 @@ impl Watch {
             if now.completed > MAX_OPERATIONS {
                 let operations = Rc::default();
                 self.running = None;
-                self.judged = Some(Judged { place: now, operations, verdict: Verdict::Undecided });
+                self.judged = Some(Judged {
+                    place: now,
+                    operations,
+                    verdict: Verdict::Undecided,
+                    has_stale_reads: false,
+                });
                 return;
             }
             let operations: Rc<[OperationView]> = session.operations().into();
@@ -158,7 +176,8 @@ impl Watch {
             && let Some(verdict) = judge.verdict()
         {
             let operations = Rc::clone(operations);
-            self.judged = Some(Judged { place: *place, operations, verdict });
+            let has_stale_reads = session.history_excuse() == Some(Assumption::LocalReads);
+            self.judged = Some(Judged { place: *place, operations, verdict, has_stale_reads });
             self.running = None;
         }
     }
@@ -169,7 +188,6 @@ mod tests {
     use super::*;
     use lockstep_core::lab::LabConfig;
     use lockstep_core::lab::{Choice, Session};
-    use lockstep_core::raft::store::Operation;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::run::Goal;

@@ -22,6 +22,7 @@ impl Language {
             Reason::CannotLie => {
                 choose!(self, "This node cannot lie.", "Node ini tidak bisa berbohong.")
             }
+            Reason::NoDisk => choose!(self, "This node has no disk.", "Node ini tidak punya disk."),
             Reason::ClientsBusy => choose!(
                 self,
                 "No client is free. Play on until one has its answer.",
@@ -144,6 +145,17 @@ impl Language {
                 )
             }
         }
+    }
+
+    /// Says which local read was stale.
+    pub(crate) fn stale_read(self, read: &OperationView) -> String {
+        let (time, read) = (self.seconds(read.invoked_us), self.operated(read));
+        say!(
+            self,
+            "The read at {time} s was stale: {read}. Local reads allow this, so it is not a bug.",
+            "Pembacaan pada {time} s usang: {read}. Pembacaan lokal membolehkannya, jadi ini bukan \
+             bug.",
+        )
     }
 
     /// An operation with what came of it.

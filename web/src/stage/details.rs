@@ -11,7 +11,7 @@ use crate::stage::divide::{Partition, partition};
 use crate::stage::faults::Faults;
 use crate::stage::links::pairs;
 use crate::stage::view::Details;
-use crate::stage::{labels, liars, log_table};
+use crate::stage::{disks, labels, liars, log_table};
 use crate::ui::Page;
 
 /// Draws the details of a run. `is_asking` is true at a step of a story that asks a question.
@@ -33,7 +33,7 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     Details {
         divide: partition.as_ref().and_then(Partition::line),
         faults: html! { <>{ liars::links(run) }{ faults }</> },
-        liars: liars::marks(run, page.language),
+        liars: html! { <>{ liars::marks(run, page.language) }{ disks::tags(run, page.language) }</> },
         partition: partition.map(|it| it.draw(layout, page.language)).unwrap_or_default(),
         log_table: log_table::view::table(run, page.language),
         labels: labels::labels(run, page.language, is_asking),

@@ -6,6 +6,7 @@
 pub(crate) mod client;
 pub mod crowd;
 pub(crate) mod details;
+mod disks;
 pub(crate) mod divide;
 pub(crate) mod drawn;
 mod faults;

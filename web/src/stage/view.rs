@@ -31,7 +31,7 @@ pub struct Details {
     pub(crate) divide: Option<Lane>,
     /// The marks of faulty links and the links of liars, which lie below the nodes.
     pub(crate) faults: Html,
-    /// The marks of liars and their peers, which lie above the nodes.
+    /// The marks of liars, their peers and faulty disks, which lie above the nodes.
     pub(crate) liars: Html,
     /// The border of a partition, which lies above them so that its label can be read.
     pub(crate) partition: Html,

@@ -132,6 +132,8 @@ fn style(class: &str) -> Option<String> {
         ("dot", "parted") => ("#ffffff", FAULT, " stroke-width=\"1.6\""),
         ("dot", "joined") => ("#ffffff", LEADER, " stroke-width=\"1.8\""),
         ("dot", _) => (kind, "#ffffff", ""),
+        ("slow-disk", _) => ("none", FAULT, " opacity=\"0.15\""),
+        ("hung-disk", _) => ("none", FAULT, " opacity=\"0.4\""),
         ("lying", _) => ("none", FAULT, " stroke-dasharray=\"2 3\""),
         ("broken", _) => ("none", FAULT, " stroke-width=\"1.8\""),
         ("picked-message" | "picked-event", _) => ("none", INK, " stroke-width=\"2.5\""),

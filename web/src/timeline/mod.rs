@@ -21,6 +21,7 @@
 
 pub mod behind;
 pub(crate) mod controls;
+mod disks;
 pub mod file;
 pub mod filter;
 pub mod frame;

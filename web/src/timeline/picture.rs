@@ -14,6 +14,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::run::Selection;
+use crate::timeline::disks;
 use crate::timeline::filter::Filter;
 use crate::timeline::frame::Frame;
 use crate::timeline::strokes::Stroke;
@@ -231,6 +232,7 @@ pub fn states(input: &Input<'_>) -> Vec<Stroke> {
         let thickness = Some(frame.pitch);
         strokes.push(Stroke { class: "picked-lane".to_owned(), path, thickness });
     }
+    strokes.extend(disks::bands(session.choices_of(branch), &frame, edge_us));
     strokes.extend(lies::bands(session.choices_of(branch), &frame, edge_us));
     strokes.extend(lanes::paint(&session.lanes_of(branch, input.line), &frame, edge_us));
     strokes

@@ -10,6 +10,7 @@ use lockstep_core::lab::config::{Field, Unit};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::text::{scaled, unscaled};
 use lockstep_core::sim::bounds::Bounds;
+use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::network::{LinkSettings, MessageId};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::LONGEST_RUN_US;
@@ -31,6 +32,8 @@ pub enum Blank {
     ClockRate,
     /// How far a clock jumps, back where negative.
     ClockJump,
+    /// The time that each sync of a slow disk takes.
+    DiskSync,
 }
 
 /// A number as only one lab has it.
@@ -151,7 +154,7 @@ impl Blank {
             Self::Setting(setting) if setting.is_time() => Measure::Milliseconds,
             Self::Own(Measured { measure, .. }) => measure,
             Self::Setting(_) | Self::Voters => Measure::Count,
-            Self::DelayBy | Self::ClockJump => Measure::Time,
+            Self::DelayBy | Self::ClockJump | Self::DiskSync => Measure::Time,
             Self::ClockRate => Measure::Rate,
         }
     }
@@ -171,7 +174,7 @@ impl Blank {
             }
             Self::Voters => (1, Field::Servers.bounds().high.cast_signed()),
             Self::Own(Measured { low, high, .. }) => (low, high),
-            Self::DelayBy => (0, hour),
+            Self::DelayBy | Self::DiskSync => (0, hour),
             Self::ClockRate => (1, 100_000_000),
             Self::ClockJump => (-hour, hour),
         }
@@ -222,6 +225,8 @@ pub enum Asked {
     },
     /// How a node's clock runs, and how far it jumps.
     Clock(NodeId),
+    /// How slow a node's disk is.
+    Disk(NodeId),
 }
 
 /// A few numbers, as far as they are typed.
@@ -235,6 +240,8 @@ pub struct NumberForm {
 
 /// How much longer a message takes where nobody says more, in microseconds.
 const USUAL_DELAY: i64 = 50_000;
+/// The default duration of a slow disk's syncs, in microseconds.
+const DEFAULT_SLOW_SYNC_US: u64 = 200_000;
 /// A clock that keeps true time, in parts per million.
 const TRUE_RATE: i64 = 1_000_000;
 
@@ -269,6 +276,14 @@ impl NumberForm {
         Self { asked: Asked::Clock(node), texts: vec![rate, "0".to_owned()] }
     }
 
+    /// Creates the form for a node's disk, which has this speed now.
+    #[must_use]
+    pub fn disk(node: NodeId, speed: DiskSpeed) -> Self {
+        let sync_us =
+            if let DiskSpeed::Slow(now_us) = speed { now_us } else { DEFAULT_SLOW_SYNC_US };
+        Self { asked: Asked::Disk(node), texts: vec![Blank::DiskSync.write(sync_us.cast_signed())] }
+    }
+
     /// What each blank says, or what is wrong with it.
     #[must_use]
     pub fn read(&self) -> Vec<Result<i64, Fault>> {
@@ -290,6 +305,9 @@ impl NumberForm {
         Some(match (self.asked, &values[..]) {
             (Asked::Delay(message), [by_us]) => {
                 vec![Choice::Delay { message, by_us: by_us.unsigned_abs() }]
+            }
+            (Asked::Disk(node), [sync_us]) => {
+                vec![Choice::Disk { node, speed: DiskSpeed::Slow(sync_us.unsigned_abs()) }]
             }
             (Asked::Clock(node), [rate, jump]) => {
                 let rate_ppm = rate.unsigned_abs();
@@ -325,6 +343,7 @@ impl Asked {
     pub const fn blanks(self) -> &'static [Blank] {
         match self {
             Self::Delay(_) => &[Blank::DelayBy],
+            Self::Disk(_) => &[Blank::DiskSync],
             Self::Clock(_) => &[Blank::ClockRate, Blank::ClockJump],
             Self::Network | Self::Link { .. } => &[
                 Blank::Field(Field::DelayMin),

@@ -439,6 +439,12 @@ impl Language {
                 "The protocol does not allow for so many lying servers.",
                 "Protokol ini tidak dirancang untuk server pembohong sebanyak itu.",
             ),
+            Assumption::LocalReads => choose!(
+                self,
+                "Reads are local: any member answers from its own copy, which may be stale.",
+                "Pembacaan bersifat lokal: tiap anggota menjawab dari salinannya sendiri, yang \
+                 bisa usang.",
+            ),
             Assumption::OffRing => choose!(
                 self,
                 "Only brokers that were off the ring knew about the message.",

@@ -1,5 +1,6 @@
 //! What happened, in words: one sentence for each kind of event, note and choice.
 
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Choice, Event, Names, What};
 use lockstep_core::raft::instruction::Instruction;
@@ -113,6 +114,7 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node}'s disk is destroyed.", "Disk {node} dihancurkan.")
             }
+            Choice::Disk { node, speed } => self.disk_change(name(node), *speed),
             Choice::Luck(seed) => say!(
                 self,
                 "Reseeded: from here on, delays, losses and timers use seed {seed}.",
@@ -134,6 +136,10 @@ impl Language {
             Choice::Fire { node, .. } => {
                 let node = name(node);
                 say!(self, "{node}'s timer is forced to expire.", "Timer {node} dipaksa habis.")
+            }
+            Choice::Operate { node, operation: Ask::Connect(server) } => {
+                let (node, server) = (name(node), name(server));
+                say!(self, "{node} connects to {server}.", "{node} tersambung ke {server}.")
             }
             Choice::Operate { node, operation } => {
                 let node = name(node);
@@ -306,7 +312,10 @@ impl Language {
                 let own = words(operation.lab()).asked_briefly(self, node, operation);
                 own.unwrap_or_else(|| format!("{node} {first}"))
             }
-            Choice::Twin { node, .. } | Choice::Tamper { node, .. } | Choice::StopLying(node) => {
+            Choice::Twin { node, .. }
+            | Choice::Tamper { node, .. }
+            | Choice::StopLying(node)
+            | Choice::Disk { node, .. } => {
                 format!("{} {}", names.name(*node), self.choice_icon(choice))
             }
             _ => self.choice_icon(choice).to_owned(),
@@ -319,6 +328,7 @@ impl Language {
         match choice {
             Choice::Crash(_) => choose!(self, "crash", "mati"),
             Choice::DestroyDisk(_) => choose!(self, "disk lost", "disk hilang"),
+            Choice::Disk { speed, .. } => self.disk_speed(*speed),
             Choice::Luck(_) => choose!(self, "reseed", "ganti seed"),
             Choice::Restart(_) => choose!(self, "restart", "hidup"),
             Choice::Pause(_) => choose!(self, "pause", "jeda"),

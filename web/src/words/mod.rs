@@ -12,6 +12,7 @@
 pub(crate) mod bugs;
 pub(crate) mod checks;
 pub(crate) mod clocks;
+pub(crate) mod disks;
 pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod exams;

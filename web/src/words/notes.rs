@@ -351,6 +351,15 @@ impl Language {
                     "{node} menjawab pembacaan {request} dari {client} sesuai entri {index}.",
                 )
             }
+            Note::ReadLocally { client, request, index } => {
+                let client = names.name(client);
+                say!(
+                    self,
+                    "{node} answers {client}'s read {request} locally, as of entry {index}.",
+                    "{node} menjawab pembacaan {request} dari {client} secara lokal, sesuai entri \
+                     {index}.",
+                )
+            }
             Note::Skipped { client, request } => {
                 let client = names.name(client);
                 say!(

@@ -108,9 +108,9 @@ impl Language {
             Setting::Reads => choose!(
                 self,
                 "Each option is cheaper than the one before, but a lease relies on clocks (diss. \
-                 §6.4).",
+                 §6.4), and a local read may be stale.",
                 "Tiap pilihan lebih murah dari sebelumnya, tetapi lease bergantung pada jam (dis. \
-                 §6.4).",
+                 §6.4), dan pembacaan lokal bisa usang.",
             ),
             Setting::Sessions => choose!(
                 self,
@@ -136,6 +136,11 @@ impl Language {
                 " ∅ When off, session exactness is not applicable.",
                 " ∅ Jika mati, uji ketepatan sesi tidak berlaku.",
             ),
+            (Setting::Reads, 3) => choose!(
+                self,
+                " ∅ With local reads, read freshness and linearizability are not applicable.",
+                " ∅ Dengan pembacaan lokal, uji kesegaran bacaan dan linearizability tidak berlaku.",
+            ),
             (Setting::CheckQuorum, 0) => choose!(
                 self,
                 " ∅ When off, leader stickiness (and, with a lease, read freshness) is not \
@@ -152,7 +157,8 @@ impl Language {
         match (setting, value) {
             (Setting::Reads, 0) => choose!(self, "through the log", "lewat log").to_owned(),
             (Setting::Reads, 1) => "ReadIndex".to_owned(),
-            (Setting::Reads, _) => "lease".to_owned(),
+            (Setting::Reads, 2) => "lease".to_owned(),
+            (Setting::Reads, _) => choose!(self, "local", "lokal").to_owned(),
             (Setting::SnapshotEvery, 0) => choose!(self, "never", "tidak pernah").to_owned(),
             (Setting::SnapshotEvery, _) => say!(self, "{value} entries", "{value} entri"),
             (Setting::Pipeline, _) => value.to_string(),

@@ -144,6 +144,8 @@ impl Language {
                 choose!(self, "A lease and fast clocks", "Lease dan jam yang cepat")
             }
             Story::Maintenance => choose!(self, "Leader maintenance", "Pemeliharaan leader"),
+            Story::LocalRead => choose!(self, "A local read", "Pembacaan lokal"),
+            Story::HungDisk => choose!(self, "The leader's disk hangs", "Disk leader macet"),
             Story::LyingLeader => choose!(self, "The leader lies", "Leader berbohong"),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
@@ -210,6 +212,16 @@ impl Language {
             | Story::AppliedTwice
             | Story::StaleLease
             | Story::Maintenance => self.settings_question(story),
+            Story::LocalRead => choose!(
+                self,
+                "What can go wrong if any server answers reads?",
+                "Apa risikonya jika semua server menjawab pembacaan?",
+            ),
+            Story::HungDisk => choose!(
+                self,
+                "What does a leader with a hung disk do to the cluster?",
+                "Apa akibatnya bagi kluster jika disk leader macet?",
+            ),
             Story::LyingLeader => choose!(
                 self,
                 "What if Raft's leader lies to its followers?",
@@ -284,6 +296,19 @@ impl Language {
             | Story::OldTermEntry
             | Story::OldTermCounted
             | Story::LostWrite => self.log_guide(story),
+            Story::LocalRead => choose!(
+                self,
+                "Open Clients to see which read was stale. Send a request to read at any server.",
+                "Buka Klien untuk melihat pembacaan mana yang usang. Kirim permintaan untuk \
+                 membaca di server mana pun.",
+            ),
+            Story::HungDisk => choose!(
+                self,
+                "Select a server and choose Disk. What if a follower's disk hangs, or the leader's \
+                 is only slow?",
+                "Pilih server, lalu Disk. Bagaimana jika disk follower yang macet, atau disk \
+                 leader hanya lambat?",
+            ),
             Story::LyingLeader => choose!(
                 self,
                 "Select n1 while it lies to compare its two copies, and change who hears which. \

@@ -141,6 +141,7 @@ fn ends(later: &Choice, fault: &Choice) -> bool {
         }
         (Choice::Crash(_) | Choice::DestroyDisk(_), Choice::Restart(_))
         | (Choice::Pause(_), Choice::Resume(_))
+        | (Choice::Disk { .. }, Choice::Disk { .. })
         | (Choice::Network(_), Choice::Network(_))
         | (Choice::Operate { .. }, Choice::Operate { .. }) => fault.nodes() == later.nodes(),
         _ => false,

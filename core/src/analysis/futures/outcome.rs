@@ -78,11 +78,12 @@ impl Outcome {
     }
 
     /// The faults that are allowed where nobody says more. No protocol here promises to survive
-    /// lost disks, and a new request would change what a fact is about.
+    /// lost disks, and a new request would change what a fact is about. Slow disks are left out so
+    /// that a search keeps its results.
     #[must_use]
     pub fn usual_faults(&self) -> Families {
         let is_usual = |family: &Family| match family {
-            Family::Disks => false,
+            Family::Disks | Family::SlowDisks => false,
             Family::Requests => matches!(self, Self::Fails(_)),
             _ => true,
         };

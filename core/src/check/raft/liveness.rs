@@ -359,7 +359,7 @@ fn obstacle<S: StateMachine>(
     settings: &Settings,
 ) -> Option<Assumption> {
     let Settings { election_min_us, election_max_us, heartbeat_us, .. } = *settings;
-    let sync_us = world.surroundings().sync_max_us;
+    let sync_us = world.max_sync_us();
     let rarely = |chance: Probability| chance.parts() * RARELY <= 1 << 32;
     let links = || members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
     let links = || links().filter(|(from, to)| from != to).map(|ends| world.link(ends.0, ends.1));
@@ -458,7 +458,7 @@ fn catching_up_us<S: StateMachine>(
     let links = members.iter().map(|member| world.link(leader.id(), member).settings.delay_max_us);
     let back = members.iter().map(|member| world.link(member, leader.id()).settings.delay_max_us);
     let delay_us = links.chain(back).max().unwrap_or(0);
-    let a_batch_us = 2 * (delay_us + world.surroundings().sync_max_us) + heartbeat_us;
+    let a_batch_us = 2 * (delay_us + world.max_sync_us()) + heartbeat_us;
     BOUND * election_max_us + 2 * batches * a_batch_us
 }
 

@@ -10,6 +10,9 @@
 //! majority must have answered the leader since the read was begun or, with leases, have heard a
 //! leader so lately that it votes for nobody (§6.4.1).
 //!
+//! Local reads promise neither. They make both checks not applicable, and the first stale one is
+//! kept with the verdict.
+//!
 //! A client does one thing at a time, so one floor a client is enough. What is answered to a
 //! request that the client has given up is of no interest to anybody.
 
@@ -18,6 +21,7 @@ use super::RaftCheck;
 use super::circumstances::Circumstances;
 use super::hearing::Hearing;
 use super::seen::Look;
+use crate::check::Assumption;
 use crate::raft::log::Index;
 use crate::raft::party::Party;
 use crate::raft::setting::Reads as Way;
@@ -73,14 +77,26 @@ impl Reads {
         let Some(served) = now.served.filter(|_| now.served != before.served) else { return };
         let floor = self.floors.get(served.client.index());
         let Some(floor) = floor.filter(|floor| floor.request == served.request) else { return };
+        let is_local =
+            circumstances.features.reads == Way::Local && server.machine().allows_stale_reads();
+        if is_local {
+            findings.void(RaftCheck::ReadFreshness, Assumption::LocalReads);
+            findings.void(RaftCheck::ReadConfirmed, Assumption::LocalReads);
+        }
         let mut fail = |check| {
-            let missing = circumstances.missing_to_read(world.now_us());
+            let missing = match is_local {
+                true => Some(Assumption::LocalReads),
+                false => circumstances.missing_to_read(world.now_us()),
+            };
             let (nodes, place) =
                 (vec![server.id(), served.client], (Some(now.term), Some(floor.index)));
             findings.fail_unless(missing, check, nodes, place, world);
         };
         if served.index < floor.index {
             fail(RaftCheck::ReadFreshness);
+        }
+        if is_local {
+            return;
         }
         let lately_us = world.now_us().saturating_sub(server.settings().election_min_us);
         let mut behind = hearing

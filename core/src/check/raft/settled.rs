@@ -69,7 +69,7 @@ impl Network {
         let delay_us = |(from, to)| link(from, to).settings.delay_max_us;
         let Settings { heartbeat_us, election_min_us, .. } = *settings;
         // A write may have to wait for the one before it.
-        let write_us = 2 * world.surroundings().sync_max_us;
+        let write_us = 2 * world.max_sync_us();
         let round_us = 2 * (longest_us(&mut within().map(delay_us)) + write_us);
         // A tenth is for clocks that run at different rates.
         let is_regular = !within().any(|(from, to)| loses(from, to))

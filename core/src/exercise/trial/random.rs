@@ -8,6 +8,7 @@ use crate::lab::machine::Ask;
 use crate::lab::{Choice, Timed};
 use crate::raft::participant::Timer;
 use crate::scenario::exercise::{MoveKind, Permission};
+use crate::sim::disk::DiskSpeed;
 use crate::sim::network::MessageId;
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::random::Luck;
@@ -124,6 +125,11 @@ impl<'a> RandomMoves<'a> {
             MoveKind::Pause => Choice::Pause(node),
             MoveKind::Resume => Choice::Resume(node),
             MoveKind::DestroyDisk => Choice::DestroyDisk(node),
+            MoveKind::Disk => {
+                let slow = DiskSpeed::Slow(draws.between(0, start.until_us / 2));
+                let speed = *draws.pick(&[DiskSpeed::Normal, slow, DiskSpeed::Hung])?;
+                Choice::Disk { node, speed }
+            }
             MoveKind::Timeout => Choice::Fire { node, timer: Timer::Election.number() },
             MoveKind::Cut => {
                 let to = *draws.pick(&nodes).filter(|to| **to != node)?;

@@ -279,6 +279,7 @@ impl Rule {
             Note::Invoked { .. }
             | Note::Completed { .. }
             | Note::Redirected { .. }
+            | Note::ReadLocally { .. }
             | Note::GaveUp { .. } => return None,
         })
     }

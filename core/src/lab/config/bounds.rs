@@ -10,6 +10,7 @@ use crate::raft::participant::Timer;
 use crate::raft::setting::Setting;
 use crate::raft::store::{Operation, Text};
 use crate::sim::bounds::Bounds;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::time::LONGEST_RUN_US;
 
@@ -53,6 +54,9 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         Choice::ClockJump { by_us, .. } => {
             bounded("jump", by_us.unsigned_abs(), 0, hour, Must::LastBetween)
         }
+        Choice::Disk { speed: DiskSpeed::Slow(sync_us), .. } => {
+            bounded("sync", *sync_us, 0, hour, Must::LastBetween)
+        }
         Choice::Network(settings) => check_network(settings),
         Choice::Operate { operation, .. } => {
             let checked = match operation {
@@ -93,6 +97,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         Choice::Crash(_)
         | Choice::StopLying(_)
         | Choice::DestroyDisk(_)
+        | Choice::Disk { .. }
         | Choice::Restart(_)
         | Choice::Pause(_)
         | Choice::Resume(_)

@@ -5,16 +5,18 @@
 
 pub mod bounds;
 pub mod fields;
+mod like;
 mod switches;
 
 pub use fields::{Field, Unit};
+pub use like::Like;
 
 use std::rc::Rc;
 
 use super::config::bounds::check_texts;
 pub use crate::format::{ConfigProblem, Must};
 use crate::lab::machine::{Command, Machine};
-use crate::lab::{Choice, LabMonitor, Names};
+use crate::lab::{Choice, LabMonitor, Names, NodeName};
 use crate::raft::Participant;
 use crate::raft::bug::Bug;
 use crate::raft::client::ClientSettings;
@@ -288,6 +290,15 @@ impl LabConfig {
         }
     }
 
+    /// Tells whether a node writes to a disk. Clients do not.
+    #[must_use]
+    pub fn has_disk(&self, node: NodeId) -> bool {
+        use NodeName::{Acceptor, Coordinator, Keeper, Server, Store};
+        let name = self.names().name(node);
+        self.lab().has_disks()
+            && matches!(name, Server(_) | Keeper | Store | Coordinator | Acceptor(_))
+    }
+
     /// Tells whether everything that a choice names exists in this lab. An instruction must name
     /// only servers, and only a server can lie.
     #[must_use]
@@ -298,6 +309,9 @@ impl LabConfig {
             choice
         {
             return exist && node.0 < self.servers;
+        }
+        if let Choice::Disk { node, .. } = choice {
+            return exist && self.has_disk(*node);
         }
         let Choice::Instruct { node, instruction, operand } = *choice else { return exist };
         let names = Instruction::from_numbers(instruction, operand).map(Instruction::names);

@@ -23,6 +23,7 @@ impl LabConfig {
                 AnySetting::numbered(*setting).is_none_or(|setting| setting.is_of(lab))
             }
             Choice::Instruct { .. } => lab.has_raft(),
+            Choice::Disk { .. } => lab.has_disks(),
             Choice::Twin { .. } | Choice::StopLying(_) => lab.can_lie(),
             Choice::Tamper { edit, .. } => lab.edits().contains(edit),
             _ => true,

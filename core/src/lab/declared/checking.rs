@@ -165,12 +165,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
     /// one other.
     #[must_use]
     pub const fn max_write_us(&self) -> u64 {
-        2 * self.world.surroundings().sync_max_us
+        2 * self.world.max_sync_us()
     }
 
     /// Returns the first broken assumption of the synchronous model, if any: a message was lost,
-    /// duplicated or delayed by hand, a link was cut, a node was paused, or a clock or timer was
-    /// tampered with. Crashes and restarts count only with streams, where they lose messages.
+    /// duplicated or delayed by hand, a link was cut, a node was paused, a disk slowed down, or a
+    /// clock or timer was tampered with. Crashes and restarts count only with streams, where they
+    /// lose messages.
     #[must_use]
     pub const fn asynchrony(&self) -> Option<Assumption> {
         self.timing.asynchrony

@@ -4,6 +4,7 @@ use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::lab::{Choice, Node};
 use crate::raft::client::Client;
 use crate::raft::participant::Timer;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::random::Probability;
@@ -35,6 +36,9 @@ impl Timing {
                 Assumption::LinksDisorderly
             }
             Choice::Delay { .. } | Choice::Hold(_) => Assumption::NetworkSlow,
+            Choice::Disk { speed: DiskSpeed::Slow(_) | DiskSpeed::Hung, .. } => {
+                Assumption::DisksSlow
+            }
             Choice::Fire { .. } | Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
                 Assumption::ClocksStray
             }

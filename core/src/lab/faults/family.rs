@@ -24,11 +24,13 @@ pub enum Family {
     Requests,
     /// Disks are destroyed.
     Disks,
+    /// Single disks slow down or hang for a while.
+    SlowDisks,
 }
 
 impl Family {
     /// Every family, in the order in which they are offered.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Crashes,
         Self::Pauses,
         Self::Cuts,
@@ -37,6 +39,7 @@ impl Family {
         Self::Members,
         Self::Requests,
         Self::Disks,
+        Self::SlowDisks,
     ];
 
     /// Returns the family's name on the command line.
@@ -51,13 +54,14 @@ impl Family {
             Self::Members => "members",
             Self::Requests => "requests",
             Self::Disks => "disks",
+            Self::SlowDisks => "slow_disks",
         }
     }
 }
 
 /// A set of families.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Families(u8);
+pub struct Families(u16);
 
 impl Families {
     /// Tells whether the set contains `family`.
@@ -99,6 +103,7 @@ impl Families {
             Fault::SplitChange => &[Family::Members, Family::Cuts],
             Fault::ForgetLeader => &[Family::Crashes, Family::Cuts, Family::Clocks],
             Fault::DestroyDisk => &[Family::Disks],
+            Fault::SlowDisk => &[Family::SlowDisks],
             Fault::Set | Fault::Lie => return false,
             Fault::Own(own) => return lab.fault_model().family(own).is_some_and(|it| self.has(it)),
         };

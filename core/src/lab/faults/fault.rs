@@ -65,6 +65,8 @@ pub(crate) enum Fault {
     DestroyDisk,
     /// A server splits into twins, or tampers with its messages.
     Lie,
+    /// One disk slows down or hangs for a while.
+    SlowDisk,
     /// A lab-specific fault. Each lab numbers its own from 0.
     Own(u8),
 }
@@ -104,12 +106,12 @@ impl Fault {
     ];
 
     /// The maximum number of kinds.
-    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 2 + MAX_OWN as usize;
+    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 3 + MAX_OWN as usize;
 
     /// Returns every kind, in index order.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
-        Self::OF_RAFT.into_iter().chain([Self::DestroyDisk, Self::Lie]).chain(own)
+        Self::OF_RAFT.into_iter().chain([Self::DestroyDisk, Self::Lie, Self::SlowDisk]).chain(own)
     }
 
     /// Returns this kind's index among all kinds.
@@ -118,7 +120,8 @@ impl Fault {
         match self {
             Self::DestroyDisk => Self::OF_RAFT.len(),
             Self::Lie => Self::OF_RAFT.len() + 1,
-            Self::Own(number) => Self::OF_RAFT.len() + 2 + usize::from(number),
+            Self::SlowDisk => Self::OF_RAFT.len() + 2,
+            Self::Own(number) => Self::OF_RAFT.len() + 3 + usize::from(number),
             shared => Self::OF_RAFT.iter().position(|other| *other == shared).unwrap_or(0),
         }
     }

@@ -12,6 +12,7 @@ use crate::raft::state_machine::Sampled;
 use crate::raft::store::{Operation, Store};
 use crate::sim::bounds::Bounds;
 use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, MessageId};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
@@ -83,6 +84,7 @@ impl Nemesis {
                 }
             }
             Fault::Lie => self.lie(run),
+            Fault::SlowDisk => self.slow_disk(run),
             Fault::Own(fault) => self.profile.config.lab().fault_model().inject(self, run, fault),
         }
     }
@@ -333,6 +335,21 @@ impl Nemesis {
         if !running.is_empty() {
             let timer = self.rng.pick(&running).number();
             self.act(run, Choice::Fire { node, timer });
+        }
+    }
+
+    /// Slows down or hangs one healthy disk for a while. It is often the leader's.
+    fn slow_disk(&mut self, run: &mut Run) {
+        let leader = self.leader(run).filter(|_| self.rng.once_in(3));
+        let node = leader.unwrap_or_else(|| self.node());
+        if run.world.node(node).disk.speed() == DiskSpeed::Normal {
+            let speed = if self.rng.once_in(2) {
+                DiskSpeed::Hung
+            } else {
+                DiskSpeed::Slow(self.lasts_us())
+            };
+            self.act(run, Choice::Disk { node, speed });
+            self.passes(run, Choice::Disk { node, speed: DiskSpeed::Normal });
         }
     }
 

@@ -23,6 +23,7 @@ use crate::lab::{Choice, LabMonitor, Timed};
 use crate::raft::Participant;
 use crate::sim::bounds::Bounds;
 use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, MessageId, Transport};
 use crate::sim::process::NodeId;
 use crate::sim::random::Probability;
@@ -304,6 +305,9 @@ impl Nemesis {
             let (up, paused) = (state.up, state.paused);
             if state.clock.rate_ppm() != TRUE_RATE_PPM {
                 self.act(run, Choice::ClockRate { node, rate_ppm: TRUE_RATE_PPM });
+            }
+            if run.world.node(node).disk.speed() != DiskSpeed::Normal {
+                self.act(run, Choice::Disk { node, speed: DiskSpeed::Normal });
             }
             let faults = self.profile.config.lab().fault_model();
             let is_spared = faults.spares(&self.profile.config, node);

@@ -98,6 +98,16 @@ impl FaultProfile {
                 profile.config = slow;
             }
         }
+        let mut disks = rng.apart(Apart::DiskFaults);
+        if demand.bug.is_none() && demand.lab.has_disks() && disks.once_in(6) {
+            let others: u64 = profile.weights.iter().sum();
+            profile.weights[Fault::SlowDisk.place()] = 1 + others / disks.scale(1, 16);
+        }
+        // Local reads break an assumption of the checks.
+        let may_be_stale = demand.wild && demand.bug.is_none() && demand.lab.has_store();
+        if may_be_stale && rng.apart(Apart::LocalReads).once_in(8) {
+            profile.config.features.reads = Reads::Local;
+        }
         if let Some(bug) = demand.bug {
             profile.config.plant(bug).expect("a bug is planted in its lab");
         }
@@ -185,6 +195,7 @@ impl FaultProfile {
             if rng.once_in(2) {
                 let most = match setting {
                     Setting::SnapshotEvery => 60,
+                    Setting::Reads => Reads::Lease as u64,
                     _ => setting.bounds().high,
                 };
                 self.settable.push((setting, most));

@@ -35,6 +35,10 @@ pub(crate) enum Apart {
     SlowDisks = 96,
     /// The frequency of lies, if the user asks for liars.
     Liars = 97,
+    /// Whether single disks slow down or hang, and how often.
+    DiskFaults = 120,
+    /// Whether reads are served locally.
+    LocalReads = 121,
 }
 
 /// A seeded random number generator.

@@ -70,6 +70,9 @@ impl Trouble {
         if self.families.has(Family::Disks) && rng.once_in(2) {
             profile.favour(&[Fault::DestroyDisk]);
         }
+        if self.families.has(Family::SlowDisks) && config.lab().has_disks() && rng.once_in(2) {
+            profile.favour(&[Fault::SlowDisk]);
+        }
         profile.lasts_us.high = profile.lasts_us.high.max(3 * outlasts_us).min(LONGEST_RUN_US);
         profile.fault_free = true;
         profile

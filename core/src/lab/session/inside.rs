@@ -7,6 +7,7 @@ use crate::lab::view::{Countdown, ServerView, countdown};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Index;
 use crate::raft::participant::Timer;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::network::LinkSettings;
 use crate::sim::process::{NodeId, TimerKind};
 
@@ -30,6 +31,19 @@ impl Session {
     #[must_use]
     pub fn clock_rate_ppm(&self, node: NodeId) -> u64 {
         self.history.run().world.node(node).clock.rate_ppm()
+    }
+
+    /// Returns the speed of a node's disk.
+    #[must_use]
+    pub fn disk_speed(&self, node: NodeId) -> DiskSpeed {
+        self.history.run().world.node(node).disk.speed()
+    }
+
+    /// Returns the server at which a client of the store starts its operations while reads are
+    /// local. Returns `None` for any other node.
+    #[must_use]
+    pub fn endpoint(&self, node: NodeId) -> Option<NodeId> {
+        Some(self.history.run().world.node(node).process.client()?.endpoint(node))
     }
 
     /// Returns the network-wide link settings at the cursor.

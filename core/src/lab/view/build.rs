@@ -12,6 +12,8 @@ use crate::raft::Participant;
 use crate::raft::client::Client;
 use crate::raft::log::Index;
 use crate::sim::connection::Phase;
+use crate::sim::disk::DiskSpeed;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
@@ -69,6 +71,14 @@ pub(super) fn view_of_servers(
     };
     let (broken, opening) = (is_in(Phase::Broken), is_in(Phase::Opening));
     let messages: Vec<_> = world.flights().map(|flight| message_view(flight, names)).collect();
+    let (mut slow_disks, mut hung_disks) = (NodeSet::EMPTY, NodeSet::EMPTY);
+    for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
+        match node.disk.speed() {
+            DiskSpeed::Normal => {}
+            DiskSpeed::Slow(_) => slow_disks = slow_disks.with(id),
+            DiskSpeed::Hung => hung_disks = hung_disks.with(id),
+        }
+    }
     let mut view = LabView {
         time_us: world.now_us(),
         steps: world.steps(),
@@ -83,6 +93,8 @@ pub(super) fn view_of_servers(
         broken,
         opening,
         liars: nodes().filter_map(|named| liar_view(names, named)).collect(),
+        slow_disks,
+        hung_disks,
         own: None,
     };
     view.own = monitor.own().and_then(|own| own.view(world, names, &view));

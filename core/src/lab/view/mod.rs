@@ -26,6 +26,7 @@ use crate::raft::client::{Operated, Outcome};
 use crate::raft::log::Index;
 use crate::raft::store::{Answer, Operation};
 pub use crate::registry::view::OwnView;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// The visible state of a run in any lab.
@@ -62,6 +63,12 @@ pub struct LabView {
     /// The servers that lie now.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub liars: Vec<LiarView>,
+    /// The nodes whose disks are slow.
+    #[serde(skip)]
+    pub slow_disks: NodeSet,
+    /// The nodes whose disks are hung.
+    #[serde(skip)]
+    pub hung_disks: NodeSet,
     /// The lab-specific view, if any.
     #[serde(flatten)]
     pub own: Option<OwnView>,

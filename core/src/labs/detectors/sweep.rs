@@ -17,6 +17,7 @@ use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::detectors::protocol::setting::Features;
 use crate::registry::OwnConfig;
 use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::process::NodeId;
 use crate::sim::random::Luck;
 use crate::sim::run::Goal;
@@ -114,6 +115,7 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
             choice,
             Choice::Crash(_)
                 | Choice::DestroyDisk(_)
+                | Choice::Disk { .. }
                 | Choice::Restart(_)
                 | Choice::Pause(_)
                 | Choice::Resume(_)
@@ -142,6 +144,12 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
         all.extend(again);
         let end = Moment::after(from_us + now.time_us);
         all.extend(healed(session.config()).map(|choice| (end, choice)));
+        all.extend(befell.iter().filter_map(|(_, choice)| match *choice {
+            Choice::Disk { node, .. } => {
+                Some((end, Choice::Disk { node, speed: DiskSpeed::Normal }))
+            }
+            _ => None,
+        }));
     }
     (all, times * now.time_us)
 }

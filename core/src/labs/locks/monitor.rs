@@ -289,7 +289,7 @@ fn peace(world: &World<Participant<Machine>>, features: &Features, able: NodeSet
     let clients: Vec<_> = nodes().filter_map(|(_, node)| client(node)).collect();
     let patience_us = clients.iter().map(|one| 2 * (1 + absent) * one.request_timeout_us).max()?;
     // A write may have to wait for the one before it, and a call for those of the others.
-    let round_us = 2 * (slowest_us + 2 * world.surroundings().sync_max_us);
+    let round_us = 2 * (slowest_us + 2 * world.max_sync_us());
     let answer_us = (2 * clients.len() as u64 + 6) * round_us + 2 * server.settings().heartbeat_us;
     let flights = world.flights().filter(|flight| flight.held_us.is_none());
     let arrived_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);

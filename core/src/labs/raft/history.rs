@@ -118,7 +118,8 @@ impl Histories for StoreHistories {
     }
 
     /// Returns the assumption of a voided check that explains a violation: a command was applied
-    /// twice without sessions, a read relied on a lease, or a declared lab's protocol was unsafe.
+    /// twice without sessions, a read relied on a lease or was local, or a declared lab's protocol
+    /// was unsafe.
     fn excuse(&self, seen: Seen<'_>) -> Option<Assumption> {
         let explains = [RaftCheck::SessionExactness, RaftCheck::ReadFreshness];
         let declared = seen.config.lab().manifest().into_iter().flat_map(Manifest::all_checks);

@@ -2,10 +2,10 @@
 
 use serde_json::{Map, Value};
 
-use crate::format::Problem;
 use crate::format::reader::Fields;
+use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::JsonCodec;
+use crate::lab::json_codec::{JsonCodec, named_node};
 use crate::lab::machine::Ask;
 use crate::lab::store_codec::{operation, write_operation};
 
@@ -16,11 +16,23 @@ pub(crate) struct StoreCodec;
 pub(crate) static JSON_CODEC: StoreCodec = StoreCodec;
 
 impl JsonCodec for StoreCodec {
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
-        operation(fields).map(Ask::Store)
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+        if !fields.has("connect") {
+            return operation(fields).map(Ask::Store);
+        }
+        let field = fields.require("connect")?;
+        let name = field.text().map_err(|_| field.not_a(Kind::Node))?;
+        match named_node(&field, name, config.names())? {
+            server if server.0 < config.servers => Ok(Ask::Connect(server)),
+            _ => Err(field.problem(Wrong::OutOfBounds(Must::NameServers))),
+        }
     }
 
     fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
-        if let Ask::Store(asked) = ask { write_operation(asked) } else { Map::new() }
+        match ask {
+            Ask::Store(asked) => write_operation(asked),
+            Ask::Connect(_) => Map::from_iter([("connect".to_owned(), ask.typed().1.into())]),
+            _ => Map::new(),
+        }
     }
 }

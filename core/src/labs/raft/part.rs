@@ -43,8 +43,11 @@ impl Setup for RaftSetup {
         OF_SERVERS.iter().chain(&OF_STORE).collect()
     }
 
-    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
-        matches!(ask, Ask::Store(_))
+    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+        match ask {
+            Ask::Connect(server) => server.0 < config.servers,
+            _ => matches!(ask, Ask::Store(_)),
+        }
     }
 }
 

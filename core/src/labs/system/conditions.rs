@@ -7,6 +7,7 @@ use crate::lab::Choice;
 use crate::lab::LabConfig;
 use crate::lab::machine::Ask;
 use crate::labs::locks::protocol::payload::Order;
+use crate::sim::disk::DiskSpeed;
 
 /// Tells whether `config` has the default settings. Size, goods, work and bugs may be any.
 pub(super) fn has_default_settings(config: &LabConfig) -> bool {
@@ -35,6 +36,9 @@ pub(super) const fn taken_by(choice: &Choice) -> Option<Assumption> {
         }
         Choice::ClockRate { .. } | Choice::ClockJump { .. } => Some(Assumption::ClocksStray),
         Choice::DestroyDisk(_) => Some(Assumption::DisksDestroyed),
+        Choice::Disk { speed: DiskSpeed::Slow(_) | DiskSpeed::Hung, .. } => {
+            Some(Assumption::DisksSlow)
+        }
         Choice::Operate { operation: Ask::Broker(_) | Ask::Lock(Order::Stop), .. } => {
             Some(Assumption::OtherWork)
         }

@@ -212,7 +212,7 @@ impl Layers {
             Ask::Cache(_) => Layer::Cache,
             Ask::Broker(_) => Layer::Queue,
             Ask::Detector(_) => Layer::Detector,
-            Ask::Declared(_) => return false,
+            Ask::Declared(_) | Ask::Connect(_) => return false,
         };
         self.turn(layer, context, |party, context| party.operate(ask, context)).unwrap_or(false)
     }

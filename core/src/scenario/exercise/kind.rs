@@ -46,9 +46,11 @@ pub enum MoveKind {
     Twin,
     /// The end of a server's lies.
     StopLying,
+    /// A new speed for a node's disk.
+    Disk,
 }
 
-const FAULTS: [(MoveKind, &str); 15] = [
+const FAULTS: [(MoveKind, &str); 16] = [
     (MoveKind::Crash, "crash"),
     (MoveKind::Restart, "restart"),
     (MoveKind::Pause, "pause"),
@@ -64,6 +66,7 @@ const FAULTS: [(MoveKind, &str); 15] = [
     (MoveKind::DestroyDisk, "destroy_disk"),
     (MoveKind::Twin, "twin"),
     (MoveKind::StopLying, "stop_lying"),
+    (MoveKind::Disk, "disk"),
 ];
 
 /// Tells whether the lab's servers have an election timer.
@@ -79,6 +82,7 @@ impl MoveKind {
         let faults = faults.filter(|kind| match kind {
             Self::Timeout => has_elections(config.lab()),
             Self::Twin | Self::StopLying => config.lab().can_lie(),
+            Self::Disk => config.lab().has_disks(),
             _ => true,
         });
         let requests = config.request_forms().into_iter().map(|it| Self::Request(it.verb.into()));
@@ -108,6 +112,7 @@ impl MoveKind {
             Choice::Delay { .. } => Self::Delay,
             Choice::ClockRate { .. } => Self::Clock,
             Choice::DestroyDisk(_) => Self::DestroyDisk,
+            Choice::Disk { .. } => Self::Disk,
             Choice::Twin { .. } => Self::Twin,
             Choice::StopLying(_) => Self::StopLying,
             Choice::Operate { operation, .. } => {

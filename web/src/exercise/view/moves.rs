@@ -9,6 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{FORM, MOVES, arguments, button, submit};
+use crate::exercise::form::DISK_SPEEDS;
 use crate::exercise::form::{BOTH_SIDES, example};
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
@@ -225,6 +226,13 @@ fn details(form: &MoveForm, names: Names, page: &Page<Action>) -> Html {
             let one = say!(language, "Only {from} → {to}", "Hanya {from} → {to}");
             let way = |(label, is_one_way)| option(label, MoveForm { is_one_way, ..form.clone() });
             return html! { <ul>{ for [(both, false), (one, true)].map(way) }</ul> };
+        }
+        (MoveKind::Disk, _) => {
+            let speed = |(index, speed): (usize, _)| {
+                let changed = MoveForm { text: index.to_string(), ..form.clone() };
+                option(language.disk_button(speed), changed)
+            };
+            return html! { <ul>{ for DISK_SPEEDS.into_iter().enumerate().map(speed) }</ul> };
         }
         (MoveKind::Set(setting), _) if !value_names(*setting).is_empty() => {
             let value = |value: u64| {

@@ -29,6 +29,10 @@ pub(super) static ELECTION: Topic = Topic {
             ],
         ),
         (
+            Story::HungDisk,
+            ["slow disk, fsync, gray failure, stall", "disk lambat, fsync, gray failure"],
+        ),
+        (
             Story::SmallestCluster,
             [
                 "quorum, majority, fault tolerance, odd number of nodes, how many replicas",
@@ -63,6 +67,10 @@ pub(super) static SPLIT_BRAIN: Topic = Topic {
                 "stale read, clock skew, clock synchronization, linearizability",
                 "data basi, sinkronisasi jam, sinkronisasi waktu, linearizability",
             ],
+        ),
+        (
+            Story::LocalRead,
+            ["serializable read, follower read, etcd", "serializable read, baca di follower, etcd"],
         ),
         (
             Story::FatalRestart,

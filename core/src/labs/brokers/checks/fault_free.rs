@@ -108,7 +108,7 @@ impl Peace {
         let slowest_us = links
             .map(|link| link.delay_max_us * if link.reorder == Probability::NEVER { 1 } else { 5 })
             .max();
-        let write_us = 2 * world.surroundings().sync_max_us;
+        let write_us = 2 * world.max_sync_us();
         let round_us = 2 * (slowest_us.unwrap_or(0) + write_us);
         let arrived_us = world.flights().map(|flight| flight.due_us).max().unwrap_or(0);
         let quiet_us = arrived_us.max(world.connections_settle_us()).max(world.now_us());
@@ -123,6 +123,8 @@ pub(super) struct FaultFree {
     /// When the next look is due, in microseconds.
     pub next_us: Option<u64>,
     span_us: u64,
+    /// The maximum duration of a disk sync since the last intervention, in microseconds.
+    pub sync_us: u64,
     /// How long what nobody had at a look may rest before it can be delivered, in microseconds.
     rest_us: u64,
     /// How many messages brokers had to copy to others at the last look.
@@ -151,6 +153,7 @@ impl FaultFree {
         let usual_us = |features: &Features| {
             features.grace_us + 2 * features.visibility_us + features.rest_us + others_us
         };
+        self.sync_us = sync_us;
         self.span_us = features.map_or(0, usual_us);
         self.rest_us = features.map_or(0, |features| features.rest_us + features.visibility_us);
         self.next_us = is_fault_free.then_some(now_us + self.span_us);

@@ -423,7 +423,11 @@ impl BrokerMonitor {
         if !is_fault_free || !self.fault_free.is_fault_free() {
             self.unrest_us = world.now_us();
         }
-        let sync_us = world.surroundings().sync_max_us;
+        let sync_us = world.max_sync_us();
+        // A change that has waited for a slow disk cannot be held to the time of a faster one.
+        if sync_us < self.fault_free.sync_us {
+            self.disks.iter_mut().for_each(|disk| disk.unsynced = None);
+        }
         self.fault_free.begin(features.as_ref(), sync_us, is_fault_free, world.now_us());
         self.fault_free.peace =
             (is_fault_free && brokers().all(|node| node.up)).then(|| Peace::of(world));

@@ -79,7 +79,7 @@ impl FaultFree {
         let held = world.flights().any(|flight| flight.held_us.is_some());
         let arrived_us = world.flights().map(|flight| flight.due_us).max().unwrap_or(0);
         // A write may have to wait for the one before it.
-        let write_us = 2 * world.surroundings().sync_max_us;
+        let write_us = 2 * world.max_sync_us();
         let is_writing = up.iter().any(|id| world.node(id).disk.is_behind());
         let written_us = world.now_us() + if is_writing { write_us } else { 0 };
         let since_us = arrived_us.max(world.connections_settle_us()).max(written_us) + delay_us;

@@ -119,7 +119,7 @@ impl BrokerMonitor {
             let unanswered = unanswered.or_else(|| asks_on().map(|one| (one.node, one.id)));
             if let Some((node, id)) = unanswered {
                 // Each new ring is a new write, so on slow disks the ring may never settle.
-                let write_us = 2 * world.surroundings().sync_max_us;
+                let write_us = 2 * world.max_sync_us();
                 let flaps = before.has_new_ring && self.outlasts_grace(write_us);
                 let missing = missing.or(flaps.then_some(Assumption::DisksSlow));
                 self.fail(missing, BrokerCheck::ClientsAnswered, vec![node], id, now);

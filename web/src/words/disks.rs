@@ -1,0 +1,54 @@
+//! The words for disks that are slow or hung.
+
+use lockstep_core::lab::{LabView, Names, NodeName};
+use lockstep_core::sim::disk::DiskSpeed;
+
+use crate::words::{Language, choose, say};
+
+impl Language {
+    /// Describes a change of a disk's speed in a sentence.
+    pub(crate) fn disk_change(self, node: NodeName, speed: DiskSpeed) -> String {
+        match speed {
+            DiskSpeed::Normal => say!(self, "{node}'s disk recovers.", "Disk {node} pulih."),
+            DiskSpeed::Slow(sync_us) => {
+                let time = self.duration(sync_us);
+                say!(
+                    self,
+                    "{node}'s disk now takes {time} per sync.",
+                    "Disk {node} sekarang butuh {time} per sync.",
+                )
+            }
+            DiskSpeed::Hung => say!(self, "{node}'s disk hangs.", "Disk {node} macet."),
+        }
+    }
+
+    /// Returns the short label of a disk's speed.
+    pub(crate) const fn disk_speed(self, speed: DiskSpeed) -> &'static str {
+        match speed {
+            DiskSpeed::Normal => choose!(self, "disk recovers", "disk pulih"),
+            DiskSpeed::Slow(_) => choose!(self, "slow disk", "disk lambat"),
+            DiskSpeed::Hung => choose!(self, "hung disk", "disk macet"),
+        }
+    }
+
+    /// Returns the label of a button that sets a disk's speed.
+    pub(crate) fn disk_button(self, speed: DiskSpeed) -> String {
+        match speed {
+            DiskSpeed::Normal => say!(self, "Recover", "Pulihkan"),
+            DiskSpeed::Slow(sync_us) => self.duration(sync_us),
+            DiskSpeed::Hung => say!(self, "Hang", "Macetkan"),
+        }
+    }
+
+    /// Names the nodes whose disks are hung or slow. Returns an empty text if there are none.
+    pub(crate) fn disk_faults(self, view: &LabView, names: Names) -> String {
+        let hung = (view.hung_disks, choose!(self, "Hung disk", "Disk macet"));
+        let slow = (view.slow_disks, choose!(self, "Slow disk", "Disk lambat"));
+        let faults = [hung, slow].into_iter().filter(|(nodes, _)| !nodes.is_empty());
+        let sentences = faults.map(|(nodes, fault)| {
+            let nodes: Vec<NodeName> = nodes.iter().map(|node| names.name(node)).collect();
+            format!("{fault}: {}.", self.list(&nodes))
+        });
+        sentences.collect::<Vec<_>>().join(" ")
+    }
+}
