@@ -51,9 +51,11 @@ pub enum MoveKind {
     AtPlace(PlaceAction),
     /// The move of a node to a place.
     Locate,
+    /// A new speed for a node's disk.
+    Disk,
 }
 
-const FAULTS: [(MoveKind, &str); 20] = [
+const FAULTS: [(MoveKind, &str); 21] = [
     (MoveKind::Crash, "crash"),
     (MoveKind::Restart, "restart"),
     (MoveKind::Pause, "pause"),
@@ -74,6 +76,7 @@ const FAULTS: [(MoveKind, &str); 20] = [
     (MoveKind::AtPlace(PlaceAction::PowerOff), PlaceAction::PowerOff.name()),
     (MoveKind::AtPlace(PlaceAction::PowerOn), PlaceAction::PowerOn.name()),
     (MoveKind::Locate, "place"),
+    (MoveKind::Disk, "disk"),
 ];
 
 /// Tells whether the lab's servers have an election timer.
@@ -90,6 +93,7 @@ impl MoveKind {
             Self::Timeout => has_elections(config.lab()),
             Self::Twin | Self::StopLying => config.lab().can_lie(),
             Self::AtPlace(_) | Self::Locate => !config.places.is_empty(),
+            Self::Disk => config.lab().has_disks(),
             _ => true,
         });
         let requests = config.request_forms().into_iter().map(|it| Self::Request(it.verb.into()));
@@ -119,6 +123,7 @@ impl MoveKind {
             Choice::Delay { .. } => Self::Delay,
             Choice::ClockRate { .. } => Self::Clock,
             Choice::DestroyDisk(_) => Self::DestroyDisk,
+            Choice::Disk { .. } => Self::Disk,
             Choice::Twin { .. } => Self::Twin,
             Choice::StopLying(_) => Self::StopLying,
             Choice::AtPlace { action, .. } => Self::AtPlace(*action),

@@ -10,6 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{FORM, MOVES, arguments, button, submit};
+use crate::exercise::form::DISK_SPEEDS;
 use crate::exercise::form::{BOTH_SIDES, example};
 use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
@@ -238,6 +239,13 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
                 option(language.place(place), MoveForm { text: place.to_string(), ..form.clone() })
             };
             return html! { <ul>{ for places.into_iter().map(place) }</ul> };
+        }
+        (MoveKind::Disk, _) => {
+            let speed = |(index, speed): (usize, _)| {
+                let changed = MoveForm { text: index.to_string(), ..form.clone() };
+                option(language.disk_button(speed), changed)
+            };
+            return html! { <ul>{ for DISK_SPEEDS.into_iter().enumerate().map(speed) }</ul> };
         }
         (MoveKind::Set(setting), _) if !value_names(*setting).is_empty() => {
             let value = |value: u64| {
