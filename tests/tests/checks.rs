@@ -142,6 +142,13 @@ fn what_is_due_is_asked_for_by_checks_of_their_own() {
 }
 
 #[test]
+fn timeout_follows_network_catches_each_bug_of_tuning() {
+    for bug in [Bug::OneHeartbeatPerTimeout, Bug::SamplesKept, Bug::LateReplyMistimed] {
+        catches(RaftCheck::TimeoutFollowsNetwork, bug);
+    }
+}
+
+#[test]
 fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
     let features = Features { reads: Reads::Lease, ..Features::full() };
     let config = LabConfig {

@@ -35,6 +35,8 @@ fn a_move_of_another_kind_is_refused() {
         ("vanishing-entry", "destroy_disk: 'n1'"),
         ("overwritten-majority", "destroy_disk: 'n1'"),
         ("no-majority", "network: { loss: 1 }"),
+        ("hasty-followers", "cut: ['n1', 'n2']"),
+        ("hasty-followers", "timeout: 'n2'"),
         ("worked-twice", "set: 'visibility', to: 20"),
         ("shipped-twice", "set: 'visibility', to: 20"),
         // `copies`, `told` and `served` follow a client's last request.
@@ -99,6 +101,12 @@ fn an_edited_run_is_refused() {
 #[test]
 fn an_allowed_shortcut_misses_the_goal() {
     for (name, moves) in [
+        // Fixed timeouts replace a leader that stays paused, too.
+        ("hasty-followers", "{ at: '800ms', pause: 'n1' }"),
+        // A paused follower's timer stands still.
+        ("hasty-followers", "{ at: '800ms', pause: 'n2' }, { at: '900ms', resume: 'n2' }"),
+        // No timeout is tuned yet.
+        ("hasty-followers", "{ at: '200ms', pause: 'n1' }, { at: '290ms', resume: 'n1' }"),
         // A participant that is down keeps its lock, but is not running.
         ("still-in-doubt", "{ at: '580ms', crash: 'n2' }, { at: '580ms', crash: 'n3' }"),
         // All are in doubt, but nothing has committed.

@@ -58,6 +58,7 @@ exercises! {
     lost_write: 15,
     stale_lease: 5,
     overwritten_majority: 5,
+    hasty_followers: 10,
     sleeping_holder: 10,
     cycle_of_three: 15,
     reach_a_state: 5,

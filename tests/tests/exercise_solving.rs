@@ -142,6 +142,17 @@ pub(crate) fn overwritten_majority(student: &Student<'_>) -> Attempts {
     Attempts { right, wrong }
 }
 
+/// Pauses the leader for longer than the tuned timeouts, and not for longer than the fixed ones.
+pub(crate) fn hasty_followers(student: &Student<'_>) -> Attempts {
+    let paused = |from_ms: u64, for_ms: u64| {
+        let until_ms = from_ms + for_ms;
+        format!("{{ at: '{from_ms}ms', pause: 'n1' }}, {{ at: '{until_ms}ms', resume: 'n1' }}")
+    };
+    // If the first pre-vote is refused, the leader may be back before the next.
+    let right = first_passing(student, [800, 850, 900].map(|from_ms| paused(from_ms, 100)));
+    Attempts { right, wrong: student.attempt(&paused(800, 600)) }
+}
+
 /// Pauses the holder for longer than its lease, and not for less.
 pub(crate) fn sleeping_holder(student: &Student<'_>) -> Attempts {
     translated(

@@ -96,6 +96,15 @@ planted_bugs! {
         NewcomerVotesAtOnce = "newcomer_votes_at_once",
         /// A leader commits only what every voter stores, not a majority (§5.3).
         WaitsForAll = "waits_for_all",
+        /// With tuned timeouts, a leader sends one heartbeat per timeout, so any jitter makes it
+        /// late.
+        OneHeartbeatPerTimeout = "one_heartbeat_per_timeout",
+        /// With tuned timeouts, a leader that is elected again uses the round trips of its earlier
+        /// term.
+        SamplesKept = "samples_kept",
+        /// With tuned timeouts, a leader times a reply against its latest heartbeat, not against
+        /// the one that is answered.
+        LateReplyMistimed = "late_reply_mistimed",
     }
 }
 

@@ -23,11 +23,8 @@ use crate::sim::process::NodeId;
 impl<S: StateMachine> Server<S> {
     /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), anew each time.
     pub(super) fn reset_election_timer(&self, context: &mut ServerContext<'_, S>) {
-        let delay_us = context.random_between(
-            ELECTION_LUCK,
-            self.settings.election_min_us,
-            self.settings.election_max_us,
-        );
+        let (min_us, max_us) = self.election_us;
+        let delay_us = context.random_between(ELECTION_LUCK, min_us, max_us);
         context.set_timer(Timer::Election, delay_us);
     }
 
@@ -48,8 +45,7 @@ impl<S: StateMachine> Server<S> {
     #[must_use]
     pub fn hears_leader(&self, now_us: u64) -> bool {
         let since_us = |heard_us: u64| now_us.saturating_sub(heard_us);
-        self.is_leader()
-            || self.heard_us.is_some_and(|heard| since_us(heard) < self.settings.election_min_us)
+        self.is_leader() || self.heard_us.is_some_and(|heard| since_us(heard) < self.stick_us)
     }
 
     /// Asks every server that has not answered: at first all, later those whose question or answer

@@ -115,6 +115,26 @@ pub enum Message<S: StateMachine> {
     },
     /// What parties say to each other, and servers to them. Raft only carries it.
     Parcel(S::Parcel),
+    /// A heartbeat that measures a round trip: see [`tuning`](super::tuning).
+    TimedHeartbeat {
+        /// The leader's term.
+        term: Term,
+        /// Its number, from 1. Gaps among the answered numbers show loss.
+        number: u64,
+        /// Its send time, on the leader's steady clock.
+        sent_us: u64,
+        /// The receiver's tuned timeout; 0 if it is to use the configured ones.
+        timeout_us: u64,
+    },
+    /// The answer to `TimedHeartbeat`.
+    Echo {
+        /// The heartbeat's term.
+        term: Term,
+        /// The heartbeat's number.
+        number: u64,
+        /// The heartbeat's send time.
+        sent_us: u64,
+    },
 }
 
 /// What a follower did with `AppendEntries`.
@@ -217,8 +237,20 @@ where
                 digest.word(11);
                 payload.encode(digest);
             }
+            Self::TimedHeartbeat { term, number, sent_us, timeout_us } => {
+                encode_words(&[12, *term, *number, *sent_us, *timeout_us], digest);
+            }
+            Self::Echo { term, number, sent_us } => {
+                encode_words(&[13, *term, *number, *sent_us], digest);
+            }
         }
     }
+}
+
+/// Folds the words of a message that most runs never send.
+#[cold]
+fn encode_words(words: &[u64], digest: &mut Digest) {
+    words.iter().for_each(|word| digest.word(*word));
 }
 
 /// Rounds came later than links: where nobody asks, the digest is what it was without them.
@@ -274,6 +306,8 @@ impl<S: StateMachine> Message<S> {
             | Self::PreVote { term, .. }
             | Self::PreVoteAnswer { term, .. }
             | Self::InstallSnapshot { term, .. }
+            | Self::TimedHeartbeat { term, .. }
+            | Self::Echo { term, .. }
             | Self::TimeoutNow { term } => Some(*term),
             Self::Request { .. } | Self::Answer { .. } | Self::Parcel(_) => None,
         }

@@ -12,6 +12,7 @@
 //! - [`leadership`] and [`reads`]: how a leader knows that it leads, hands over, and answers reads.
 //! - [`configuration`] and [`quorum`]: who the members are, and what a majority of them decides;
 //!   [`membership`]: how they change.
+//! - [`tuning`] and [`round_trips`]: election timeouts that follow the network.
 //! - [`snapshot`] and `install`: the state in place of a log.
 //! - [`message`]: figure 2's remote procedure calls as datagrams.
 //! - [`client`] and [`session`]: who asks, what it may conclude, and what is remembered of it.
@@ -49,6 +50,7 @@ pub mod quorum;
 pub mod reads;
 mod replication;
 mod role;
+pub mod round_trips;
 pub mod server;
 pub mod session;
 pub mod setting;
@@ -56,5 +58,6 @@ pub mod snapshot;
 pub mod state_machine;
 pub mod store;
 mod timer;
+pub mod tuning;
 
 pub use participant::Participant;

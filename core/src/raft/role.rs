@@ -36,11 +36,17 @@ impl<S: StateMachine> Server<S> {
         if was_leader {
             self.turn_readers_away(context);
             self.leave_office(context);
+            self.stop_tuning(context);
             self.leading = Leading::default();
             // A leader has no election timer: it needs one again.
             self.reset_election_timer(context);
         }
         if changes {
+            // A tuned timeout belongs to the leader that measured it.
+            self.untune();
+            if leader.is_some() {
+                self.stick_us = self.settings.election_min_us;
+            }
             context.note(|| Note::BecameFollower { term, leader });
         }
         assert!(matches!(self.role, Role::Follower) && self.current_term() == term);
@@ -51,8 +57,9 @@ impl<S: StateMachine> Server<S> {
         if self.is_leader() {
             // It has no election timer. One that votes for others (a planted bug) has.
         } else if !self.may_campaign() {
+            self.untune();
             self.reset_election_timer(context);
-        } else if self.settings.features.pre_vote {
+        } else if self.settings.features.uses_pre_vote() {
             self.become_pre_candidate(context);
         } else {
             self.become_candidate(false, context);
@@ -68,6 +75,7 @@ impl<S: StateMachine> Server<S> {
         self.role_since_us = context.now_us();
         self.leader = None;
         context.note(|| Note::BecamePreCandidate { term });
+        self.back_off();
         self.reset_election_timer(context);
         context.set_timer(Timer::Heartbeat, self.settings.heartbeat_us);
         self.request_votes(context);
@@ -86,6 +94,9 @@ impl<S: StateMachine> Server<S> {
     /// servers in the cluster." (§5.2) With `transfer`, the leader asked for it.
     pub(super) fn become_candidate(&mut self, transfer: bool, context: &mut ServerContext<'_, S>) {
         assert!(!self.is_leader(), "a leader has no election timer");
+        if transfer {
+            self.untune();
+        }
         let term = self.current_term() + 1;
         self.durable.current_term = term;
         self.durable.voted_for = Some(self.id);
@@ -123,6 +134,7 @@ impl<S: StateMachine> Server<S> {
             progress[self.id.index()].match_index = synced_index;
         }
         self.role = Role::Leader { progress };
+        self.untune();
         self.leading = Leading::default();
         self.role_since_us = context.now_us();
         self.leader = Some(self.id);
@@ -136,6 +148,7 @@ impl<S: StateMachine> Server<S> {
         // "It then sends heartbeat messages to all of the other servers to establish its authority
         // and prevent new elections." (§5.2)
         self.beat(context);
+        self.send_timed_heartbeats(context);
         self.take_office(context);
         assert!(self.is_leader() && self.leader == Some(self.id));
     }

@@ -55,6 +55,10 @@ pub enum Setting {
     /// A client that gets no answer asks again. Buys: fewer commands of which nothing is known.
     /// Costs: without sessions, some are carried out twice.
     Retries,
+    /// The leader measures round trips, and tunes each follower's election timeout to them (see
+    /// [`tuning`](super::tuning)). Implies pre-vote. Buys: a crash is noticed sooner. Costs: more
+    /// heartbeats, needless elections when the network slows down, and leases cannot be trusted.
+    TunedTimeouts,
 }
 
 /// The most batches on their way to one follower.
@@ -64,7 +68,7 @@ pub const MAX_BETWEEN_SNAPSHOTS: u64 = 10_000;
 
 impl Setting {
     /// Every setting, in the order of its number.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::PreVote,
         Self::CheckQuorum,
         Self::BlankEntry,
@@ -75,6 +79,7 @@ impl Setting {
         Self::Reads,
         Self::Sessions,
         Self::Retries,
+        Self::TunedTimeouts,
     ];
 
     /// Its number: its place in [`Setting::ALL`].
@@ -97,6 +102,7 @@ impl Setting {
             Self::Reads => "reads",
             Self::Sessions => "sessions",
             Self::Retries => "retries",
+            Self::TunedTimeouts => "tuned_timeouts",
         }
     }
 
@@ -186,6 +192,8 @@ pub struct Features {
     pub sessions: bool,
     /// [`Setting::Retries`].
     pub retries: bool,
+    /// [`Setting::TunedTimeouts`].
+    pub tuned_timeouts: bool,
 }
 
 impl Default for Features {
@@ -202,12 +210,13 @@ impl Default for Features {
             reads: Reads::Log,
             sessions: false,
             retries: false,
+            tuned_timeouts: false,
         }
     }
 }
 
 impl Features {
-    /// Everything on, as a cluster in production would have it.
+    /// Everything of the dissertation on, as a cluster in production would have it.
     #[must_use]
     pub const fn full() -> Self {
         Self {
@@ -221,7 +230,14 @@ impl Features {
             reads: Reads::ReadIndex,
             sessions: true,
             retries: true,
+            tuned_timeouts: false,
         }
+    }
+
+    /// Tells whether servers ask for pre-votes, which tuned timeouts need.
+    #[must_use]
+    pub const fn uses_pre_vote(&self) -> bool {
+        self.pre_vote || self.tuned_timeouts
     }
 
     /// The number that a setting is set to.
@@ -238,6 +254,7 @@ impl Features {
             Setting::Reads => self.reads as u64,
             Setting::Sessions => self.sessions as u64,
             Setting::Retries => self.retries as u64,
+            Setting::TunedTimeouts => self.tuned_timeouts as u64,
         }
     }
 
@@ -259,6 +276,7 @@ impl Features {
             }
             Setting::Sessions => self.sessions = on,
             Setting::Retries => self.retries = on,
+            Setting::TunedTimeouts => self.tuned_timeouts = on,
         }
     }
 }

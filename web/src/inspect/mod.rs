@@ -2,6 +2,7 @@
 //!
 //! - `view`: what is selected, inside out;
 //! - `liar`: the two copies of a selected server that lies;
+//! - `tuning`: a selected server's tuned timeouts, over their round trips;
 //! - `logs`: all logs, side by side;
 //! - `rules`: the rules of the protocol, and where each fires next;
 //! - `checks`: what the checks say of the run;
@@ -15,6 +16,7 @@ pub(crate) mod clients;
 pub(crate) mod liar;
 pub(crate) mod logs;
 pub(crate) mod rules;
+mod tuning;
 pub(crate) mod view;
 pub(crate) mod words;
 

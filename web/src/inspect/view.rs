@@ -11,7 +11,7 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::Action;
+use crate::inspect::{Action, tuning};
 use crate::interventions;
 use crate::run;
 use crate::run::{Run, Selection};
@@ -122,6 +122,10 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
     }
     lines.extend(of_leader(page, server));
     lines.extend(timers(run, &page.of(Action::Interventions), server.node));
+    if let Some(timeout_us) = server.tuned_timeout_us {
+        let [from, to] = [timeout_us, 2 * timeout_us].map(|it| page.language.duration(it));
+        lines.push(line(page.language.tuned_timeout(), format!("{from}–{to}"), ""));
+    }
     if server.role == RoleView::Candidate && server.up {
         let votes = format!("{} / {}", server.votes, server.majority);
         lines.push(line(page.word(Word::Votes), votes, ""));
@@ -142,6 +146,7 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
                 { why::role(&page.of(Action::Search), server.node) }
             </div>
             { carried }
+            { tuning::round_trips(run, page.language, server) }
             { peers(page, view, server) }
             { store(page, &server.store) }
             { sessions(page, &server.sessions) }
@@ -194,6 +199,9 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
         let left = page.language.duration(due_us.saturating_sub(now_us));
         let whole = page.language.duration(due_us.saturating_sub(set_us));
         let own = crate::words::words(run.scene.lab).timer(page.language, timer);
+        // On a Raft server, the probe timer sends the timed heartbeats.
+        let is_timed = timer == Timer::Probe && run.scene.lab.has_raft();
+        let own = own.or_else(|| is_timed.then(|| page.language.timed_heartbeat()));
         let name = own.unwrap_or_else(|| page.language.running_timer(timer));
         let whose = page.language.layer(timer.split().0);
         let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));

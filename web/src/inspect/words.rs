@@ -32,6 +32,16 @@ impl Language {
         parts.map(|(count, word)| format!("{count} {word}")).collect::<Vec<_>>().join(" · ")
     }
 
+    /// Returns the label of a follower's tuned timeout.
+    pub(crate) const fn tuned_timeout(self) -> &'static str {
+        choose!(self, "tuned timeout", "timeout adaptif")
+    }
+
+    /// Returns the label of the timer for a leader's timed heartbeats.
+    pub(crate) const fn timed_heartbeat(self) -> &'static str {
+        choose!(self, "timed heartbeat", "heartbeat pengukur")
+    }
+
     /// Returns the label above the checks that do not fail.
     pub(crate) fn other_checks(self, count: usize) -> String {
         say!(self, "Checks without a failure ({count})", "Uji yang tidak dilanggar ({count})")

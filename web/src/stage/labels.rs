@@ -1,5 +1,6 @@
 //! The label below a server, with the detail that matters in this run: a leader's lack of a
-//! majority, a lease, a wrong clock or a vote. The first chunk draws the plain role.
+//! majority, a lease, a wrong clock, a vote or a tuned timeout. The first chunk draws the plain
+//! role.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::{RoleView, ServerView, Standing};
@@ -67,7 +68,7 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
     view.servers.iter().map(label).collect()
 }
 
-/// Returns a running server's lease, wrong clock or vote.
+/// Returns a running server's lease, wrong clock, vote or tuned timeout.
 fn detail(
     language: Language,
     server: &ServerView,
@@ -83,7 +84,7 @@ fn detail(
     } else if shows_votes && server.voted_for != Some(server.name) && server.current_term > 0 {
         Some(language.voted_for(server.voted_for))
     } else {
-        None
+        server.tuned_timeout_us.map(|timeout_us| language.duration(timeout_us))
     }
 }
 

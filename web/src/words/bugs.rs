@@ -188,6 +188,21 @@ impl Language {
                 "Commit only what every server stores (§5.3)",
                 "Commit hanya yang disimpan semua server (§5.3)",
             ),
+            Bug::OneHeartbeatPerTimeout => choose!(
+                self,
+                "Send one heartbeat per tuned timeout",
+                "Satu heartbeat per timeout adaptif",
+            ),
+            Bug::SamplesKept => choose!(
+                self,
+                "Keep round trips across elections",
+                "Simpan round trip dari term lama",
+            ),
+            Bug::LateReplyMistimed => choose!(
+                self,
+                "Time a reply against a later heartbeat",
+                "Ukur balasan dari heartbeat yang salah",
+            ),
         }
     }
 }

@@ -274,6 +274,16 @@ impl Language {
                      boleh diberikannya. §2",
                 ),
             ],
+            RaftCheck::TimeoutFollowsNetwork => [
+                choose!(self, "Timeouts follow the network", "Timeout mengikuti jaringan"),
+                choose!(
+                    self,
+                    "A tuned timeout is the mean round trip of this term plus two standard \
+                     deviations. It holds two heartbeats, or more if some are lost. Dynatune",
+                    "Timeout adaptif adalah rata-rata round trip di term ini ditambah dua \
+                     simpangan baku. Isinya dua heartbeat, atau lebih jika ada yang hilang. Dynatune",
+                ),
+            ],
         }
     }
 
@@ -438,6 +448,11 @@ impl Language {
                 self,
                 "The protocol does not allow for so many lying servers.",
                 "Protokol ini tidak dirancang untuk server pembohong sebanyak itu.",
+            ),
+            Assumption::TimeoutsTuned => choose!(
+                self,
+                "Tuned timeouts can expire while the leader is healthy or holds a lease.",
+                "Timeout adaptif bisa habis saat leader masih sehat atau memegang lease.",
             ),
             Assumption::OffRing => choose!(
                 self,

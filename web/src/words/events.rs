@@ -369,7 +369,7 @@ impl Language {
                 choose!(self, "retransmission timer", "Timer pengiriman ulang")
             }
             Timer::Silence => choose!(self, "silence timer", "Timer keheningan"),
-            Timer::Probe => choose!(self, "SWIM timer", "Timer SWIM"),
+            Timer::Probe => choose!(self, "probe timer", "Timer probe"),
             Timer::OtherProbe => choose!(self, "Lifeguard timer", "Timer Lifeguard"),
         }
     }

@@ -42,6 +42,7 @@ impl Language {
             Setting::Pipeline => choose!(self, "Batches in flight", "Batch sekaligus"),
             Setting::Reads => choose!(self, "Reads", "Pembacaan"),
             Setting::Sessions => choose!(self, "Client sessions", "Sesi klien"),
+            Setting::TunedTimeouts => choose!(self, "Tuned timeouts", "Timeout adaptif"),
             _ => choose!(self, "Client retries", "Klien mengulang"),
         }
     }
@@ -119,6 +120,15 @@ impl Language {
                 "Perintah duplikat hanya diterapkan sekali. Biayanya tabel sesi yang ikut \
                  direplikasi (dis. §6.3).",
             ),
+            Setting::TunedTimeouts => choose!(
+                self,
+                "Election timeouts follow the measured round trips, so a crash is noticed sooner. \
+                 Costs more heartbeats, and needless elections when the network slows down. \
+                 Includes PreVote (Dynatune).",
+                "Timeout pemilihan mengikuti round trip yang diukur, jadi crash lebih cepat \
+                 diketahui. Biayanya lebih banyak heartbeat, dan pemilihan yang tak perlu saat \
+                 jaringan melambat. Termasuk PreVote (Dynatune).",
+            ),
             _ => choose!(
                 self,
                 "Fewer outcomes stay unknown, but without sessions a command may be applied twice.",
@@ -128,7 +138,7 @@ impl Language {
         }
     }
 
-    /// Which check's assumption is void while it is off, if one is.
+    /// Which check's assumption is void while it has this value, if one is.
     pub(crate) const fn raft_voids(self, setting: Setting, value: u64) -> &'static str {
         match (setting, value) {
             (Setting::Sessions, 0) => choose!(
@@ -142,6 +152,11 @@ impl Language {
                  applicable.",
                 " ∅ Jika mati, uji kesetiaan pada leader (dan, dengan lease, kesegaran bacaan) \
                  tidak berlaku.",
+            ),
+            (Setting::TunedTimeouts, 1) => choose!(
+                self,
+                " ∅ When on, read freshness is not applicable with a lease.",
+                " ∅ Jika hidup, uji kesegaran bacaan tidak berlaku dengan lease.",
             ),
             _ => "",
         }

@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use crate::words::{Language, choose, say, words};
 
 /// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 48] = [
+const BRANCHES: [(&str, &str); 50] = [
     ("1 copy", "1 salinan"),
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
@@ -22,6 +22,7 @@ const BRANCHES: [(&str, &str); 48] = [
     ("Effects once", "Efek sekali"),
     ("Every effect", "Semua efek"),
     ("Extension", "Perpanjangan"),
+    ("Fixed timeouts", "Timeout tetap"),
     ("Hearsay", "Kata node lain"),
     ("Helpers", "Dengan helper"),
     ("Later crash", "Crash belakangan"),
@@ -46,6 +47,7 @@ const BRANCHES: [(&str, &str); 48] = [
     ("Sync every second", "Sync tiap detik"),
     ("Time-out", "Timeout"),
     ("Timeout 0.5 s", "Timeout 0,5 s"),
+    ("Tuned timeouts", "Timeout adaptif"),
     ("Two connections", "Dua koneksi"),
     ("Wait for a copy", "Tunggu salinan"),
     ("Write back within 20 ms", "Write-back dalam 20 ms"),
@@ -144,6 +146,8 @@ impl Language {
                 choose!(self, "A lease and fast clocks", "Lease dan jam yang cepat")
             }
             Story::Maintenance => choose!(self, "Leader maintenance", "Pemeliharaan leader"),
+            Story::TunedCrash => choose!(self, "Tuned timeouts", "Timeout adaptif"),
+            Story::TunedSlowdown => choose!(self, "The network slows down", "Jaringan melambat"),
             Story::LyingLeader => choose!(self, "The leader lies", "Leader berbohong"),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
@@ -209,6 +213,8 @@ impl Language {
             | Story::SnapshotRace
             | Story::AppliedTwice
             | Story::StaleLease
+            | Story::TunedCrash
+            | Story::TunedSlowdown
             | Story::Maintenance => self.settings_question(story),
             Story::LyingLeader => choose!(
                 self,
@@ -265,6 +271,16 @@ impl Language {
                 "Is a lease still safe when clocks drift?",
                 "Masih amankah lease jika jam melenceng?",
             ),
+            Story::TunedCrash => choose!(
+                self,
+                "Is a crash noticed sooner if timeouts follow the network?",
+                "Apakah crash lebih cepat diketahui jika timeout mengikuti jaringan?",
+            ),
+            Story::TunedSlowdown => choose!(
+                self,
+                "What do tuned timeouts cost when the network slows down?",
+                "Apa harga timeout adaptif saat jaringan melambat?",
+            ),
             _ => choose!(
                 self,
                 "How do you shut down a leader without clients noticing?",
@@ -290,6 +306,13 @@ impl Language {
                  Checks says when the honest servers first disagreed.",
                 "Pilih n1 saat ia berbohong untuk membandingkan kedua kembarannya, dan ubah siapa \
                  mendengar yang mana. Uji menunjukkan kapan server yang jujur mulai tak sepakat.",
+            ),
+            Story::TunedCrash | Story::TunedSlowdown => choose!(
+                self,
+                "Inspect the leader to see each follower's timeout over its round trips. Then \
+                 compare this branch with the one that has fixed timeouts.",
+                "Buka panel leader untuk melihat timeout tiap follower di atas round trip-nya. \
+                 Lalu bandingkan cabang ini dengan cabang yang timeout-nya tetap.",
             ),
             Story::JointChange => choose!(
                 self,

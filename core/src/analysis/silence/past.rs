@@ -69,7 +69,8 @@ impl Past<'_> {
         self.kept(leader, node, &mut found);
         let ignored = self.events.iter().filter(|event| {
             let What::Delivered { id, message, .. } = &event.what else { return false };
-            let counts = matches!(message, Message::AppendEntries { .. });
+            let counts =
+                matches!(message, Message::AppendEntries { .. } | Message::TimedHeartbeat { .. });
             counts && (id.from, id.to) == (leader, node) && event.id.step() > self.since.id.step()
         });
         for event in ignored {

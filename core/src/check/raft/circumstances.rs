@@ -10,6 +10,8 @@
 //! A timer that somebody makes run out early is a clock that jumped, for whoever relies on it: a
 //! lease trusts that who hears from a leader does not campaign (dissertation §6.4.1). Whom others
 //! vote for does not depend on it.
+//!
+//! Tuned timeouts take away the same: followers campaign and vote before the lease has run out.
 
 use super::Findings;
 use super::RaftCheck;
@@ -30,6 +32,8 @@ pub(super) struct Circumstances {
     /// For how long it must have been on, in microseconds.
     guard_us: u64,
     strayed: bool,
+    /// Whether timeouts have been tuned at any time.
+    tuned: bool,
     /// Whether a server has campaigned by itself though it heard from a leader.
     hurried: bool,
     /// Whether something may have changed since the last step that was no choice.
@@ -74,6 +78,7 @@ impl Circumstances {
     /// Notes which checks lack what they rest on, once time goes on after a change.
     pub(super) fn settle(&mut self, findings: &mut Findings) {
         self.changed = false;
+        self.tuned |= self.features.tuned_timeouts;
         if !self.features.sessions {
             findings.void(RaftCheck::SessionExactness, Assumption::SessionsOff);
         }
@@ -93,9 +98,10 @@ impl Circumstances {
         self.strayed.then_some(Assumption::ClocksStray)
     }
 
-    /// What is missing if timers must be right, too.
+    /// What is missing if timers must be right, too, and no shorter than configured.
     fn mistimed(&self) -> Option<Assumption> {
-        (self.strayed || self.hurried).then_some(Assumption::ClocksStray)
+        let tuned = self.tuned.then_some(Assumption::TimeoutsTuned);
+        tuned.or((self.strayed || self.hurried).then_some(Assumption::ClocksStray))
     }
 
     /// What is missing for a server to stick to its leader now.

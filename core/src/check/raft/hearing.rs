@@ -7,6 +7,7 @@
 //! storage before responding to RPCs").
 
 use super::liveness::agree;
+use super::tuning::Echoes;
 use crate::check::MAX_DRIFT_PPM;
 use crate::raft::Participant;
 use crate::raft::log::{Index, Term};
@@ -52,9 +53,21 @@ pub(super) enum Told {
     },
     /// The leader of a term wants it to campaign at once.
     TakeOver(NodeId, Term),
-    /// Somebody confirms its vote, or the log up to an index, and does not have that on disk.
-    Unstored(NodeId, Option<Index>),
+    /// A server sends it something that most runs never see. These share a variant, so that other
+    /// steps pay for one test.
+    Rare(NodeId, Rare),
     Other,
+}
+
+/// A message that needs a check of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Rare {
+    /// It confirms a vote, or the log up to an index, and its sender does not have that on disk.
+    Unstored(Option<Index>),
+    /// A timed heartbeat of a leader whose term has not passed.
+    TimedHeartbeat,
+    /// An echo that completes a round trip.
+    Echo,
 }
 
 /// The record.
@@ -64,6 +77,10 @@ pub(super) struct Hearing {
     heard: Vec<PerServer<Heard>>,
     /// When each heard a leader last, in microseconds of true time.
     leader_us: PerServer<Option<u64>>,
+    /// The tuned timeout that each was sent last; 0 for none.
+    tuned_us: PerServer<u64>,
+    /// The round trips, once an echo has arrived.
+    pub echoes: Option<Box<Echoes>>,
 }
 
 impl Hearing {
@@ -73,6 +90,8 @@ impl Hearing {
         Self {
             heard: vec![PerServer::default(); count.min(MAX_SERVERS)],
             leader_us: PerServer::default(),
+            tuned_us: PerServer::default(),
+            echoes: None,
         }
     }
 
@@ -98,10 +117,16 @@ impl Hearing {
         all.filter(|(_, heard_us)| *heard_us >= Some(since_us)).map(|(server, _)| server).collect()
     }
 
+    /// Returns the tuned timeout that a server was sent last, if any.
+    pub(super) fn tuned_us(&self, server: NodeId) -> Option<u64> {
+        Some(self.tuned_us[server.index()]).filter(|timeout_us| *timeout_us > 0)
+    }
+
     /// Whether a server has heard a leader within the shortest election timeout, even by a clock
     /// that runs a little fast.
     pub(super) fn hears_leader<S: StateMachine>(&self, server: &Server<S>, now_us: u64) -> bool {
-        let stick_us = server.settings().election_min_us.saturating_sub(1);
+        let shortest_us = self.tuned_us(server.id()).unwrap_or(server.settings().election_min_us);
+        let stick_us = shortest_us.saturating_sub(1);
         let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MAX_DRIFT_PPM);
         self.leader_us[server.id().index()].is_some_and(|heard_us| now_us - heard_us < stick_us)
     }
@@ -126,7 +151,11 @@ impl Hearing {
                 disk.current_term > current || disk.current_term == current && is_there(disk)
             };
             let disk = world.node(from).disk.synced().server();
-            if disk.is_some_and(is_stored) { Told::Other } else { Told::Unstored(from, index) }
+            if disk.is_some_and(is_stored) {
+                Told::Other
+            } else {
+                Told::Rare(from, Rare::Unstored(index))
+            }
         };
         match flight.message {
             Message::AppendEntries { term, .. } | Message::InstallSnapshot { term, .. }
@@ -168,8 +197,38 @@ impl Hearing {
                 heard.pre_voted = heard.pre_voted.max(request_term);
             }
             Message::TimeoutNow { term } if term >= current => return Told::TakeOver(from, term),
+            Message::TimedHeartbeat { .. } | Message::Echo { .. } => {
+                return self.foresee_timed(server, flight, world);
+            }
             _ => {}
         }
         Told::Other
+    }
+
+    /// Records a timed heartbeat or an echo that a server is about to handle.
+    #[cold]
+    fn foresee_timed<S: StateMachine>(
+        &mut self,
+        server: &Server<S>,
+        flight: &Flight<Message<S>>,
+        world: &World<Participant<S>>,
+    ) -> Told {
+        let (own, from, now_us) = (server.id(), flight.id.from, world.now_us());
+        let current = server.current_term();
+        match flight.message {
+            Message::TimedHeartbeat { term, timeout_us, .. } if term >= current => {
+                let is_tuned = server.settings().features.tuned_timeouts;
+                self.leader_us[own.index()] = Some(now_us);
+                self.tuned_us[own.index()] = if is_tuned { timeout_us } else { 0 };
+                Told::Rare(from, Rare::TimedHeartbeat)
+            }
+            Message::Echo { term, number, sent_us } if term == current && server.is_leader() => {
+                let round_trip_us = world.node(own).clock.steady_us(now_us).saturating_sub(sent_us);
+                let echoes = self.echoes.get_or_insert_default();
+                let is_recorded = echoes.record((term, from), number, round_trip_us);
+                if is_recorded { Told::Rare(from, Rare::Echo) } else { Told::Other }
+            }
+            _ => Told::Other,
+        }
     }
 }

@@ -10,6 +10,7 @@
 //! - `settled`: what is due once a cluster has settled.
 //! - `terms`, `office`, `changes`: when a term may begin, what a leader owes while it leads, and
 //!   that members change as was asked.
+//! - `tuning`: that tuned timeouts follow the measured round trips.
 //! - `hearing`: what each server was told, taken from the messages as they arrive.
 //! - `entries`: every entry that was ever stored, which logs may forget.
 //! - `honest`: the logs and applied entries of honest servers, once some server has lied.
@@ -34,6 +35,7 @@ mod reads;
 mod seen;
 mod settled;
 mod terms;
+mod tuning;
 
 pub use super::lane::LaneState;
 pub use liveness::BOUND;
@@ -120,11 +122,14 @@ pub enum RaftCheck {
     /// While a minority is down, the others elect a leader, commit and answer. So no server
     /// withholds a vote that it is free to give. §2
     MajoritySuffices,
+    /// A tuned timeout is the mean of the round trips in the leader's term plus two standard
+    /// deviations, and holds enough heartbeats for the measured loss. Dynatune
+    TimeoutFollowsNetwork,
 }
 
 impl RaftCheck {
     /// Every check, in the order in which they are shown.
-    pub const ALL: [Self; 27] = [
+    pub const ALL: [Self; 28] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
         Self::LogMatching,
@@ -152,6 +157,7 @@ impl RaftCheck {
         Self::TransferEnds,
         Self::ChangeAsAsked,
         Self::MajoritySuffices,
+        Self::TimeoutFollowsNetwork,
     ];
 
     /// Every check that is made after each step, in the same order.
@@ -181,6 +187,7 @@ impl RaftCheck {
             | Self::PreVoteFirst
             | Self::LeaderResigns
             | Self::TransferEnds
+            | Self::TimeoutFollowsNetwork
             | Self::ChangeAsAsked => Kind::Always,
             Self::LeaderElected | Self::EntryCommitted => Kind::Sometimes,
             Self::Liveness
@@ -223,6 +230,7 @@ impl RaftCheck {
             Self::TransferEnds => "transfer_ends",
             Self::ChangeAsAsked => "change_as_asked",
             Self::MajoritySuffices => "majority_suffices",
+            Self::TimeoutFollowsNetwork => "timeout_follows_network",
         }
     }
 }

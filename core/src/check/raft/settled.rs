@@ -17,12 +17,16 @@
 //! While members are down, a client may ask each of them in vain, but then comes to one that runs.
 //! Whatever is broken then counts against [`RaftCheck::MajoritySuffices`].
 //!
+//! Tuned timeouts leave no such margin: a follower may suspect a healthy leader at any time. With
+//! them, a lost leader or an unanswered request is recorded, but is no violation.
+//!
 //! All this begins when what happened before explains nothing any more: after two election
 //! timeouts a follower that was cut off has been heard, and a transfer of leadership is over.
 
 use super::Findings;
 use super::RaftCheck;
 use super::liveness::{BOUND, agree, leader_of};
+use crate::check::Assumption;
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Term};
@@ -45,6 +49,8 @@ pub(super) struct Network {
     pub is_regular: bool,
     /// How long a client may have to wait, in microseconds; `None`: it may not be heard at all.
     answer_us: Option<u64>,
+    /// What keeps the leader's heartbeats from being sure to arrive in time, if anything does.
+    missing: Option<Assumption>,
 }
 
 impl Network {
@@ -84,7 +90,8 @@ impl Network {
         // those of the others, and a read for a heartbeat.
         let clients = world.nodes().iter().filter(|node| node.process.party().is_some()).count();
         let answer_us = 6 * there_us + (clients as u64 + 1) * round_us + 2 * heartbeat_us;
-        Self { is_regular, answer_us: (is_regular && is_open).then_some(answer_us) }
+        let missing = settings.features.tuned_timeouts.then_some(Assumption::TimeoutsTuned);
+        Self { is_regular, answer_us: (is_regular && is_open).then_some(answer_us), missing }
     }
 }
 
@@ -210,7 +217,8 @@ impl Settled {
             }
             let successor = leader_of(world, watched).map(Server::id);
             let nodes = [self.leader].into_iter().chain(successor).collect();
-            findings.fail(
+            findings.fail_unless(
+                self.network.missing,
                 self.check(RaftCheck::LeaderStays),
                 nodes,
                 (Some(self.term), None),
@@ -333,7 +341,8 @@ impl Settled {
         };
         if is_broken {
             let nodes = vec![self.leader, node];
-            findings.fail(
+            findings.fail_unless(
+                self.network.missing,
                 self.check(RaftCheck::RequestsAnswered),
                 nodes,
                 (Some(self.term), None),

@@ -49,7 +49,7 @@ impl Terms {
         }
         self.highest = self.highest.max(now.term);
         let takes_over = matches!(told, Some(Told::TakeOver(..)));
-        if before.up && campaigns && circumstances.features.pre_vote && !takes_over {
+        if before.up && campaigns && circumstances.features.uses_pre_vote() && !takes_over {
             let has_said = hearing.with(server, |heard| heard.pre_voted >= now.term);
             let may_say = hearing.with(server, |heard| heard.would_vote >= now.term);
             let configuration = server.configuration();
@@ -81,7 +81,7 @@ pub(super) fn observe_vote<S: StateMachine>(
 /// Looks at the election timer of a server that has handled a message, and does not lead.
 pub(super) fn observe_timer<S: StateMachine>(
     (server, before): (&Server<S>, &Seen),
-    told: Told,
+    (told, hearing): (Told, &Hearing),
     world: &World<Participant<S>>,
     findings: &mut Findings,
 ) {
@@ -98,8 +98,15 @@ pub(super) fn observe_timer<S: StateMachine>(
             Told::VoteWanted { by, term: of, .. } => (of, Some(by)) == (term, voted_for),
             _ => false,
         };
+        let lies_in = |min_us, max_us| (min_us..=max_us + ROUNDED_US).contains(&lasts_us);
+        let is_tuned = |timeout_us: u64| match told {
+            Told::Leader => lies_in(timeout_us, 2 * timeout_us),
+            // A candidate has doubled it, up to the configured minimum.
+            _ => lies_in(2 * timeout_us, 2 * election_min_us),
+        };
         (must_begin || repeats())
-            && (election_min_us..=election_max_us + ROUNDED_US).contains(&lasts_us)
+            && (lies_in(election_min_us, election_max_us)
+                || hearing.tuned_us(server.id()).is_some_and(is_tuned))
     } else {
         !must_begin
     };

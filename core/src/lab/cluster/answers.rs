@@ -5,9 +5,10 @@ use crate::lab::NodeName;
 use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness};
 use crate::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
 use crate::raft::client::Outcome;
+use crate::sim::time::MILLISECOND_US;
 
 /// The query topics for Raft servers, whatever their state machine.
-pub(crate) static OF_SERVERS: [Topic; 9] = [
+pub(crate) static OF_SERVERS: [Topic; 10] = [
     Topic::new("leader", &[], Answers::Server),
     Topic::new(
         "role",
@@ -22,6 +23,7 @@ pub(crate) static OF_SERVERS: [Topic; 9] = [
     Topic::open("term", &[Subject::Server], Values::Count),
     Topic::open("entries", &[Subject::Server], Values::Count),
     Topic::open("committed", &[], Values::Count),
+    Topic::open("tuned", &[Subject::Server], Values::Count).optional(),
 ];
 
 const TOLD: Values = Values::Text(&["ok", "true", "false", "—", "unknown", "nothing yet"]);
@@ -66,6 +68,7 @@ pub(crate) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<Strin
         "committed" => view.situation.committed.to_string(),
         "role" => role(named()?).to_owned(),
         "term" => named()?.current_term.to_string(),
+        "tuned" => (named()?.tuned_timeout_us? / MILLISECOND_US).to_string(),
         "entries" => named()?.last_index.to_string(),
         "kept" => {
             let kept = stored_by(view, client()?).any(|(_, committed)| committed);

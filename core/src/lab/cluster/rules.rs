@@ -206,6 +206,7 @@ impl Rule {
                     Self::SendEntries => !entries.is_empty(),
                     _ => false,
                 },
+                Message::TimedHeartbeat { .. } => matches!(self, Self::Heartbeat),
                 Message::Appended { result: AppendResult::Stale, .. } => {
                     matches!(self, Self::RefuseOldLeader)
                 }

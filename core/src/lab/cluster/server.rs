@@ -145,6 +145,9 @@ pub struct ServerView {
     pub peers: Vec<PeerView>,
     /// Its election timer.
     pub election: Option<Countdown>,
+    /// For a follower: the tuned timeout that its election timer is drawn from, in microseconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tuned_timeout_us: Option<u64>,
     /// Its heartbeat timer.
     pub heartbeat: Option<Countdown>,
     /// Whether it has writes that are not synced to disk yet.
@@ -209,6 +212,7 @@ pub(crate) fn server_view(
         reads: reads_view(server, names),
         peers,
         election: countdown(world, id, Timer::Election),
+        tuned_timeout_us: server.tuned_timeout_us(),
         heartbeat: countdown(world, id, Timer::Heartbeat),
         syncing: node.disk.is_behind(),
         clock_rate_ppm: node.clock.rate_ppm(),

@@ -73,6 +73,23 @@ pub(crate) fn lean(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
         Bug::SnapshotForgetsSessions | Bug::SnapshotForgetsMembers | Bug::SnapshotDropsLog => {
             lean_to_snapshots(bug, profile, rng);
         }
+        Bug::OneHeartbeatPerTimeout | Bug::SamplesKept | Bug::LateReplyMistimed => {
+            lean_to_tuning(bug, profile);
+        }
+    }
+}
+
+/// Biases `profile` towards leaders that stay long enough to tune timeouts.
+fn lean_to_tuning(bug: Bug, profile: &mut FaultProfile) {
+    let features = &mut profile.config.features;
+    features.tuned_timeouts = true;
+    if features.reads == Reads::Lease {
+        features.reads = Reads::ReadIndex;
+    }
+    profile.gap = profile.gap.max(100);
+    if bug == Bug::SamplesKept {
+        // A server must lead twice without a crash in between.
+        profile.only(&[Fault::Transfer, Fault::Campaign, Fault::Isolate]);
     }
 }
 

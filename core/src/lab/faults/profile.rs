@@ -98,6 +98,9 @@ impl FaultProfile {
                 profile.config = slow;
             }
         }
+        if demand.bug.is_none() && demand.lab.has_raft() {
+            profile.draw_tuning(&mut rng.apart(Apart::TunedTimeouts), demand.wild);
+        }
         if let Some(bug) = demand.bug {
             profile.config.plant(bug).expect("a bug is planted in its lab");
         }
@@ -182,12 +185,24 @@ impl FaultProfile {
 
     fn draw_settable(&mut self, rng: &mut Rng) {
         for setting in Setting::ALL {
-            if rng.once_in(2) {
+            // Tuning has a random stream of its own.
+            if setting != Setting::TunedTimeouts && rng.once_in(2) {
                 let most = match setting {
                     Setting::SnapshotEvery => 60,
                     _ => setting.bounds().high,
                 };
                 self.settable.push((setting, most));
+            }
+        }
+    }
+
+    /// Tunes timeouts in some runs: throughout, or switched on and off.
+    fn draw_tuning(&mut self, rng: &mut Rng, wild: bool) {
+        // Leases assume the configured timeouts.
+        if rng.once_in(6) && (wild || self.config.features.reads != Reads::Lease) {
+            self.config.features.tuned_timeouts |= !rng.once_in(4);
+            if !self.config.features.tuned_timeouts || rng.once_in(2) {
+                self.settable.push((Setting::TunedTimeouts, 1));
             }
         }
     }
@@ -316,6 +331,7 @@ fn draw_features(rng: &mut Rng) -> Features {
             reads: rng.pick(&[Reads::Log, Reads::ReadIndex, Reads::Lease]),
             sessions: rng.once_in(2),
             retries: rng.once_in(2),
+            tuned_timeouts: false,
         },
     }
 }

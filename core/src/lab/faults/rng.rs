@@ -35,6 +35,8 @@ pub(crate) enum Apart {
     SlowDisks = 96,
     /// The frequency of lies, if the user asks for liars.
     Liars = 97,
+    /// Whether Raft's timeouts are tuned, and whether that changes during the run.
+    TunedTimeouts = 110,
 }
 
 /// A seeded random number generator.

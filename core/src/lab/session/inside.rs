@@ -7,6 +7,7 @@ use crate::lab::view::{Countdown, ServerView, countdown};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Index;
 use crate::raft::participant::Timer;
+use crate::raft::tuning::Measured;
 use crate::sim::network::LinkSettings;
 use crate::sim::process::{NodeId, TimerKind};
 
@@ -49,6 +50,14 @@ impl Session {
     pub fn configuration(&self, node: NodeId) -> Configuration {
         let server = self.history.run().world.node(node).process.server();
         server.map(|server| *server.configuration()).unwrap_or_default()
+    }
+
+    /// Returns a leader's measurements of a follower, if it tunes timeouts.
+    #[must_use]
+    pub fn measured(&self, leader: NodeId, follower: NodeId) -> Option<&Measured> {
+        let server = self.history.run().world.node(leader).process.server()?;
+        let is_tuning = server.is_leader() && server.settings().features.tuned_timeouts;
+        server.measured().filter(|_| is_tuning)?.get(follower.index())
     }
 
     /// Returns the second copy of a Raft server that is [split](crate::sim::liar), with its log

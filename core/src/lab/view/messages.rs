@@ -69,6 +69,8 @@ pub fn message_kind(message: &Message<Machine>) -> MessageKind {
         Message::InstallSnapshot { .. } => MessageKind::Snapshot,
         Message::TimeoutNow { .. } => MessageKind::TimeoutNow,
         Message::Parcel(payload) => payload.kind(),
+        Message::TimedHeartbeat { .. } => MessageKind::Heartbeat,
+        Message::Echo { .. } => MessageKind::Accepted,
     }
 }
 
@@ -148,6 +150,15 @@ pub fn message_fields(message: &Message<Machine>, names: Names) -> Vec<(&'static
             fields
         }
         Message::TimeoutNow { term } => vec![("term", text(term))],
+        Message::TimedHeartbeat { term, number, sent_us, .. }
+        | Message::Echo { term, number, sent_us } => {
+            let mut fields =
+                vec![("term", text(term)), ("number", text(number)), ("sentMicros", text(sent_us))];
+            if let Message::TimedHeartbeat { timeout_us: timeout_us @ 1.., .. } = message {
+                fields.push(("timeoutMicros", text(timeout_us)));
+            }
+            fields
+        }
         Message::Parcel(payload) => payload.lab().part().fields(payload, names),
         Message::Vote { term, granted, .. } => {
             vec![("term", text(term)), ("voteGranted", text(granted))]

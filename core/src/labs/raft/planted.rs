@@ -49,6 +49,9 @@ impl Area {
             | Bug::HeartbeatsIgnored
             | Bug::PreVoteRaisesTerm
             | Bug::OneFollowerEnough
+            | Bug::OneHeartbeatPerTimeout
+            | Bug::SamplesKept
+            | Bug::LateReplyMistimed
             | Bug::TransferNeverEnds => Self::Elections,
             Bug::LeaderDropsEntries
             | Bug::NoConsistencyCheck
@@ -106,6 +109,9 @@ pub fn needs(bug: Bug) -> Features {
         }
         Bug::SnapshotForgetsMembers | Bug::SnapshotDropsLog => {
             Features { snapshot_every: 5, ..usual }
+        }
+        Bug::OneHeartbeatPerTimeout | Bug::SamplesKept | Bug::LateReplyMistimed => {
+            Features { tuned_timeouts: true, ..usual }
         }
         _ => usual,
     }

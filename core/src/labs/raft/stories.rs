@@ -38,6 +38,9 @@ pub(crate) const fn broken_name(bug: Bug) -> &'static str {
         Bug::TransferNeverEnds => "bug-transfer-never-ends",
         Bug::NewcomerVotesAtOnce => "bug-newcomer-votes-at-once",
         Bug::WaitsForAll => "bug-waits-for-all",
+        Bug::OneHeartbeatPerTimeout => "bug-one-heartbeat-per-timeout",
+        Bug::SamplesKept => "bug-samples-kept",
+        Bug::LateReplyMistimed => "bug-late-reply-mistimed",
     }
 }
 
@@ -77,5 +80,8 @@ pub(crate) const fn broken_json(bug: Bug) -> &'static str {
         Bug::TransferNeverEnds => include_str!("stories/bug-transfer-never-ends.json"),
         Bug::NewcomerVotesAtOnce => include_str!("stories/bug-newcomer-votes-at-once.json"),
         Bug::WaitsForAll => include_str!("stories/bug-waits-for-all.json"),
+        Bug::OneHeartbeatPerTimeout => include_str!("stories/bug-one-heartbeat-per-timeout.json"),
+        Bug::SamplesKept => include_str!("stories/bug-samples-kept.json"),
+        Bug::LateReplyMistimed => include_str!("stories/bug-late-reply-mistimed.json"),
     }
 }

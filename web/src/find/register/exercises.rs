@@ -9,7 +9,7 @@ static EXERCISES: [(&Topic, &[&str]); 18] = [
     (&HEARTBEATS, &["false-suspicion"]),
     (&DEADLOCK, &["cycle-of-three"]),
     (&LEASES, &["sleeping-holder"]),
-    (&ELECTION, &["split-vote", "disruptive-follower"]),
+    (&ELECTION, &["split-vote", "disruptive-follower", "hasty-followers"]),
     (&SPLIT_BRAIN, &["two-leaders", "no-majority", "stale-lease"]),
     (&REPLICATION, &["vanishing-entry", "overwritten-majority", "lost-write"]),
     (&DUPLICATES, &["unknown-outcome", "applied-twice"]),

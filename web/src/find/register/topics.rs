@@ -42,6 +42,20 @@ pub(super) static ELECTION: Topic = Topic {
                 "syarat terpilih, log terbaru, latihan ujian",
             ],
         ),
+        (
+            Story::TunedCrash,
+            [
+                "Dynatune, adaptive timeout, tuning, round trip, RTT",
+                "Dynatune, timeout adaptif, penyetelan, round trip, RTT",
+            ],
+        ),
+        (
+            Story::TunedSlowdown,
+            [
+                "Dynatune, latency spike, needless election",
+                "Dynatune, lonjakan latensi, pemilihan tak perlu",
+            ],
+        ),
     ],
 };
 

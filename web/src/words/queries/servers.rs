@@ -56,6 +56,19 @@ impl Asked<'_> {
                     ),
                 },
             ],
+            "tuned" => [
+                say!(language, "What is {of}'s tuned timeout?", "Berapa timeout adaptif {of}?"),
+                match nothing {
+                    true => {
+                        say!(language, "{of} has no tuned timeout", "timeout {of} tidak adaptif")
+                    }
+                    false => say!(
+                        language,
+                        "{of}'s tuned timeout is {answer} ms",
+                        "timeout adaptif {of} {answer} ms"
+                    ),
+                },
+            ],
             "term" => [
                 say!(language, "Which term is {of} in?", "Di term berapa {of}?"),
                 say!(language, "{of} is in term {answer}", "{of} di term {answer}"),
