@@ -93,7 +93,7 @@ impl Sums {
     }
 }
 
-/// Returns the square root, rounded down. `u64::isqrt` would add its table to the page's first load.
+/// Returns the square root, rounded down. `u64::isqrt` would add a table to the first chunk.
 fn square_root(square: u64) -> u64 {
     (0..32).rev().fold(0, |root, bit| {
         let larger = root | 1 << bit;

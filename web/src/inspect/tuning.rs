@@ -33,9 +33,10 @@ pub(crate) fn round_trips(run: &Run, language: Language, server: &ServerView) ->
             </tr>
         }
     };
+    let title = choose!(language, "Round trips and timeouts", "Round trip dan timeout");
     html! {
         <div class="round-trips">
-            <h3 class="section">{ choose!(language, "Round trips and timeouts", "Round trip dan timeout") }</h3>
+            <h3 class="section">{ title }</h3>
             <table>
                 <tbody>
                     { for rows.iter().map(row) }

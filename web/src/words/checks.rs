@@ -281,7 +281,8 @@ impl Language {
                     "A tuned timeout is the mean round trip of this term plus two standard \
                      deviations. It holds two heartbeats, or more if some are lost. Dynatune",
                     "Timeout adaptif adalah rata-rata round trip di term ini ditambah dua \
-                     simpangan baku. Isinya dua heartbeat, atau lebih jika ada yang hilang. Dynatune",
+                     simpangan baku. Isinya dua heartbeat, atau lebih jika ada yang hilang. \
+                     Dynatune",
                 ),
             ],
         }
