@@ -59,6 +59,7 @@ exercises! {
     stale_lease: 5,
     overwritten_majority: 5,
     place_five_servers: 15,
+    hasty_followers: 10,
     sleeping_holder: 10,
     cycle_of_three: 15,
     reach_a_state: 5,

@@ -98,6 +98,9 @@ impl FaultProfile {
                 profile.config = slow;
             }
         }
+        if demand.bug.is_none() && demand.lab.has_raft() {
+            profile.draw_tuning(&mut rng.apart(Apart::TunedTimeouts), demand.wild);
+        }
         let mut disks = rng.apart(Apart::DiskFaults);
         if demand.bug.is_none() && demand.lab.has_disks() && disks.once_in(6) {
             let others: u64 = profile.weights.iter().sum();
@@ -192,13 +195,25 @@ impl FaultProfile {
 
     fn draw_settable(&mut self, rng: &mut Rng) {
         for setting in Setting::ALL {
-            if rng.once_in(2) {
+            // Tuning has a random stream of its own.
+            if setting != Setting::TunedTimeouts && rng.once_in(2) {
                 let most = match setting {
                     Setting::SnapshotEvery => 60,
                     Setting::Reads => Reads::Lease as u64,
                     _ => setting.bounds().high,
                 };
                 self.settable.push((setting, most));
+            }
+        }
+    }
+
+    /// Tunes timeouts in some runs: throughout, or switched on and off.
+    fn draw_tuning(&mut self, rng: &mut Rng, wild: bool) {
+        // Leases assume the configured timeouts.
+        if rng.once_in(6) && (wild || self.config.features.reads != Reads::Lease) {
+            self.config.features.tuned_timeouts |= !rng.once_in(4);
+            if !self.config.features.tuned_timeouts || rng.once_in(2) {
+                self.settable.push((Setting::TunedTimeouts, 1));
             }
         }
     }
@@ -327,6 +342,7 @@ fn draw_features(rng: &mut Rng) -> Features {
             reads: rng.pick(&[Reads::Log, Reads::ReadIndex, Reads::Lease]),
             sessions: rng.once_in(2),
             retries: rng.once_in(2),
+            tuned_timeouts: false,
         },
     }
 }
