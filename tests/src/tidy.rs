@@ -10,7 +10,7 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 14] = [
+pub const ORDER: [&str; 15] = [
     "encoding",
     "sim",
     "raft",
@@ -22,6 +22,7 @@ pub const ORDER: [&str; 14] = [
     "labs",
     "scenario",
     "comparison",
+    "tuning",
     "exercise",
     "marking",
     "bench",
@@ -52,11 +53,12 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 33] = [
+pub const PAGE_ORDER: [&str; 34] = [
     "root",
     "browser",
     "app",
     "comparison",
+    "tuning",
     "marking",
     "exercise_editor",
     "practice",

@@ -16,6 +16,7 @@ mod comparison;
 pub mod exercise;
 pub mod futures;
 pub mod marking;
+pub mod tuning;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
@@ -74,6 +75,14 @@ pub enum Errand {
         /// The comparison's link.
         link: String,
     },
+    /// Search for better settings. A [finding](tuning::Finding) after each setting comes before the
+    /// answer, which is empty.
+    Tune {
+        /// The scenario's link.
+        link: String,
+        /// The search's options, packed.
+        options: String,
+    },
     /// Do a job for the draft of an exercise, whose link this is. Its pieces are empty.
     Exercise(exercise::Job, String),
     /// Do a step of marking hand-ins.
@@ -101,6 +110,7 @@ impl Errand {
                 vec!["futures", link, question]
             }
             Self::Figures { link } => vec!["figures", link],
+            Self::Tune { link, options } => vec!["tune", link, options],
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
             Self::Marking(job) => job.parts(),
         }
@@ -174,6 +184,9 @@ pub fn carry_out(
             futures::answer(&session, question, give)
                 .map(|()| String::new())
                 .ok_or_else(String::new)
+        }
+        ["tune", link, options] => {
+            tuning::search(&scenario(language, link)?, options, give).ok_or_else(String::new)
         }
         ["exercise", job, link] => {
             exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)

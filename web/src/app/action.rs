@@ -36,6 +36,7 @@ use crate::search;
 use crate::story;
 use crate::timeline;
 use crate::tour;
+use crate::tuning;
 use crate::words::Language;
 use crate::worker::Answer;
 
@@ -108,6 +109,8 @@ pub enum Action {
     Quiz(quiz::Action),
     /// An input to the comparison of protocols.
     Comparison(comparison::Action),
+    /// An input to the search for better settings.
+    Tuning(tuning::Action),
     /// An input to practice.
     Practice(practice::Action),
     /// An input of a student who works on an exercise.

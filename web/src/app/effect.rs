@@ -65,6 +65,8 @@ pub enum Effect {
     DismissWorker,
     /// Have no more futures counted.
     StopFutures,
+    /// End the search for better settings.
+    StopTuning,
     /// Offer a text as a file.
     Download {
         /// The file's name.

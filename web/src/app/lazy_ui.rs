@@ -331,6 +331,7 @@ impl LazyUi for WholeLazyUi {
         let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
         let signs = view::signs(&model.run, view::lab_page(model), page.language);
         let offer = view::story_futures::offer(model, telling, page);
+        let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
         let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
         let of_tour = view::practice::way_back(model, page).or(of_tour);

@@ -36,6 +36,7 @@ use crate::search::{Finding, Search};
 use crate::story::Telling;
 use crate::timeline::Timeline;
 use crate::tour::Tour;
+use crate::tuning::{self, Tuning};
 use crate::words::Language;
 
 /// The page.
@@ -83,6 +84,8 @@ pub struct Model {
     pub practice: Option<Box<Practice>>,
     /// The comparison of protocols. It stays while one of its runs is open.
     pub comparison: Option<Box<Board>>,
+    /// The search for better settings. It stays when another run is opened.
+    pub tuning: Option<Box<Tuning>>,
     /// The hand-ins that are being marked. They stay when another run is opened.
     pub marking: Option<Box<Marking>>,
     /// The exercise that a student works on. The run is then that of the attempt.
@@ -133,6 +136,8 @@ pub enum Dialog {
     Settings,
     /// The table of this lab, in large.
     Table,
+    /// The search for better settings.
+    Tuning,
 }
 
 /// Links up to this length, in characters, pass through every program that people send them with.
@@ -181,6 +186,8 @@ pub enum Notice {
     Saved(Said),
     /// The changes that the sender of the opened link made by hand.
     Received(Vec<Timed>),
+    /// The search for better settings has opened this run.
+    Tuning(tuning::Opened),
 }
 
 impl Notice {
@@ -193,6 +200,7 @@ impl Notice {
                 | Self::OlderRules
                 | Self::Counting
                 | Self::Received(_)
+                | Self::Tuning(_)
                 | Self::Search(Finding::Stopped(..) | Finding::Searching { .. })
         );
         !self.is_trouble() && !stays
@@ -217,6 +225,7 @@ impl Notice {
             | Self::OlderRules
             | Self::Counting
             | Self::Received(_)
+            | Self::Tuning(_)
             | Self::Search(_) => false,
         }
     }
@@ -313,6 +322,7 @@ impl Model {
             quiz: None,
             practice: None,
             comparison: None,
+            tuning: None,
             marking: None,
             exercise: None,
             film: Film::default(),

@@ -18,6 +18,7 @@ impl Language {
     #[must_use]
     pub fn notice(self, lab: Lab, names: Names, notice: &Notice) -> String {
         match notice {
+            Notice::Tuning(opened) => crate::tuning::words::opened(self, names, *opened),
             Notice::LinkCopied { characters } if *characters > SAFE_LINK => say!(
                 self,
                 "Link copied. Some apps truncate links of {characters} characters; a file is \

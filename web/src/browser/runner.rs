@@ -50,6 +50,8 @@ pub struct Runner {
     counter: Option<WebWorker>,
     /// Another one for the figures of a comparison, which go on while one of its runs is open.
     sampler: Option<WebWorker>,
+    /// Another one for the search for better settings.
+    tuner: Option<WebWorker>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -73,6 +75,7 @@ impl Runner {
             worker: None,
             counter: None,
             sampler: None,
+            tuner: None,
             measures,
             _listeners: listeners,
         }
@@ -125,6 +128,7 @@ impl Runner {
             Effect::ShareLink(fragment) => self.share(&fragment),
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
+            Effect::StopTuning => self.tuner = None,
             Effect::DismissWorker => {
                 let left = self.worker.take().map(WebWorker::dismiss);
                 for (language, errand) in left.unwrap_or_default() {
@@ -212,9 +216,10 @@ impl Runner {
         let (worker, counts) = match errand {
             Errand::Futures { .. } | Errand::Exercise(..) => (&mut self.counter, true),
             Errand::Figures { .. } => (&mut self.sampler, true),
+            Errand::Tune { .. } => (&mut self.tuner, true),
             _ => (&mut self.worker, false),
         };
-        // Of futures, trials and figures, only the last question is still asked.
+        // Of futures, trials, figures and searches, only the last question is still asked.
         let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
         if worker.as_ref().is_none_or(is_gone) {
             *worker = WebWorker::call(self.dispatch.clone()).ok();

@@ -20,6 +20,7 @@ use crate::labs;
 use crate::labs::sweep::SweepAction;
 use crate::marking;
 use crate::saved;
+use crate::tuning;
 use crate::words::Language;
 use crate::worker::{Answer, Errand, sent};
 
@@ -130,6 +131,7 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
             Some((_, Errand::Figures { .. }, _)) => {
                 Action::Comparison(comparison::Action::Sample(text()))
             }
+            Some((_, Errand::Tune { .. }, _)) => Action::Tuning(tuning::Action::Found(text())),
             Some((_, Errand::Exercise(..), _)) => {
                 Action::ExerciseEditor(exercise_editor::Action::Progress(percent))
             }
@@ -173,6 +175,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Figures { .. }, answer) => {
             page.emit(Action::Comparison(comparison::Action::Counted(answer)));
+        }
+        (Errand::Tune { .. }, answer) => {
+            page.emit(Action::Tuning(tuning::Action::Ended(answer.is_ok())));
         }
         (Errand::Exercise(..), answer) => {
             page.emit(Action::ExerciseEditor(exercise_editor::Action::Answered(answer)));

@@ -187,6 +187,7 @@ words! {
     Begin: "Begin", "Mulai";
     TableTitle: "Transition table", "Tabel transisi";
     SettingsTitle: "Same seed, one change", "Seed sama, satu perubahan";
+    TuningTitle: "Find better settings", "Cari setelan lebih baik";
     HandOver: "Transfer to", "Alihkan ke";
     Member: "member", "anggota";
     Learner: "learner", "learner";

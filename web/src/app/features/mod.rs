@@ -27,3 +27,4 @@ pub(crate) mod story;
 pub(crate) mod timeline;
 pub(crate) mod tour;
 pub(crate) mod trail;
+pub(crate) mod tuning;

@@ -272,6 +272,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
             parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
         }
         Action::Comparison(action) => comparing::act(model, action),
+        Action::Tuning(action) => features::tuning::update(model, action),
         Action::Film(action) => features::film::update(model, action),
     }
 }

@@ -40,6 +40,9 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
         model.preferences.laboratory = false;
         effects.push(Effect::Prefer(model.preferences, model.theme()));
     }
+    if held.is_some() {
+        features::tuning::come_back(model);
+    }
     trail::visited(model, is_back);
     effects
 }

@@ -11,6 +11,7 @@ use crate::film;
 use crate::interventions::settings;
 use crate::new_run::view as new_run;
 use crate::saved;
+use crate::tuning;
 use crate::ui::icons::{icon, paths};
 use crate::words::Word;
 
@@ -48,6 +49,15 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
             let content = film::view::dialog(&model.film, &page.of(Action::Film));
             framed(model, page, Word::FilmTitle, content)
         }
+        Dialog::Tuning => {
+            let own = page.of(Action::Tuning);
+            html! {
+                <Frame title={Word::TuningTitle} class="tuning">
+                    { for model.tuning.as_ref().map(|it| tuning::view::dialog(it, &own)) }
+                    { notice::bar(model, model.notice.as_ref(), page) }
+                </Frame>
+            }
+        }
         Dialog::Table => html! {
             <Frame title={Word::TableTitle} class="wide table">
                 { lab_page(model).table(&model.shown(), &page.of(Action::from)) }
@@ -69,7 +79,7 @@ fn framed(model: &Model, page: &Context, title: Word, content: Html) -> Html {
 
 /// Whether the dialog that is open says itself what the page has to say.
 pub(crate) const fn speaks(model: &Model) -> bool {
-    matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. }))
+    matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. } | Dialog::Tuning))
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]

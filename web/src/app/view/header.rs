@@ -13,6 +13,7 @@ use crate::saved;
 use crate::saved::SavedWord;
 use crate::story;
 use crate::story::words::TellWord;
+use crate::tuning;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
 use crate::ui::licenses;
@@ -63,6 +64,9 @@ pub(crate) fn Header(props: &Props) -> Html {
             >
                 { page.language.saved(SavedWord::Button) }
             </button>
+            if props.lab.has_store() {
+                { tuning::view::way_in(&page.of(Action::Tuning), "tuning-in-bar") }
+            }
             <div class="page-tools">
                 { language(&page) }
                 { more(&page, props.theme) }
@@ -135,6 +139,7 @@ fn more(page: &Context, theme: Theme) -> Html {
             { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
             { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
             { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }
+            { tuning::view::way_in(&page.of(Action::Tuning), "") }
             <button class="button" onclick={make_exercise}>
                 { exercise_editor::words::MAKE.of(page.language) }
             </button>

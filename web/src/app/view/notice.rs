@@ -13,6 +13,7 @@ use crate::saved::SavedWord;
 use crate::search;
 use crate::search::Finding;
 use crate::search::words::SearchWord;
+use crate::tuning;
 use crate::ui::icons::{icon, paths};
 use crate::words::Word;
 
@@ -95,6 +96,9 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                         >
                             { page.word(Word::TodaysRules) }
                         </button>
+                    }
+                    if let Notice::Tuning(_) = notice {
+                        { tuning::view::way_back(&page.of(Action::Tuning)) }
                     }
                     if let Some(why) = event {
                         <button class="button" onclick={page.on::<MouseEvent>(why)}>

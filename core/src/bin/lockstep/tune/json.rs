@@ -1,0 +1,65 @@
+//! The result of `lockstep tune` as JSON.
+
+use std::ops::Range;
+
+use lockstep_core::scenario::Scenario;
+use lockstep_core::tuning::{CRASHES, Metrics, Point, Report, Stage, Verdict};
+use serde_json::{Value, json};
+
+/// Returns the result of a finished search.
+pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
+    let Report { plan, points, .. } = report;
+    let seeds = |seeds: &Range<u64>| json!({"from": seeds.start, "count": seeds.end - seeds.start});
+    let point = |point: &Point| {
+        let example = point.metrics().example;
+        json!({
+            "election_min_us": point.timeouts.election_min_us,
+            "election_max_us": point.timeouts.election_max_us,
+            "heartbeat_us": point.timeouts.heartbeat_us,
+            "front": point.on_front,
+            "has_margin": plan.has_margin(point.timeouts),
+            "search": metrics(&point.searched),
+            "fresh": point.fresh.as_ref().map(metrics),
+            "run": {
+                "seed": example.seed,
+                "crash_us": example.crash.map(|crash| crash.at.time_us),
+                "outage_us": example.crash.and_then(|crash| crash.outage_us),
+                "link": super::link(scenario, plan, point),
+            },
+        })
+    };
+    let recommended = report.recommended();
+    let tuned = |index: usize| format!("#{}", points[index].timeouts.apply(scenario).encode());
+    json!({
+        "type": "result",
+        "verdict": match report.stage {
+            Stage::Done(Verdict::Recommended(_)) => "recommended",
+            Stage::Done(Verdict::NoneElects) => "no_leader",
+            _ => "keep",
+        },
+        "recommended": recommended,
+        "link": recommended.map(tuned),
+        "seeds": seeds(&plan.seeds),
+        "fresh_seeds": seeds(&plan.fresh_seeds),
+        "crashes_per_seed": CRASHES,
+        "watch_us": plan.watch_us,
+        "round_trip_us": plan.round_trip_us,
+        "min_heartbeat_us": plan.min_heartbeat_us,
+        "margin": plan.margin,
+        "steps": report.steps,
+        "script": plan.script,
+        "points": points.iter().map(point).collect::<Vec<_>>(),
+    })
+}
+
+fn metrics(metrics: &Metrics) -> Value {
+    json!({
+        "runs": metrics.runs,
+        "failed_runs": metrics.failed_runs,
+        "outage_us": metrics.outage_us,
+        "longest_outage_us": metrics.longest_outage_us,
+        "needless_elections": metrics.needless,
+        "heartbeats": metrics.heartbeats,
+        "watched_us": metrics.watched_us,
+    })
+}

@@ -1,0 +1,108 @@
+//! The part of a scenario's script that the search keeps.
+//!
+//! Conditions and client requests mean the same under every setting and seed, so they stay. A
+//! choice that names a message, a timer or the leader of one run does not. Faults are left out: the
+//! search crashes the leader itself, and no election would be needless beside them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lab::{Choice, Timed};
+use crate::scenario::{MAX_CHOICES, Scenario};
+use crate::sim::time::SECOND_US;
+
+/// The longest pause that counts as a stall of a healthy node, such as garbage collection.
+const LONGEST_STALL_US: u64 = SECOND_US;
+
+/// The number of scripted choices that the search treats in each way.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScriptUse {
+    /// Conditions and client requests, which are kept.
+    pub kept: usize,
+    /// Faults, which are left out.
+    pub faults: usize,
+    /// Choices that fit only one run, which are left out.
+    pub run_specific: usize,
+    /// Conditions and client requests that come after the watched time.
+    pub too_late: usize,
+}
+
+/// The meaning of a choice for the search.
+enum Kind {
+    /// A condition or a client request.
+    Condition,
+    /// One end of a pause: a condition if the pause is short, else a fault.
+    Pause,
+    Fault,
+    RunSpecific,
+}
+
+const fn kind(choice: &Choice) -> Kind {
+    match choice {
+        Choice::Network(_)
+        | Choice::Link { .. }
+        | Choice::ClockRate { .. }
+        | Choice::ClockJump { .. }
+        | Choice::Operate { .. }
+        | Choice::Plant { .. }
+        | Choice::Set { .. } => Kind::Condition,
+        Choice::Pause(_) | Choice::Resume(_) => Kind::Pause,
+        Choice::Crash(_)
+        | Choice::Restart(_)
+        | Choice::DestroyDisk(_)
+        | Choice::Cut { .. }
+        | Choice::Heal { .. }
+        | Choice::HealAll
+        | Choice::Partition(_)
+        | Choice::Twin { .. }
+        | Choice::Tamper { .. }
+        | Choice::StopLying(_) => Kind::Fault,
+        Choice::Lose(_)
+        | Choice::Duplicate(_)
+        | Choice::Delay { .. }
+        | Choice::Hold(_)
+        | Choice::Deliver(_)
+        | Choice::Fire { .. }
+        | Choice::Instruct { .. }
+        | Choice::Luck(_) => Kind::RunSpecific,
+    }
+}
+
+/// Returns the choices of the cursor's branch that are kept before `until_us`, and counts them all.
+pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse) {
+    let session = scenario.open();
+    let choices = session.choices();
+    let (mut kept, mut counts) = (Vec::new(), ScriptUse::default());
+    for (index, timed) in choices.iter().enumerate() {
+        // Both ends of a stall stay or go together.
+        let end_us = match kind(&timed.1) {
+            Kind::Condition => Ok(timed.0.time_us),
+            Kind::Pause => stall_end_us(choices, index).ok_or(&mut counts.faults),
+            Kind::Fault => Err(&mut counts.faults),
+            Kind::RunSpecific => Err(&mut counts.run_specific),
+        };
+        match end_us {
+            Ok(end_us) if end_us < until_us => kept.push(timed.clone()),
+            Ok(_) => counts.too_late += 1,
+            Err(count) => *count += 1,
+        }
+    }
+    // A point's run needs room for its crash.
+    counts.too_late += kept.drain(kept.len().min(MAX_CHOICES - 1)..).count();
+    counts.kept = kept.len();
+    (kept, counts)
+}
+
+/// Returns the end of the stall that the choice at `index` begins or ends, if it is part of one.
+fn stall_end_us(choices: &[Timed], index: usize) -> Option<u64> {
+    let find = |wanted: Choice| move |timed: &&Timed| timed.1 == wanted;
+    let (pause, resume) = match choices[index].1 {
+        Choice::Pause(node) => {
+            (&choices[index], choices[index..].iter().find(find(Choice::Resume(node)))?)
+        }
+        Choice::Resume(node) => {
+            (choices[..index].iter().rfind(find(Choice::Pause(node)))?, &choices[index])
+        }
+        _ => return None,
+    };
+    (resume.0.time_us - pause.0.time_us <= LONGEST_STALL_US).then_some(resume.0.time_us)
+}

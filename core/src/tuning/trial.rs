@@ -1,0 +1,223 @@
+//! One run of one setting on one seed.
+//!
+//! The run elects a first leader and is then watched without any crash, so every further election
+//! is needless. At a few moments a copy of the run loses its leader, which gives the outages. The
+//! moments depend only on the seed and on the time of the first election.
+
+use serde::{Deserialize, Serialize};
+
+use crate::lab::session::MAX_UNDER_WAY;
+use crate::lab::unwatched::{Unwatched, unwatched};
+use crate::lab::{Choice, LabConfig, Node, Timed};
+use crate::raft::log::Term;
+use crate::raft::participant::Timer;
+use crate::raft::server::Role;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::random::Luck;
+use crate::sim::run::{Goal, Run};
+use crate::sim::time::{LONGEST_RUN_US, Moment};
+
+/// The number of leader crashes that are measured on each seed.
+pub const CRASHES: u64 = 4;
+/// The time after which a cluster counts as electing nobody, in longest election timeouts or round
+/// trips, whichever are longer.
+const PATIENCE: u64 = 20;
+/// The random stream of the crashes' times. The kernel uses streams 1 to 4.
+const CRASH_STREAM: u64 = 0x7475_6e65;
+
+/// The limits of a trial.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Limits {
+    /// The watched time after the first election, in microseconds.
+    pub(super) watch_us: u64,
+    /// The longest round trip, in microseconds.
+    pub(super) round_trip_us: u64,
+    /// The most steps, over the run and its copies.
+    pub(super) steps: u64,
+}
+
+/// A crash of the leader, and its outage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Crash {
+    /// The leader.
+    pub node: NodeId,
+    /// The moment of the crash.
+    pub at: Moment,
+    /// The run's digest just before the crash.
+    pub digest: u64,
+    /// The time until a majority has answered a new leader, in microseconds. `None`: no new leader
+    /// was elected in time.
+    pub outage_us: Option<u64>,
+}
+
+/// The result of a trial.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Trial {
+    pub(super) seed: u64,
+    /// Whether the cluster stayed without a leader at some point. The trial ends there.
+    pub(super) failed: bool,
+    /// The time for which a leader is awaited, in microseconds.
+    pub(super) patience_us: u64,
+    pub(super) crashes: Vec<Crash>,
+    /// The number of terms that began in the watched time.
+    pub(super) needless: u64,
+    /// The number of rounds of heartbeats in the watched time.
+    pub(super) heartbeats: u64,
+    pub(super) watched_us: u64,
+    pub(super) watched_steps: u64,
+    /// The number of steps of the run and its copies.
+    pub(super) steps: u64,
+}
+
+impl Trial {
+    /// Returns the mean outage. A failed trial counts with the time that was waited, a lower bound.
+    pub(super) fn outage_us(&self) -> u64 {
+        let outages = self.crashes.iter().filter_map(|crash| crash.outage_us);
+        if self.failed { self.patience_us } else { outages.sum::<u64>() / CRASHES }
+    }
+}
+
+/// A run, and the observations of its first Raft cluster.
+#[derive(Clone)]
+struct Cluster<'a> {
+    run: Run<Node, Unwatched>,
+    script: &'a [Timed],
+    servers: NodeSet,
+    steps_left: u64,
+    /// The highest term of any server.
+    term: Term,
+    /// The server of the highest term that leads and has been answered by a majority.
+    leader: Option<(Term, NodeId)>,
+    heartbeats: u64,
+    /// The time of that leader's next heartbeat.
+    next_heartbeat_us: Option<u64>,
+}
+
+/// Runs a trial. The configuration has been checked, and its lab runs Raft.
+pub(super) fn run(config: &LabConfig, script: &[Timed], seed: u64, limits: Limits) -> Trial {
+    let mut cluster = Cluster {
+        run: unwatched(config.begin(seed, false)),
+        script,
+        servers: config.clusters().next().expect("the lab runs Raft"),
+        steps_left: limits.steps,
+        term: 0,
+        leader: None,
+        heartbeats: 0,
+        next_heartbeat_us: None,
+    };
+    let patience_us = PATIENCE * config.election_max_us.max(limits.round_trip_us);
+    let mut trial = Trial { seed, patience_us, ..Trial::default() };
+    trial.failed = watch(&mut cluster, &mut trial, limits.watch_us).is_none();
+    trial.steps = limits.steps - cluster.steps_left;
+    trial
+}
+
+/// Waits for the first leader, watches the run and measures its crashes. Returns `None` as soon as
+/// the cluster fails to elect.
+fn watch(cluster: &mut Cluster<'_>, trial: &mut Trial, watch_us: u64) -> Option<()> {
+    cluster.await_leader(trial.patience_us)?;
+    let (start_us, start_steps) = (cluster.run.world.now_us(), cluster.run.world.steps());
+    let (start_term, start_heartbeats) = (cluster.term, cluster.heartbeats);
+    let rng = Luck::new(trial.seed).stream(CRASH_STREAM);
+    // The first part has no crash, so that the cluster settles. Each later part has one.
+    let part_us = watch_us / (CRASHES + 1);
+    for part in 1..=CRASHES + 1 {
+        let has_crash = part <= CRASHES;
+        let offset_us = if has_crash { rng.between(part, 0, 0, part_us - 1) } else { 0 };
+        cluster.advance(start_us + part * part_us + offset_us);
+        let leader = cluster.await_leader(trial.patience_us);
+        trial.needless = cluster.term - start_term;
+        trial.heartbeats = cluster.heartbeats - start_heartbeats;
+        trial.watched_us = cluster.run.world.now_us() - start_us;
+        trial.watched_steps = cluster.run.world.steps() - start_steps;
+        let leader = leader?;
+        if has_crash {
+            let crash = cluster.crash_copy(leader, trial.patience_us);
+            trial.crashes.push(crash);
+            crash.outage_us?;
+        }
+    }
+    Some(())
+}
+
+impl Cluster<'_> {
+    /// Takes one step before `time_us`, if there is one and the limits allow it.
+    fn step(&mut self, time_us: u64) -> bool {
+        if self.steps_left.is_multiple_of(1_024) && self.run.world.under_way() >= MAX_UNDER_WAY {
+            self.steps_left = 0;
+        }
+        if self.steps_left == 0 {
+            return false;
+        }
+        let goal = Goal::Moment(Moment::before(time_us));
+        let Some(stepped) = self.run.step(self.script, goal) else {
+            self.run.settle(goal);
+            return false;
+        };
+        self.steps_left -= 1;
+        if let Some(node) = stepped.node.filter(|node| self.servers.contains(*node)) {
+            self.observe(node);
+        }
+        true
+    }
+
+    /// Updates the observations after a step of `node`.
+    fn observe(&mut self, node: NodeId) {
+        let world = &self.run.world;
+        let Some(server) = world.node(node).process.server() else { return };
+        let term = server.current_term();
+        self.term = self.term.max(term);
+        let Role::Leader { progress } = server.role() else {
+            self.leader.take_if(|(_, leader)| *leader == node);
+            return;
+        };
+        if self.leader.is_none_or(|(known, _)| known < term) {
+            let has_answered = |peer: &NodeId| *peer == node || progress[peer.index()].heard_us > 0;
+            if server.configuration().reached(self.servers.iter().filter(has_answered).collect()) {
+                (self.leader, self.next_heartbeat_us) = (Some((term, node)), None);
+            }
+        }
+        if self.leader == Some((term, node)) {
+            // The timer is set again with each round of heartbeats.
+            let due_us = world.timer(node, Timer::Heartbeat).map(|timer| timer.due_us);
+            let before_us = std::mem::replace(&mut self.next_heartbeat_us, due_us);
+            self.heartbeats += u64::from(before_us.is_some() && before_us != due_us);
+        }
+    }
+
+    fn advance(&mut self, time_us: u64) {
+        while self.step(time_us) {}
+    }
+
+    /// Runs until there is a leader, for at most `patience_us`.
+    fn await_leader(&mut self, patience_us: u64) -> Option<NodeId> {
+        let deadline_us = (self.run.world.now_us() + patience_us).min(LONGEST_RUN_US);
+        loop {
+            // A crash cannot share its moment with a scripted choice.
+            let next = self.script.get(self.run.applied());
+            let is_free = next.is_none_or(|(at, _)| *at > self.run.world.moment());
+            if let Some((_, leader)) = self.leader.filter(|_| is_free && self.steps_left > 0) {
+                return Some(leader);
+            }
+            if !self.step(deadline_us) {
+                return None;
+            }
+        }
+    }
+
+    /// Crashes the leader in a copy of the run, and waits for its successor.
+    fn crash_copy(&mut self, node: NodeId, patience_us: u64) -> Crash {
+        let (at, digest) = (self.run.world.moment(), self.run.world.digest().value());
+        let mut copy = self.clone();
+        copy.run.world.apply(&Choice::Crash(node));
+        // A deposed leader that has not noticed it yet is no successor.
+        let old_term = copy.leader.take().map_or(0, |(term, _)| term);
+        let deadline_us = at.time_us + patience_us;
+        let has_successor = |copy: &Self| copy.leader.is_some_and(|(term, _)| term > old_term);
+        while !has_successor(&copy) && copy.step(deadline_us) {}
+        self.steps_left = copy.steps_left;
+        let outage_us = has_successor(&copy).then(|| copy.run.world.now_us() - at.time_us);
+        Crash { node, at, digest, outage_us }
+    }
+}

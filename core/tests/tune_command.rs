@@ -1,0 +1,60 @@
+//! The contract of `lockstep tune`, on the program itself.
+
+use std::process::Command;
+
+use serde_json::Value;
+
+const STORY: &str = "src/labs/raft/stories/first-election.json";
+
+/// Returns the standard output, the standard error and the exit code.
+fn lockstep(arguments: &[&str]) -> (String, String, Option<i32>) {
+    let output = Command::new(env!("CARGO_BIN_EXE_lockstep")).args(arguments).output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
+    (text(output.stdout), text(output.stderr), output.status.code())
+}
+
+fn tune(options: &[&str]) -> String {
+    let (output, error, code) = lockstep(&[&["tune", STORY, "--steps", "1"], options].concat());
+    assert_eq!((&*error, code), ("", Some(0)));
+    output
+}
+
+#[test]
+fn any_number_of_threads_gives_the_same_result_whose_links_replay() {
+    let output = tune(&["--json", "--jobs", "1"]);
+    assert_eq!(output, tune(&["--json", "--jobs", "3"]));
+    let result: Value = serde_json::from_str(&output).unwrap();
+    assert_eq!(result["verdict"], "recommended");
+    let index = usize::try_from(result["recommended"].as_u64().unwrap()).unwrap();
+    let (present, best) = (&result["points"][0], &result["points"][index]);
+    assert!(best["fresh"]["outage_us"].as_u64() < present["fresh"]["outage_us"].as_u64());
+    let (run, ..) = lockstep(&["run", best["run"]["link"].as_str().unwrap()]);
+    assert_eq!(serde_json::from_str::<Value>(&run).unwrap()["replay"], "verified");
+    let (file, ..) = lockstep(&["decode", result["link"].as_str().unwrap()]);
+    let shortest = format!("\"{}ms\"", best["election_min_us"].as_u64().unwrap() / 1_000);
+    assert!(file.contains(&shortest), "{file}");
+}
+
+#[test]
+fn the_table_begins_with_the_present_setting_and_has_a_link_for_each_row() {
+    let table = tune(&["--min-heartbeat", "40ms"]);
+    assert!(table.contains("heartbeats at least 40ms apart"), "{table}");
+    let lines = table.lines().skip_while(|line| !line.contains("needless/h")).skip(1);
+    let rows: Vec<_> = lines.take_while(|line| line.contains("ms to ")).collect();
+    assert!(rows[0].contains("150ms to 300ms") && rows[0].ends_with("yours"), "{table}");
+    assert_eq!(rows.len(), table.matches("  #").count());
+    assert!(table.contains("Recommended: \"election_timeout\": ["), "{table}");
+}
+
+#[test]
+fn bad_input_is_named() {
+    for (arguments, expected) in [
+        (&["tune"][..], "missing FILE or LINK"),
+        (&["tune", STORY, "--steps", "0"], "--steps: must lie between"),
+        (&["tune", STORY, "--min-heartbeat", "0ms"], "--min-heartbeat: must lie between"),
+        (&["tune", "src/labs/paxos/stories/paxos-duel.json"], "does not run Raft"),
+    ] {
+        let (_, error, code) = lockstep(arguments);
+        assert!(error.contains(expected) && code == Some(2), "{error}");
+    }
+}

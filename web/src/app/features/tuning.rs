@@ -1,0 +1,62 @@
+//! The search for better settings on the page: its scenario, its dialog and its requests.
+
+use yew::Html;
+
+use crate::app;
+use crate::app::effect::Effect;
+use crate::app::features;
+use crate::app::model::{Dialog, Model, Notice};
+use crate::app::update::{linkable, open, say};
+use crate::app::view::Context;
+use crate::run::Origin;
+use crate::story::Telling;
+use crate::tuning::{self, Action, Request};
+
+/// Applies an action of the search.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let requests = match (action, &mut model.tuning) {
+        (Action::Show, _) => match linkable(model) {
+            Ok(scenario) => tuning::update::show(&mut model.tuning, &scenario, &model.run),
+            Err(notice) => return say(model, notice),
+        },
+        (action, Some(tuning)) => tuning::update::update(tuning, action),
+        (_, None) => Vec::new(),
+    };
+    requests.into_iter().flat_map(|request| carry_out(model, request)).collect()
+}
+
+/// Shows the results again if the browser has gone back from a point's run to their scenario.
+pub(crate) fn come_back(model: &mut Model) {
+    if model.tuning.as_ref().is_some_and(|tuning| tuning::update::comes_back(tuning, &model.run)) {
+        carry_out(model, Request::Show);
+    }
+}
+
+/// Draws a story's way into the search, if its cluster can be searched.
+pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
+    let config = model.run.session.config();
+    // A phone has room for it only at the end.
+    let class = if telling.is_at_end(&model.run) { "" } else { "wide-only" };
+    let is_offered = config.lab().has_store() && config.servers >= 3;
+    is_offered.then(|| tuning::view::way_in(&page.of(app::action::Action::Tuning), class))
+}
+
+fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
+    match request {
+        Request::Show => {
+            model.run.player.playing = false;
+            (model.dialog, model.notice) = (Some(Dialog::Tuning), None);
+            Vec::new()
+        }
+        Request::Search(errand) => vec![Effect::Ask(errand, model.preferences.language)],
+        Request::Stop => vec![Effect::StopTuning],
+        Request::Copy(text) => vec![Effect::Copy(text)],
+        Request::Open(scenario, opened) => {
+            model.dialog = None;
+            let mut effects = features::story::visit_laboratory(model);
+            effects.extend(open::install(model, &scenario, Origin::Own));
+            effects.extend(say(model, Notice::Tuning(opened)));
+            effects
+        }
+    }
+}
