@@ -50,7 +50,7 @@ fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
     settle(&mut model);
     let (index, best) = tuning(&model).selection().map(|(at, it)| (at, it.timeouts)).unwrap();
     assert_eq!(tuning(&model).report().unwrap().recommended(), Some(index));
-    assert_eq!((&model.dialog, &model.run.replay), (&None, &Replay::Verified));
+    assert!(model.dialog.is_none() && matches!(model.run.replay, Replay::Verified(_)));
 
     assert_eq!(asked(&tune(&mut model, [Action::Show])), None);
     assert_eq!(model.dialog, Some(Dialog::Tuning));
