@@ -1,36 +1,78 @@
-// Tuned timeouts on the page: the labels of the followers, and the inspector's chart of round trips.
+// "Find better settings": from a story to a better setting, and a search that is stopped on a phone.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
 
-async function inspect(page, name) {
-  await page.locator(`.server[data-node=${name}]`).focus();
-  await page.keyboard.press("Enter");
-  await page.locator(".inspect-title h3", { hasText: name }).waitFor();
+const laptop = { width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] };
+const phone = { width: 390, height: 844, hasTouch: true, isMobile: true, theme: "dark" };
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const rows = (page) => page.locator(".tuning-table tbody tr");
+const outage = async (row) => Number((await row.locator("td").first().innerText()).replace(/\D/g, ""));
+
+async function search(page) {
+  await unfold(page, "More");
+  await button(page.locator(".dropdown-panel"), "Find better settings").click();
 }
 
-test("each tuned timeout is drawn over its round trips", () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
-    await open(page, { fragment: "#story=tuned-crash" });
-    await seek(page, 0.3);
-    await inspect(page, "n1");
-    const charts = page.locator(".round-trips svg");
-    await page.locator(".round-trips").getByText("of 10").first().waitFor();
-    assert.deepEqual([await charts.count(), await charts.locator("line").count()], [4, 0]);
-    await page.keyboard.press("Escape");
-
-    await seek(page, 0.99);
-    const timeout = Math.floor((await state(page)).state.servers[1].tuned_timeout_us / 1000);
-    await page.locator(".server[data-node=n2]").getByText(`follower · ${timeout} ms`).waitFor();
-    await inspect(page, "n2");
-    await page.locator(".facts div", { hasText: "tuned timeout" }).getByText(`${timeout} ms–`).waitFor();
-    assert.equal(await charts.count(), 1);
-    const place = (mark, name) => Number.parseFloat(mark.getAttribute(name));
-    const line = await charts.locator("line").evaluate(place, "x1");
-    const dots = await Promise.all((await charts.locator("circle").all()).map((dot) => dot.evaluate(place, "cx")));
-    // By Cantelli's inequality, at most a fifth lie two deviations above the mean.
-    assert.ok(dots.length >= 10 && dots.filter((x) => x > line).length <= dots.length / 5, `${dots} against ${line}`);
+test("a story's search recommends a setting, whose run opens and which can be taken over", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#story=leader-crash&step=3", told: true });
+    await button(page, "Find better settings").click();
+    const verdict = page.getByRole("heading", { name: /^Recommended: / });
+    await verdict.waitFor({ timeout: 300_000 });
+    const [headline, table] = [await verdict.innerText(), await rows(page).allInnerTexts()];
+    await page.getByRole("table", { name: /fresh seeds/ }).waitFor();
+    assert.match(table[0], /150–300.ms, 50.ms\s+yours/);
+    assert.ok((await outage(rows(page).filter({ hasText: "recommended" }))) < (await outage(rows(page).first())));
+    assert.ok(await page.locator(".dialog").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits");
     await assertAccessible(page);
-    await shoot(page, "tuned-timeouts");
+    await shoot(page, "tuning");
+
+    await button(page, "Open a run").click();
+    await page.getByText("is about to crash").waitFor();
+    await waitFor(page, () => !globalThis.lockstep.state().travelling);
+    assert.equal((await state(page)).replay, "verified");
+    await page.goBack();
+    await verdict.waitFor();
+    assert.deepEqual(await rows(page).allInnerTexts(), table);
+
+    await page.locator(".tuning-area .present").click();
+    assert.match(await page.locator(".tuning-selected code").innerText(), /"150ms", "300ms"/);
+    await page.getByRole("button", { name: /recommended/ }).press("Enter");
+    await button(page, "Copy").click();
+    await page.getByRole("dialog").getByText("Copied.").waitFor();
+    const copied = JSON.parse(`{${await page.evaluate(() => navigator.clipboard.readText())}}`);
+    assert.ok(headline.includes(`timeout ${Number.parseInt(copied.election_timeout[0])}–`), headline);
+    await button(page, "Use in my scenario").click();
+    await page.getByText(`Your scenario now has ${headline.replace("Recommended: ", "")}.`).waitFor();
+    await button(page, "Back to the results").click();
+    await verdict.waitFor();
+  }));
+
+test("a file opens during a search, Stop keeps the points, and a lab without Raft says why not", () =>
+  withPage(phone, async (page) => {
+    await open(page);
+    await search(page);
+    await rows(page).nth(1).waitFor();
+    await button(page, "Stop").click();
+    await page.getByRole("heading", { name: "Stopped" }).waitFor();
+    assert.ok((await page.locator(".tuning-mark").count()) >= 2);
+    assert.ok(await page.locator(".dialog").evaluate((it) => it.scrollWidth <= it.clientWidth));
+    await assertAccessible(page);
+    await shoot(page, "tuning-phone");
+
+    await button(page, "Search again").click();
+    await rows(page).first().waitFor();
+    const file = { name: "a.json", mimeType: "application/json", buffer: Buffer.from('{"lockstep": 1, "lab": "raft", "seed": 77}') };
+    await page.locator(".file-button input").first().setInputFiles(file);
+    await waitFor(page, () => globalThis.lockstep.state().seed === "77");
+    assert.ok(await page.getByRole("progressbar").isVisible(), "the file did not wait for the search");
+
+    await button(page, "Close").click();
+    await chooseLab(page, "Paxos");
+    await page.getByRole("button", { name: "Lab: Paxos" }).waitFor();
+    await search(page);
+    await page.getByText("this lab does not run Raft").waitFor();
   }));

@@ -10,7 +10,7 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 14] = [
+pub const ORDER: [&str; 15] = [
     "encoding",
     "sim",
     "raft",
@@ -22,6 +22,7 @@ pub const ORDER: [&str; 14] = [
     "labs",
     "scenario",
     "comparison",
+    "tuning",
     "exercise",
     "marking",
     "bench",
@@ -57,6 +58,7 @@ pub const PAGE_ORDER: [&str; 34] = [
     "browser",
     "app",
     "comparison",
+    "tuning",
     "marking",
     "exercise_editor",
     "practice",
