@@ -26,6 +26,8 @@ const MAP_HEIGHT: f64 = 280.0;
 const MIN_MAP_HEIGHT: f64 = 215.0;
 /// The least height of the map on a phone.
 const NARROW_MAP_HEIGHT: f64 = 300.0;
+/// The height that a drawing gains when its nodes do not fit. The first step needs no scrolling.
+const GROWTH: f64 = 15.0;
 /// The height of a place's name.
 const TITLE_HEIGHT: f64 = 24.0;
 /// The space that stays free round a dot.
@@ -117,7 +119,7 @@ pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout
         if let Some(layout) = SIZES.iter().find_map(|it| attempt(plain, contents, frame, *it)) {
             return layout;
         }
-        extra_height += LINE_HEIGHT;
+        extra_height += GROWTH;
     }
 }
 

@@ -24,7 +24,7 @@ fn three_regions() -> Model {
     let mut model = page();
     let file = r#"{
         "lockstep": 1, "lab": "raft", "until": "5s",
-        "config": {"servers": 3, "clients": 1, "places":
+        "config": {"servers": 3, "clients": 1, "network": {"delay": ["200us", "500us"]}, "places":
             {"n1": "jakarta", "n2": "singapore", "n3": "virginia", "c1": "jakarta"}},
         "choices": [{"at": "1ms", "timeout": "n1"}, 
             {"at": "1s", "client": "c1", "put": ["x", "1"]}]

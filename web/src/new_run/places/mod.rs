@@ -17,6 +17,7 @@ use crate::new_run::NewRun;
 use crate::new_run::lab::form;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
+use crate::words::{Language, words as words_of};
 
 /// The field of a round trip.
 const ROUND_TRIP: Blank = Blank::Own(Measured {
@@ -148,18 +149,24 @@ fn pairs(places: &Places) -> Vec<[Place; 2]> {
     used.iter().enumerate().flat_map(with_earlier).collect()
 }
 
-/// Returns a timeout among the lab's settings that is shorter than the longest round trip, and that
-/// round trip in microseconds. The core's warnings cover Raft's timeouts.
-fn short_timeout(config: &LabConfig) -> Option<(AnySetting, u64)> {
+/// Returns the label of one of the lab's timeouts that is shorter than the longest round trip, and
+/// that round trip in microseconds. The core's warnings cover Raft's timeouts.
+fn short_timeout(config: &LabConfig, language: Language) -> Option<(&'static str, u64)> {
     let trip_us = |[one, other]: [Place; 2]| config.places.round_trip_us(one, other);
     let longest_us = pairs(&config.places).into_iter().filter_map(trip_us).max()?;
-    let is_short = |setting: &AnySetting| {
-        let is_timeout = ["timeout", "election"].iter().any(|it| setting.name().contains(it));
-        let time_ms = config.setting(*setting).filter(|_| is_timeout && setting.is_time());
-        // 0 switches a timeout off.
-        time_ms.is_some_and(|time_ms| (1..longest_us).contains(&(time_ms * MILLISECOND_US)))
+    // 0 switches a timeout off.
+    let is_short = |name: &str, time_ms: u64| {
+        name.ends_with("timeout") && (1..longest_us).contains(&(time_ms * MILLISECOND_US))
     };
-    Some((AnySetting::of_lab(config.lab()).find(is_short)?, longest_us))
+    let lab = config.lab();
+    let mut settings = AnySetting::of_lab(lab).filter(|setting| setting.is_time());
+    let setting = settings.find(|it| is_short(it.name(), config.setting(*it).unwrap_or(0)));
+    let parameter = || {
+        let mut rows = lab.manifest()?.parameters.iter().zip(&config.declared()?.parameters);
+        let (row, _) = rows.find(|(row, value)| row.is_time && is_short(row.name, **value))?;
+        Some(words_of(lab).term(language, row.name))
+    };
+    Some((setting.map(|setting| language.setting(setting)).or_else(parameter)?, longest_us))
 }
 
 impl NewRun {

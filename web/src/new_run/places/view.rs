@@ -45,7 +45,7 @@ impl Parts<'_> {
         }
     }
 
-    /// Says that a timeout is too short for the distances, if one is. Its field may be out of sight.
+    /// Says that a timeout is too short for the distances. Its field may be out of sight.
     fn distance_warning(&self) -> Option<String> {
         let language = self.page.language;
         let is_of_distance = |warning: &&Warning| {
@@ -55,8 +55,8 @@ impl Parts<'_> {
             let field = language.field(warning.field()?);
             return Some(format!("{}: {}", capitalised(field), language.warning(*warning)));
         }
-        let (setting, round_trip_us) = short_timeout(&self.new_run.config()?)?;
-        Some(language.short_timeout(setting, round_trip_us))
+        let (name, round_trip_us) = short_timeout(&self.new_run.config()?, language)?;
+        Some(language.short_timeout(name, round_trip_us))
     }
 
     /// Makes a callback that changes the places.

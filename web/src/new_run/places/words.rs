@@ -1,7 +1,5 @@
 //! The text of the form's section about places.
 
-use lockstep_core::lab::numbered::AnySetting;
-
 use crate::words::{Language, choose, say};
 
 impl Language {
@@ -49,8 +47,8 @@ impl Language {
     }
 
     /// Says that a timeout of the lab is too short for the longest round trip.
-    pub(super) fn short_timeout(self, setting: AnySetting, round_trip_us: u64) -> String {
-        let (name, time) = (self.setting(setting), self.duration(round_trip_us));
+    pub(super) fn short_timeout(self, name: &str, round_trip_us: u64) -> String {
+        let time = self.duration(round_trip_us);
         say!(
             self,
             "“{name}” is shorter than the longest round trip, {time}, so it can expire before a \
