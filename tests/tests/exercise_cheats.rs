@@ -101,12 +101,10 @@ fn an_edited_run_is_refused() {
 #[test]
 fn an_allowed_shortcut_misses_the_goal() {
     for (name, moves) in [
-        // Fixed timeouts replace a leader that stays paused, too.
+        // A leader that stays paused never hears of the new term.
         ("hasty-followers", "{ at: '800ms', pause: 'n1' }"),
         // A paused follower's timer stands still.
         ("hasty-followers", "{ at: '800ms', pause: 'n2' }, { at: '900ms', resume: 'n2' }"),
-        // No timeout is tuned yet.
-        ("hasty-followers", "{ at: '200ms', pause: 'n1' }, { at: '290ms', resume: 'n1' }"),
         // A participant that is down keeps its lock, but is not running.
         ("still-in-doubt", "{ at: '580ms', crash: 'n2' }, { at: '580ms', crash: 'n3' }"),
         // All are in doubt, but nothing has committed.

@@ -150,7 +150,7 @@ pub(crate) fn hasty_followers(student: &Student<'_>) -> Attempts {
     };
     // If the first pre-vote is refused, the leader may be back before the next.
     let right = first_passing(student, [800, 850, 900].map(|from_ms| paused(from_ms, 100)));
-    Attempts { right, wrong: student.attempt(&paused(800, 600)) }
+    Attempts { right, wrong: student.attempt(&paused(750, 400)) }
 }
 
 /// Pauses the holder for longer than its lease, and not for less.
