@@ -286,7 +286,7 @@ impl<P: Process> World<P> {
         self.survey_disks();
     }
 
-    /// Recomputes [`Self::max_sync_us`] after a disk has changed, or a node has crashed or restarted.
+    /// Recomputes [`Self::max_sync_us`] after a change of a disk, a crash or a restart.
     #[inline(never)]
     pub(super) fn survey_disks(&mut self) {
         self.max_sync_us = self.surroundings.sync_max_us;

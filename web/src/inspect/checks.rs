@@ -177,6 +177,7 @@ fn linearizability_line(run: &Run, page: &Page<Action>) -> History {
 fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
     let (class, mark, word) = linearizability(run, page)?;
     let check = run.session.history_check()?;
+    let violation = run.watch.last_judged(&run.session).and_then(Judged::violation);
     let see = Action::Show(Tab::Clients);
     let line = html! {
         <li key="linearizability" {class}>
@@ -189,7 +190,7 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
                 <p class="meaning">{ page.language.check_meaning(check) }</p>
                 if let Some(read) = stale_read(run) {
                     <p class="failure">{ page.language.stale_read(read) }</p>
-                } else if run.watch.last_judged(&run.session).and_then(Judged::violation).is_some() {
+                } else if violation.is_some() {
                     { from_when(Outcome::Fails(Some(check)), &page.of(Action::Futures)) }
                 }
                 if words(run.session.config().lab()).lists_history() {

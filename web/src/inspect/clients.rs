@@ -149,7 +149,9 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
         <div {class}>
             <p role="status">{ page.language.linearizability_finding(judged, completed) }</p>
             <ul>{ for judged.unorderable().map(operation) }</ul>
-            { for judged.stale_read().map(|read| html! { <p>{ page.language.stale_read(read) }</p> }) }
+            if let Some(read) = judged.stale_read() {
+                <p>{ page.language.stale_read(read) }</p>
+            }
             <div>{ for show }</div>
         </div>
     }

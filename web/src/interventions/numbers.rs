@@ -79,7 +79,8 @@ pub(crate) fn bar(page: &Page<Action>, run: &Run, form: &NumberForm) -> Html {
 fn speeds(page: &Page<Action>, run: &Run, node: NodeId) -> Html {
     let button = |speed: DiskSpeed| {
         let onclick = page.on::<MouseEvent>(Action::Disk(node, speed));
-        html! { <button type="button" class="button" {onclick}>{ page.language.disk_button(speed) }</button> }
+        let label = page.language.disk_button(speed);
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     let speeds = [DiskSpeed::Hung, DiskSpeed::Normal].into_iter();
     html! { <>{ for speeds.filter(|speed| *speed != run.session.disk_speed(node)).map(button) }</> }

@@ -151,7 +151,7 @@ impl NewRun {
         Self { seed: self.seed, ..Self::of(&form(self.lab).usual()) }
     }
 
-    /// Returns this form with a preset's values. What the preset does not set stays as it was typed.
+    /// Returns this form with a preset's values. Everything else stays as it was typed.
     #[must_use]
     pub fn like(&self, like: Like) -> Self {
         use Field::{DelayMax, DelayMin, ElectionMax, ElectionMin, Heartbeat, Servers};

@@ -14,7 +14,7 @@ impl Language {
             choose!(self, "Like etcd", "Seperti etcd"),
             choose!(
                 self,
-                "Three servers in one data centre, with etcd's default timeouts and protocol options.",
+                "Three servers in one data centre, with etcd's default timeouts and options.",
                 "Tiga server di satu pusat data, dengan timeout dan opsi protokol bawaan etcd.",
             ),
         ]

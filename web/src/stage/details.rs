@@ -30,10 +30,11 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
             is_parted={partition.is_some()}
         />
     };
+    let disks = disks::tags(run, page.language);
     Details {
         divide: partition.as_ref().and_then(Partition::line),
         faults: html! { <>{ liars::links(run) }{ faults }</> },
-        liars: html! { <>{ liars::marks(run, page.language) }{ disks::tags(run, page.language) }</> },
+        liars: html! { <>{ liars::marks(run, page.language) }{ disks }</> },
         partition: partition.map(|it| it.draw(layout, page.language)).unwrap_or_default(),
         log_table: log_table::view::table(run, page.language),
         labels: labels::labels(run, page.language, is_asking),

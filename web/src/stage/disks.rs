@@ -3,7 +3,7 @@
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Body, Point};
+use crate::geometry::Point;
 use crate::run::Run;
 use crate::stage::drawn::{width, word};
 use crate::words::Language;
@@ -26,14 +26,13 @@ pub(super) fn tags(run: &Run, language: Language) -> Html {
     }
 }
 
-/// Draws one tag at the upper left of its node. The tags of liars are at the upper right.
+/// Draws one tag on the middle of its node's upper edge, clear of the node's name.
 fn tag(run: &Run, language: Language, node: NodeId) -> Html {
     let layout = &*run.scene.layout;
     let text = language.disk_speed(run.session.disk_speed(node));
     let (card, wide) = (layout.card(node.index()), width(text) + 12.0);
-    let is_disc = matches!(layout.body(node.index()), Body::Disc { .. });
-    let (overhang, rise) = if is_disc { (wide - 16.0, 8.0) } else { (3.0, 11.0) };
-    let (left, top) = ((card.left - overhang).max(0.0), (card.top - rise).max(0.0));
+    let left = (card.middle() - wide / 2.0).min(layout.width - wide).max(0.0);
+    let top = (card.top - 10.0).max(0.0);
     let hung = run.scene.view.hung_disks.contains(node).then_some("hung");
     let [x, y, width, height] = [left, top, wide, TAG_HEIGHT].map(tenths);
     html! {

@@ -139,7 +139,7 @@ impl Language {
             (Setting::Reads, 3) => choose!(
                 self,
                 " ∅ With local reads, read freshness and linearizability are not applicable.",
-                " ∅ Dengan pembacaan lokal, uji kesegaran bacaan dan linearizability tidak berlaku.",
+                " ∅ Dengan pembacaan lokal, uji kesegaran dan linearizability tidak berlaku.",
             ),
             (Setting::CheckQuorum, 0) => choose!(
                 self,
