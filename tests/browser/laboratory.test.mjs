@@ -60,14 +60,14 @@ for (const window of [laptop, phone]) {
       const leader = page.locator(`[data-node=${(await state(page)).state.situation.leader}]`);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Make it lie", "Members", "Transfer leadership"]);
+      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Disk", "Make it lie", "Members", "Transfer leadership"]);
       assert.ok(await nodeMenu(page).evaluate((menu) => menu.scrollHeight <= menu.clientHeight), "all buttons fit");
       await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
       await page.locator(".server.down").waitFor();
       assert.equal(await nodeMenu(page).count(), 0);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Restart", "Cut link", "Clock"]);
+      assert.deepEqual(await offered(page), ["Restart", "Cut link", "Clock", "Disk"]);
       await button(page, "Play").click();
       await nodeMenu(page).waitFor({ state: "detached" });
     }));
