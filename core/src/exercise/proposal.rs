@@ -85,7 +85,11 @@ fn peers(kind: &MoveKind, named: &[NodeId], config: &LabConfig) -> Vec<NodeId> {
     let peers: Vec<NodeId> = names.nodes().filter(|it| is_peer(it.1)).map(|it| it.0).collect();
     match kind {
         Request(_) => peers,
-        Crash | Restart | Pause | Resume | Clock | DestroyDisk | Disk | Locate if peers.len() > 1 => peers,
+        Crash | Restart | Pause | Resume | Clock | DestroyDisk | Disk | Locate
+            if peers.len() > 1 =>
+        {
+            peers
+        }
         _ => Vec::new(),
     }
 }

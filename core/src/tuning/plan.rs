@@ -189,8 +189,9 @@ fn worst_links(config: &LabConfig, script: &[Timed]) -> Result<(u64, Probability
     if voters.len() < 3 {
         return Err(Unsearchable::TooFewVoters);
     }
-    let (mut delays_us, mut loss) = (0, Probability::NEVER);
+    let (mut delays_us, mut sync_us, mut loss) = (0, 0, Probability::NEVER);
     for next in script.iter().map(Some).chain([None]) {
+        sync_us = sync_us.max(world.max_sync_us());
         for from in voters.iter() {
             for to in voters.without(from).iter() {
                 let (out, back) = (world.link(from, to).settings, world.link(to, from).settings);
@@ -202,7 +203,7 @@ fn worst_links(config: &LabConfig, script: &[Timed]) -> Result<(u64, Probability
             world.apply(choice);
         }
     }
-    Ok((delays_us + 2 * config.sync_max_us, loss))
+    Ok((delays_us + 2 * sync_us, loss))
 }
 
 /// Returns the number of heartbeat intervals in which all heartbeats are lost less than once in a

@@ -172,6 +172,21 @@ fn conditions_and_stalls_are_kept_and_faults_are_not() {
 }
 
 #[test]
+fn places_and_slow_disks_lengthen_the_round_trip_and_their_faults_are_left_out() {
+    let plan = |choices: &str| {
+        let places = "places: { n1: 'jakarta', n2: 'singapore', n3: 'tokyo' }";
+        let plan = Plan::new(&scenario(places, choices), Options::default()).unwrap();
+        (plan.round_trip_us, plan.script.kept, plan.script.faults)
+    };
+    // A tenth more than the published round trip, and two syncs.
+    assert_eq!(plan(""), (92_400 + 4_000, 0, 0));
+    assert_eq!(plan("{ at: 0, place: 'n3', in: 'virginia' }"), (269_500 + 4_000, 1, 0));
+    assert_eq!(plan("{ at: 0, disk: 'n1', sync: '50ms' }"), (92_400 + 100_000, 1, 0));
+    let faults = "{ at: 0, disk: 'n1', sync: 'hung' }, { at: '1s', power_off: 'tokyo' }";
+    assert_eq!(plan(faults), (92_400 + 4_000, 0, 2));
+}
+
+#[test]
 fn noise_and_trade_offs_are_not_better() {
     let trials = |outage_ms: fn(u64) -> u64, needless| -> Vec<Trial> {
         let trial = |seed| {

@@ -75,7 +75,7 @@ impl Language {
                 choose!(
                     self,
                     "The cluster agreed on at least one entry.",
-                    "Kluster menyepakati setidaknya satu entri."
+                    "Klaster menyepakati setidaknya satu entri."
                 ),
             ],
             RaftCheck::LeaderStickiness => [
@@ -166,7 +166,7 @@ impl Language {
                     self,
                     "Once the cluster is stable, every membership change completes and the joint \
                      configuration ends. Dissertation §4.3",
-                    "Setelah kluster stabil, setiap perubahan anggota selesai dan konfigurasi \
+                    "Setelah klaster stabil, setiap perubahan anggota selesai dan konfigurasi \
                      gabungan berakhir. Disertasi §4.3",
                 ),
             ],
@@ -176,7 +176,7 @@ impl Language {
                     self,
                     "Once the cluster is stable, every server that stores a committed entry \
                      applies it. Figure 2",
-                    "Setelah kluster stabil, setiap server yang menyimpan entri yang sudah \
+                    "Setelah klaster stabil, setiap server yang menyimpan entri yang sudah \
                      di-commit menerapkannya. Gambar 2",
                 ),
             ],
@@ -186,7 +186,7 @@ impl Language {
                     self,
                     "Once the cluster is stable and no messages are lost, every client gets an \
                      answer. §8",
-                    "Setelah kluster stabil dan tidak ada pesan yang hilang, setiap klien mendapat \
+                    "Setelah klaster stabil dan tidak ada pesan yang hilang, setiap klien mendapat \
                      jawaban. §8",
                 ),
             ],
@@ -258,7 +258,7 @@ impl Language {
                     self,
                     "The cluster ends up with the requested members. With catch-up, a new server \
                      votes only once it has the log. Dissertation §4.2.1",
-                    "Anggota kluster akhirnya sesuai permintaan. Dengan catch-up, server baru ikut \
+                    "Anggota klaster akhirnya sesuai permintaan. Dengan catch-up, server baru ikut \
                      memilih hanya setelah punya log. Disertasi §4.2.1",
                 ),
             ],

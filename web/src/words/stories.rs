@@ -227,7 +227,7 @@ impl Language {
             Story::HungDisk => choose!(
                 self,
                 "What does a leader with a hung disk do to the cluster?",
-                "Apa akibatnya bagi kluster jika disk leader macet?",
+                "Apa akibatnya bagi klaster jika disk leader macet?",
             ),
             Story::LyingLeader => choose!(
                 self,
