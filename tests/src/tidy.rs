@@ -53,7 +53,7 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 34] = [
+pub const PAGE_ORDER: [&str; 35] = [
     "root",
     "browser",
     "app",
