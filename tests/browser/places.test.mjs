@@ -81,6 +81,7 @@ test("an embedded page draws the four legs of a write", () =>
     await openStory(page, "#story=far-leader", `${site.url}?embed`);
     await seek(page, (await state(page)).until_us / 1e6);
     assert.deepEqual((await trimmed(page.locator(".leg-name"))).map((text) => text[0]), ["1", "2", "3", "4"]);
+    assert.ok((await page.locator(".room").boundingBox()).height > 250, "the map has no room");
     await shoot(page, "places-embedded");
   }));
 

@@ -279,10 +279,9 @@ fn document() -> Option<web_sys::Document> {
 
 fn focus(id: &str) {
     let element = document().and_then(|document| document.get_element_by_id(id));
-    if let Some(element) =
-        element.as_ref().and_then(|element| element.dyn_ref::<web_sys::HtmlElement>())
-    {
-        let _ = element.focus();
+    if let Some(element) = element {
+        // Unchecked, because an SVG element has the same method.
+        let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
         if let Some(field) = element.dyn_ref::<web_sys::HtmlInputElement>() {
             field.select();
         }

@@ -26,9 +26,9 @@ pub(super) fn land(chart: &Chart) -> Html {
     let Some(projection) = chart.projection else { return Html::default() };
     let numbers = |area: Area| [area.left, area.top, area.width, area.height];
     let [x, y, width, height] = numbers(projection.area).map(tenths);
-    let window = numbers(projection.window()).map(|it| tenths(it * UNITS_PER_DEGREE)).join(" ");
+    let shown = numbers(projection.window()).map(|it| tenths(it * UNITS_PER_DEGREE)).join(" ");
     html! {
-        <svg {x} {y} {width} {height} viewBox={window} preserveAspectRatio="none" aria-hidden="true">
+        <svg {x} {y} {width} {height} viewBox={shown} preserveAspectRatio="none">
             <path class="land" d={AttrValue::Static(PATH.as_str())} />
         </svg>
     }
