@@ -63,16 +63,26 @@ pub(super) fn pack(
     reserved: &[Area],
     wanted_gap: f64,
 ) -> Option<Vec<Spot>> {
-    let mut spots: Vec<Option<Spot>> = vec![None; groups.len()];
-    for (gap, index) in
-        ROUNDS.iter().flat_map(|share| repeat(share * wanted_gap).zip(0..groups.len()))
-    {
-        spots[index] = None;
-        let placed = spots.iter().zip(groups);
-        let others: Vec<_> = placed.filter_map(|(it, of)| Some(((*it)?.area, of.anchor))).collect();
-        spots[index] = Some(best_spot(&groups[index], area, reserved, &others, gap)?);
+    let mut order: Vec<usize> = (0..groups.len()).collect();
+    'attempts: for _ in 0..groups.len() {
+        let mut spots: Vec<Option<Spot>> = vec![None; groups.len()];
+        let gaps = ROUNDS.map(|share| share * wanted_gap).into_iter();
+        for (gap, turn) in gaps.flat_map(|gap| repeat(gap).zip(0..groups.len())) {
+            let index = order[turn];
+            spots[index] = None;
+            let placed = spots.iter().zip(groups);
+            let others = placed.filter_map(|(it, of)| Some(((*it)?.area, of.anchor)));
+            let others: Vec<_> = others.collect();
+            spots[index] = best_spot(&groups[index], area, reserved, &others, gap);
+            if spots[index].is_none() {
+                // The group that found no room chooses first in the next attempt.
+                order[..=turn].rotate_right(1);
+                continue 'attempts;
+            }
+        }
+        return spots.into_iter().collect();
     }
-    spots.into_iter().collect()
+    None
 }
 
 /// Returns the free spot with the lowest cost. `others` are the placed groups with their anchors.
