@@ -44,6 +44,7 @@ fn the_table_begins_with_the_present_setting_and_has_a_link_for_each_row() {
     assert!(rows[0].contains("150ms to 300ms") && rows[0].ends_with("yours"), "{table}");
     assert_eq!(rows.len(), table.matches("  #").count());
     assert!(table.contains("Recommended: \"election_timeout\": ["), "{table}");
+    assert!(table.contains("knows only your scenario"), "{table}");
 }
 
 #[test]

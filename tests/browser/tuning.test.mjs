@@ -24,6 +24,7 @@ test("a story's search recommends a setting, whose run opens and which can be ta
     await verdict.waitFor({ timeout: 300_000 });
     const [headline, table] = [await verdict.innerText(), await rows(page).allInnerTexts()];
     await page.getByRole("table", { name: /fresh seeds/ }).waitFor();
+    await page.getByText("The search knows only your scenario.").waitFor();
     assert.match(table[0], /150–300.ms, 50.ms\s+yours/);
     assert.ok((await outage(rows(page).filter({ hasText: "recommended" }))) < (await outage(rows(page).first())));
     assert.ok(await page.locator(".dialog").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits");

@@ -164,6 +164,15 @@ fn a_slow_write_does_not_look_like_a_crash() {
 }
 
 #[test]
+fn timed_heartbeats_do_not_keep_a_leader_with_a_hung_disk_in_office() {
+    let config = "load: { every: '200ms' }, features: { tuned_timeouts: true }";
+    let leader = |choices| played(config, choices).answer("leader");
+    assert_eq!(leader(""), "n1");
+    let successor = leader("{ at: '1s', disk: 'n1', sync: 'hung' }");
+    assert!(["n2", "n3", "n4", "n5"].contains(&&*successor), "{successor}");
+}
+
+#[test]
 fn a_lease_read_can_be_stale_and_the_check_names_the_reason() {
     let read = |is_tuned: bool| {
         let config = format!(

@@ -47,6 +47,12 @@ pub(super) const COLUMNS: [Text; 4] = [
     Text("Needless elections/h", "Pemilihan tak perlu/jam"),
     Text("Heart\u{ad}beats/s", "Heart\u{ad}beat/s"),
 ];
+pub(super) const CAVEAT: Text = Text(
+    "The search knows only your scenario. If your real servers stall or lose messages, add that \
+     first.",
+    "Pencarian hanya mengenal skenario Anda. Jika server asli tersendat atau kehilangan pesan, \
+     tambahkan itu dahulu.",
+);
 const OFF_FRONT: Text = Text(
     " The front is faster, but leaves too little margin for lost heartbeats.",
     " Front lebih cepat, tetapi marginnya terlalu tipis bila heartbeat hilang.",
@@ -278,7 +284,7 @@ pub(super) fn script(language: Language, script: ScriptUse) -> Option<String> {
 }
 
 /// Defines the metrics and the rule of the recommendation.
-pub(super) fn method(language: Language, report: &Report) -> [String; 3] {
+pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
     let (plan, [seeds, _]) = (&report.plan, report.plan.seed_counts());
     let (watch, margin) = (language.brief(plan.watch_us), plan.margin);
     let heartbeat = milliseconds(plan.min_heartbeat_us);
@@ -302,13 +308,6 @@ pub(super) fn method(language: Language, report: &Report) -> [String; 3] {
             "Pareto front berisi setelan yang tidak kalah pada kedua metrik sekaligus. \
              Setelan yang disarankan jelas mengungguli milik Anda pada seed baru, dan \
              timeout-nya sedikitnya {margin} heartbeat. Jarak heartbeat sedikitnya {heartbeat}.",
-        ),
-        say!(
-            language,
-            "The search knows only your scenario. If your real servers stall or lose messages, \
-             add that first: pauses of up to a second are kept.",
-            "Pencarian hanya mengenal skenario Anda. Jika server asli Anda tersendat atau \
-             kehilangan pesan, tambahkan itu dahulu: jeda hingga satu detik tetap dipakai.",
         ),
     ]
 }

@@ -107,6 +107,7 @@ fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
             </section>
             { table::table(report, selected, tuning.shows_all, page) }
             <div class="tuning-method">
+                <p>{ words::CAVEAT.of(language) }</p>
                 { for words::script(language, report.plan.script).map(paragraph) }
                 <details>
                     <summary>{ words::METHOD.of(language) }</summary>

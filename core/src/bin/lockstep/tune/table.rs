@@ -8,6 +8,9 @@ use lockstep_core::tuning::{CRASHES, Metrics, Report, ScriptUse, Stage, Verdict}
 const HEADINGS: [&str; 8] =
     ["", "election timeout", "heartbeat", "outage", "longest", "needless/h", "heartbeats/s", ""];
 
+const CAVEAT: &str =
+    "The search knows only your scenario: add your real servers' stalls and lost messages first.";
+
 /// Returns the text for a finished search: its plan, the table, the links and the verdict.
 pub(super) fn table(scenario: &Scenario, report: &Report) -> String {
     let Report { plan, points, .. } = report;
@@ -98,7 +101,7 @@ fn verdict(report: &Report) -> String {
         Stage::Done(Verdict::Recommended(index)) => {
             let point = &report.points[index];
             let (fields, metrics) = (point.timeouts.fields(), summary(point.metrics()));
-            format!("Recommended: {fields}\n  with it: {metrics}\n  yours:   {present}")
+            format!("Recommended: {fields}\n  with it: {metrics}\n  yours:   {present}\n{CAVEAT}")
         }
         Stage::Done(Verdict::NoneElects) => {
             format!("No recommendation: yours has {present}, and no setting is clearly better.")
