@@ -5,7 +5,7 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 fn run(story: &str) -> Output {
-    let arguments = ["run", &format!("#story={story}"), "--latency"];
+    let arguments = ["run", &format!("#story={story}"), "--until", "2s", "--latency"];
     Command::new(env!("CARGO_BIN_EXE_lockstep")).args(arguments).output().unwrap()
 }
 

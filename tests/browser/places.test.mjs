@@ -38,6 +38,7 @@ test("an engineer picks three regions and sees what a leader in each costs", () 
     });
     assert.deepEqual(await trimmed(page.locator(".round-trip")), ["40 ms", "245 ms", "237 ms"]);
     await assertAccessible(page);
+    await page.locator(".about").getByText("local delay").waitFor();
     await shoot(page, "places-laboratory");
 
     await button(page, "Map").click();
@@ -63,6 +64,16 @@ test("a place loses power by keyboard and is cut off by touch, in a story on a p
     await button(page, "Cut off").tap();
     await page.locator(".cut-off[data-place=virginia]").waitFor();
     await shoot(page, "places-phone");
+  }));
+
+test("a crowd of messages on a map is drawn without labels, and a few with them", () =>
+  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+    const counts = () => Promise.all([".message", ".message .says"].map((part) => page.locator(`.stage ${part}`).count()));
+    await openStory(page, "#story=five-continents&step=3");
+    const [messages, labels] = await counts();
+    assert.ok(messages > 12 && labels === 0, `${labels} of ${messages}`);
+    await seek(page, 0.04);
+    assert.ok((await counts())[1] > 0);
   }));
 
 test("a handout has a map at each step, and gives no cost away before its question", () =>

@@ -351,7 +351,7 @@ pub fn names_of_labs(text: &str) -> Vec<Finding> {
     let mut in_text = false;
     for (line, content) in numbered(shared) {
         let content = outside_texts(content, &mut in_text);
-        let content = [".lock()", "try_lock", "OnceLock"]
+        let content = [".lock()", "try_lock", "OnceLock", "LazyLock"]
             .iter()
             .fold(content, |content, standard| content.replace(standard, ""));
         let is_part = |letter: char| letter.is_alphanumeric() || letter == '_';

@@ -154,6 +154,13 @@ fn switching_the_setting_during_a_run_keeps_the_leader() {
 }
 
 #[test]
+fn a_tuned_follower_may_grant_a_late_vote_and_keep_its_timeout() {
+    let late = "{ at: '40ms', hold: 'n1>n5#2' }, { at: '1s', deliver: 'n1>n5#2' }";
+    let session = played("features: { tuned_timeouts: true }", late);
+    assert_eq!(session.view(0).servers[4].voted_for, session.view(0).servers[1].voted_for);
+}
+
+#[test]
 fn a_slow_write_does_not_look_like_a_crash() {
     let config = "disk: { sync: ['60ms', '60ms'] }, election_timeout: ['400ms', '800ms'],
         load: { every: '200ms' }, features: { tuned_timeouts: true }";

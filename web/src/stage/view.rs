@@ -24,6 +24,10 @@ use crate::ui::Page;
 use crate::words::Word;
 use crate::words::number::{fraction, tenths};
 
+/// The most message labels on a map or in a narrow picture. More would cover the nodes, so all
+/// messages are then drawn as plain shapes.
+const MAX_LABELS_IN_LITTLE_ROOM: usize = 12;
+
 /// The parts of the stage that the lazy UI chunk draws. They are empty until it has loaded.
 #[derive(Clone, Debug, Default)]
 pub struct Details {
@@ -70,6 +74,8 @@ struct Stage<'a> {
     interventions: &'a Interventions,
     page: &'a Page<Action>,
     own: &'a Additions<'a>,
+    /// Whether messages have room for their labels.
+    has_labels: bool,
 }
 
 /// The drawing. Its parts lie in lists of their own, each keyed by what it draws.
@@ -79,8 +85,12 @@ pub(crate) fn drawing(
     page: &Page<Action>,
     own: &Additions<'_>,
 ) -> Html {
-    let (scene, stage) = (&run.scene, Stage { run, interventions, page, own });
+    let scene = &run.scene;
     let (view, layout) = (&*scene.view, &scene.layout);
+    let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
+    let has_room = !layout.is_map() && layout.form == Form::Wide;
+    let has_labels = has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM;
+    let stage = Stage { run, interventions, page, own, has_labels };
     let names = run.session.names();
     let form = match layout.form {
         Form::Wide => "wide",
@@ -139,6 +149,11 @@ impl Stage<'_> {
     /// Whether a message is drawn by itself. One that steps back cannot do so among others.
     fn is_apart(&self, message: &MessageView) -> bool {
         is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
+    }
+
+    /// Returns a message's label, if it has one and labels have room.
+    fn says(&self, message: &MessageView) -> Option<AttrValue> {
+        if self.has_labels { (self.own.says)(message) } else { None }
     }
 
     fn server(&self, server: &ServerView) -> Html {
@@ -202,7 +217,7 @@ impl Stage<'_> {
         let Self { run, page, own, .. } = *self;
         let scene = &run.scene;
         let lane = self.way(message);
-        let says = (own.says)(message);
+        let says = self.says(message);
         let share = self.share(message, lane, says.as_deref());
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
         // Rounded: else it would differ, by nothing that can be seen, in every frame.
@@ -264,7 +279,7 @@ impl Stage<'_> {
 
     /// A message as far as what it says may cover another.
     fn chip(&self, message: &MessageView) -> Chip {
-        let (scene, says) = (&self.run.scene, (self.own.says)(message));
+        let (scene, says) = (&self.run.scene, self.says(message));
         let (from, to) = (message.id.from.index(), message.id.to.index());
         let lane = self.way(message);
         let at = lane.at(self.share(message, lane, says.as_deref()));

@@ -64,7 +64,9 @@ pub(super) const PLOT: Text = Text(
 
 /// Writes a measured time in whole milliseconds.
 pub(super) fn milliseconds(time_us: u64) -> String {
-    format!("{}\u{a0}ms", grouped((time_us + MILLISECOND_US / 2) / MILLISECOND_US))
+    let digits = grouped((time_us + MILLISECOND_US / 2) / MILLISECOND_US);
+    // A line must not break between the groups of digits.
+    format!("{}\u{a0}ms", digits.replace('\u{2009}', "\u{202f}"))
 }
 
 /// Writes a setting's range of election timeouts and its heartbeat interval, exactly.

@@ -145,6 +145,7 @@ words! {
     ElectionTimeout: "election timeout", "timeout pemilihan";
     HeartbeatInterval: "heartbeat interval", "interval heartbeat";
     Delay: "message delay", "latensi pesan";
+    LocalDelay: "local delay", "latensi lokal";
     Committed: "committed", "di-commit";
     NotCommitted: "not committed", "belum di-commit";
     Missing: "missing", "tidak ada";

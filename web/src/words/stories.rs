@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use crate::words::{Language, choose, say, words};
 
 /// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 50] = [
+const BRANCHES: [(&str, &str); 51] = [
     ("1 copy", "1 salinan"),
     ("2 confirmations", "2 konfirmasi"),
     ("2 copies", "2 salinan"),
@@ -26,6 +26,7 @@ const BRANCHES: [(&str, &str); 50] = [
     ("Hearsay", "Kata node lain"),
     ("Helpers", "Dengan helper"),
     ("Later crash", "Crash belakangan"),
+    ("Local", "Lokal"),
     ("Lock kept", "Lock dipegang"),
     ("Longer timeouts", "Timeout lebih lama"),
     ("No PreVote", "Tanpa PreVote"),
@@ -581,6 +582,7 @@ mod tests {
             "Modulo",
             "No-wait",
             "PreVote",
+            "ReadIndex",
             "Ring",
             "Timeout 2 s",
             "Timer",

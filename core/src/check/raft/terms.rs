@@ -12,7 +12,7 @@ use super::{Findings, RaftCheck};
 use crate::raft::Participant;
 use crate::raft::log::Term;
 use crate::raft::participant::Timer;
-use crate::raft::server::{Server, Settings};
+use crate::raft::server::{Role, Server, Settings};
 use crate::raft::state_machine::StateMachine;
 use crate::sim::world::World;
 
@@ -99,8 +99,8 @@ pub(super) fn observe_timer<S: StateMachine>(
             _ => false,
         };
         let lies_in = |min_us, max_us| (min_us..=max_us + ROUNDED_US).contains(&lasts_us);
-        let is_tuned = |timeout_us: u64| match told {
-            Told::Leader => lies_in(timeout_us, 2 * timeout_us),
+        let is_tuned = |timeout_us: u64| match server.role() {
+            Role::Follower => lies_in(timeout_us, 2 * timeout_us),
             // A candidate has doubled it, up to the configured minimum.
             _ => lies_in(2 * timeout_us, 2 * election_min_us),
         };

@@ -20,10 +20,12 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
     let config = model.run.session.config();
     let set = |field: Field| page.language.decimal(&as_set(field, config));
     let range = |low, high| format!("{} – {}", set(low), set(high));
+    // Between places, the distance replaces this delay.
+    let delay = if config.places.is_empty() { Word::Delay } else { Word::LocalDelay };
     let facts = [
         (Word::ElectionTimeout, range(Field::ElectionMin, Field::ElectionMax)),
         (Word::HeartbeatInterval, set(Field::Heartbeat)),
-        (Word::Delay, range(Field::DelayMin, Field::DelayMax)),
+        (delay, range(Field::DelayMin, Field::DelayMax)),
         (Word::Loss, set(Field::Loss)),
         (Word::Seed, model.run.session.seed().to_string()),
         (Word::Digest, digest(model.run.scene.digest)),

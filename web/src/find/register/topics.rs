@@ -29,16 +29,13 @@ pub(super) static ELECTION: Topic = Topic {
             ],
         ),
         (
-            Story::HungDisk,
-            ["slow disk, fsync, gray failure, stall", "disk lambat, fsync, gray failure"],
-        ),
-        (
             Story::SmallestCluster,
             [
                 "quorum, majority, fault tolerance, odd number of nodes, how many replicas",
                 "kuorum, mayoritas, toleransi kesalahan, jumlah node ganjil",
             ],
         ),
+        (Story::HungDisk, ["slow disk, gray failure, stall", "disk lambat, gray failure"]),
         (
             Story::WhoCanBeElected,
             [
