@@ -98,7 +98,7 @@ impl Circumstances {
         self.strayed.then_some(Assumption::ClocksStray)
     }
 
-    /// What is missing if timers must be right, too, and no shorter than configured.
+    /// Returns the broken assumption, if a clock strayed or a timer was shorter than configured.
     fn mistimed(&self) -> Option<Assumption> {
         let tuned = self.tuned.then_some(Assumption::TimeoutsTuned);
         tuned.or((self.strayed || self.hurried).then_some(Assumption::ClocksStray))

@@ -49,7 +49,7 @@ pub(super) struct Network {
     pub is_regular: bool,
     /// How long a client may have to wait, in microseconds; `None`: it may not be heard at all.
     answer_us: Option<u64>,
-    /// What keeps the leader's heartbeats from being sure to arrive in time, if anything does.
+    /// The broken assumption that lets the leader's heartbeats arrive too late, if any.
     missing: Option<Assumption>,
 }
 
