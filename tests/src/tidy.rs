@@ -10,7 +10,7 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 15] = [
+pub const ORDER: [&str; 16] = [
     "encoding",
     "sim",
     "raft",
@@ -25,6 +25,7 @@ pub const ORDER: [&str; 15] = [
     "tuning",
     "exercise",
     "marking",
+    "recording",
     "bench",
 ];
 
@@ -53,10 +54,11 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 35] = [
+pub const PAGE_ORDER: [&str; 36] = [
     "root",
     "browser",
     "app",
+    "recording",
     "comparison",
     "tuning",
     "marking",

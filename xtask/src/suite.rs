@@ -203,6 +203,9 @@ fn install_for(steps: &[&Step]) -> Result<()> {
         tools::chromium()?;
         tools::other_browsers()?;
     }
+    if chosen("test") {
+        tools::python()?;
+    }
     if chosen("speed") {
         tools::valgrind()?;
     }

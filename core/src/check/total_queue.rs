@@ -88,7 +88,7 @@ pub fn judge(told: Told<Keyed<Queue>>) -> Result<Report, Problem> {
     Ok(report)
 }
 
-#[cfg(all(test, feature = "cli"))]
+#[cfg(all(test, feature = "recording"))]
 mod tests {
     use super::*;
     use crate::check::linearizability::format::jepsen;

@@ -19,7 +19,7 @@ pub(crate) mod trunk;
 
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
-pub(crate) use system::{chromium, present_chromium, protoc, valgrind};
+pub(crate) use system::{chromium, present_chromium, protoc, python, valgrind};
 
 use crate::shell::{cargo, cargo_home, command, find, output, run};
 use crate::version::Version;

@@ -1,5 +1,5 @@
-//! What comes from the system's own packages: a Chromium, Valgrind, and the compiler of protocol
-//! buffers.
+//! What comes from the system's own packages: a Chromium, Python, Valgrind, and the compiler of
+//! protocol buffers.
 //!
 //! Where this program may install packages (as root, on Debian and its relatives), it does.
 //! Elsewhere it says what a person has to type on a machine of this kind.
@@ -46,6 +46,19 @@ pub(crate) fn protoc() -> Result<()> {
         "install the compiler of protocol buffers",
     );
     install(&["protobuf-compiler"], &format!("the `raft` crate needs protoc to build: {help}"))
+}
+
+/// Python, in which the tests run the example that prints a trace.
+pub(crate) fn python() -> Result<()> {
+    if is_there("python3") {
+        return Ok(());
+    }
+    let help = advice(
+        "run `brew install python`",
+        "run `sudo apt-get install python3`",
+        "install Python 3",
+    );
+    install(&["python3"], &format!("the tests run an example in Python: {help}"))
 }
 
 /// Valgrind, which counts instructions. There is none for every system, so whoever needs it does

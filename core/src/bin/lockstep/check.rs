@@ -30,23 +30,20 @@ use lockstep_core::check::linearizability::format::{
 use lockstep_core::check::linearizability::model::{Access, Line, QueueAction, by_element};
 use lockstep_core::check::linearizability::origin::{Written, unwritten};
 use lockstep_core::check::linearizability::{
-    Keyed, Kv, Model, Mutex, Operation, Queue, Register, Verdict, judge_beginning_with,
+    Keyed, Kv, Model, Mutex, Operation, Queue, Register, Verdict, default_budget,
+    judge_beginning_with,
 };
 use lockstep_core::check::total_queue;
 use lockstep_core::encoding;
 use lockstep_core::raft::store::Text;
+use lockstep_core::recording::Model as Object;
 use serde::de::DeserializeOwned;
 
-use self::options::{Format, Object, Options, USAGE};
+use self::options::{Format, Options, USAGE};
 use super::Failure;
 
 /// The longest history, in bytes.
 const LONGEST_HISTORY: u64 = 64 << 20;
-/// How many steps the verdict may cost where nobody says more: a second for small states, and half
-/// a minute and a gigabyte for long queues, whose every order is a state of its own.
-const BUDGET: u64 = 2_000_000;
-/// As many steps for each operation are always allowed: a history without riddles takes three.
-const STEPS_AN_OPERATION: u64 = 10;
 /// The exit code where the budget was spent.
 const UNDECIDED: u8 = 3;
 
@@ -188,8 +185,7 @@ fn in_file<T>(file: &str, read: impl FnOnce(&str) -> Result<T, Problem>) -> Resu
 }
 
 fn budget<M: Model>(options: &Options, history: &[Operation<M>]) -> u64 {
-    let least = STEPS_AN_OPERATION * history.len() as u64;
-    options.budget.unwrap_or_else(|| BUDGET.max(least))
+    options.budget.unwrap_or_else(|| default_budget(history.len()))
 }
 
 fn undecided(budget: u64) -> (String, ExitCode) {

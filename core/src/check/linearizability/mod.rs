@@ -48,4 +48,4 @@ pub use crate::compat::check::linearizability::*;
 pub use history::Operation;
 pub use judge::{Judge, Verdict, Violation};
 pub use model::{Bag, Keyed, Kv, Model, Mutex, Queue, Register};
-pub use whole::{judge, judge_beginning_with};
+pub use whole::{default_budget, judge, judge_beginning_with};

@@ -5,6 +5,15 @@ use super::judge::{Judge, Verdict, Violation};
 use super::model::Model;
 use super::zones::Zones;
 
+/// Returns the budget for a history of so many operations, if the user sets none.
+///
+/// Two million steps take a second with small states, and half a minute and a gigabyte with long
+/// queues. A history that needs no search takes three steps for each operation.
+#[must_use]
+pub fn default_budget(operations: usize) -> u64 {
+    (10 * operations as u64).max(2_000_000)
+}
+
 /// Checks a history in one call. A search costs at most twice `budget` steps: `budget` for the
 /// verdict and as many again to minimize a violation. A step tries one operation and takes a few
 /// hundred bytes of memory.

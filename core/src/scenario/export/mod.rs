@@ -2,11 +2,13 @@
 //!
 //! Each format is a plain writer that is given one event after the other: [`ndjson`](event_json)
 //! prints what `lockstep run --events` prints, [`mermaid`] a sequence diagram, [`golden`] a script
-//! for the test suite. An [`Export`] feeds a writer from a reader of the run, in slices, so that
-//! writing a long run down never freezes the page; its pieces, put together, are the file.
+//! for the test suite, [`trace`] a file that `lockstep trace` reads. An [`Export`] feeds a writer
+//! from a reader of the run, in slices, so that writing a long run down never freezes the page; its
+//! pieces, put together, are the file.
 
 pub mod golden;
 pub mod mermaid;
+pub mod trace;
 
 use std::fmt::Write as _;
 use std::ops::RangeInclusive;
@@ -25,11 +27,13 @@ pub enum Format {
     Mermaid,
     /// A golden script of the test suite.
     Golden,
+    /// A trace, as real systems write it for Lockstep.
+    Trace,
 }
 
 impl Format {
     /// Every format.
-    pub const ALL: [Self; 3] = [Self::Ndjson, Self::Mermaid, Self::Golden];
+    pub const ALL: [Self; 4] = [Self::Ndjson, Self::Mermaid, Self::Golden, Self::Trace];
 
     /// Its name on the command line.
     #[must_use]
@@ -38,6 +42,7 @@ impl Format {
             Self::Ndjson => "ndjson",
             Self::Mermaid => "mermaid",
             Self::Golden => "golden",
+            Self::Trace => "trace",
         }
     }
 
@@ -48,6 +53,7 @@ impl Format {
             Self::Ndjson => "ndjson",
             Self::Mermaid => "mmd",
             Self::Golden => "txt",
+            Self::Trace => "jsonl",
         }
     }
 }
@@ -65,6 +71,7 @@ pub struct Export {
     /// What ends it.
     foot: String,
     diagram: Diagram,
+    trace: trace::Writer,
     done: bool,
 }
 
@@ -79,22 +86,29 @@ impl Export {
         steps: RangeInclusive<u64>,
         intent: &str,
     ) -> Self {
-        let (head, foot, steps) = match format {
+        let (mut head, foot, steps) = match format {
             Format::Ndjson => (String::new(), String::new(), steps),
             Format::Mermaid => (mermaid::head(session.names(), intent), String::new(), steps),
             Format::Golden => {
                 let steps = 0..=session.steps();
                 (golden::head(session, intent), golden::ending(session), steps)
             }
+            Format::Trace => (trace::head(session.names()), trace::ending(session), steps),
         };
         let first = *steps.start();
+        let (reader, mut trace) =
+            (session.reader(session.current_branch(), first), trace::Writer::default());
+        if format == Format::Trace {
+            trace.write(session, &reader, &[], &mut head);
+        }
         Self {
             format,
             names: session.names(),
-            reader: session.reader(session.current_branch(), first),
+            reader,
             first,
             last: *steps.end(),
             diagram: Diagram::of_length(head.len()),
+            trace,
             head,
             foot,
             done: false,
@@ -108,11 +122,17 @@ impl Export {
             return None;
         }
         let mut piece = std::mem::take(&mut self.head);
-        for event in session.read(&mut self.reader, self.last, most) {
-            self.write(&event, &mut piece);
+        // A trace tells the states after each step, so it takes one step at a time.
+        let (reads, steps) = if self.format == Format::Trace { (most, 1) } else { (1, most) };
+        for _ in 0..reads {
+            let events = session.read(&mut self.reader, self.last, steps);
+            self.write(session, &events, &mut piece);
+            if self.has_read_all() {
+                break;
+            }
         }
         let full = self.format == Format::Mermaid && self.diagram.is_full();
-        if full || self.reader.has_ended() || self.reader.steps() >= self.last {
+        if full || self.has_read_all() {
             self.done = true;
             // The foot can be as long as all logs: it is not copied.
             self.foot.insert_str(0, &piece);
@@ -129,19 +149,22 @@ impl Export {
         (read * 100 / all).min(100)
     }
 
-    fn write(&mut self, event: &Event, piece: &mut String) {
+    const fn has_read_all(&self) -> bool {
+        self.reader.has_ended() || self.reader.steps() >= self.last
+    }
+
+    fn write(&mut self, session: &Session, events: &[Event], piece: &mut String) {
+        let (names, each) = (self.names, events.iter());
         // Writing into a string does not fail.
-        let _ = match self.format {
-            Format::Ndjson => writeln!(piece, "{}", event_json(event, self.names)),
-            Format::Golden => match golden::line(event, self.names) {
-                Some(line) => writeln!(piece, "{line}"),
-                None => Ok(()),
-            },
-            Format::Mermaid => {
-                self.diagram.write(event, self.names, piece);
-                Ok(())
+        match self.format {
+            Format::Ndjson => each.for_each(|it| _ = writeln!(piece, "{}", event_json(it, names))),
+            Format::Golden => {
+                let lines = each.filter_map(|event| golden::line(event, names));
+                lines.for_each(|line| _ = writeln!(piece, "{line}"));
             }
-        };
+            Format::Mermaid => each.for_each(|event| self.diagram.write(event, names, piece)),
+            Format::Trace => self.trace.write(session, &self.reader, events, piece),
+        }
     }
 }
 

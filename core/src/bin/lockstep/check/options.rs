@@ -1,6 +1,7 @@
 //! What `lockstep check` can be asked for.
 
 use lexopt::{Arg, Parser, ValueExt};
+use lockstep_core::recording::Model;
 
 use crate::{Failure, HINT};
 
@@ -33,18 +34,6 @@ the reason. :info means that it may have happened or may still happen, so a time
 Exit codes: 0 the history fits the model; 1 it does not; 2 bad input; 3 undecided (out of budget).
 ";
 
-/// What a history is compared with.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Object {
-    Register,
-    Kv,
-    Mutex,
-    Queue,
-    Bag,
-    TotalQueue,
-    Coherence,
-}
-
 /// How a history is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Format {
@@ -54,7 +43,7 @@ pub(super) enum Format {
 }
 
 pub(super) struct Options {
-    pub(super) object: Object,
+    pub(super) object: Model,
     pub(super) format: Format,
     pub(super) file: String,
     /// What a register or each key holds at first, as it was typed.
@@ -81,15 +70,7 @@ impl Options {
             match option {
                 Arg::Short('h') | Arg::Long("help") => return Ok(None),
                 Arg::Long("model") => {
-                    let all = [
-                        ("register", Object::Register),
-                        ("kv", Object::Kv),
-                        ("mutex", Object::Mutex),
-                        ("queue", Object::Queue),
-                        ("bag", Object::Bag),
-                        ("total-queue", Object::TotalQueue),
-                        ("coherence", Object::Coherence),
-                    ];
+                    let all = Model::ALL.map(|model| (model.name(), model));
                     object = Some(named(&mut parser, "--model", &all)?);
                 }
                 Arg::Long("format") => {
@@ -108,7 +89,7 @@ impl Options {
         }
         let missing = |what: &str| Failure::Input(format!("{what}; {HINT}"));
         let object = object.ok_or_else(|| missing("--model is missing"))?;
-        if initial.is_some() && !matches!(object, Object::Register | Object::Kv) {
+        if initial.is_some() && !matches!(object, Model::Register | Model::Kv) {
             let what = "--initial: only the register and kv models have an initial value";
             return Err(Failure::Input(what.to_owned()));
         }

@@ -15,7 +15,7 @@ const DEEPEST: u32 = 64;
 ///
 /// # Errors
 /// What is wrong with it.
-pub(super) fn next(text: &str) -> Result<Option<(Edn<'_>, &str)>, String> {
+pub(crate) fn next(text: &str) -> Result<Option<(Edn<'_>, &str)>, String> {
     let text = past_blanks(text);
     if text.is_empty() {
         return Ok(None);
@@ -171,7 +171,7 @@ fn lines_in(text: &str) -> usize {
 }
 
 /// The value of a map, or of a record, at a keyword.
-pub(super) fn field<'a, 'e>(map: &'a Edn<'e>, name: &'static str) -> Option<&'a Edn<'e>> {
+pub(crate) fn field<'a, 'e>(map: &'a Edn<'e>, name: &'static str) -> Option<&'a Edn<'e>> {
     match map {
         Edn::Map(fields) => fields.get(&Edn::key(name)),
         Edn::Tagged(_, map) => field(map, name),
@@ -195,7 +195,7 @@ pub(super) fn timed_out(event: &Edn<'_>) -> bool {
 }
 
 /// What a keyword, a text or a word says.
-pub(super) fn name<'a>(form: &'a Edn<'_>) -> Option<&'a str> {
+pub(crate) fn name<'a>(form: &'a Edn<'_>) -> Option<&'a str> {
     match form {
         Edn::Key(name) | Edn::Str(name) | Edn::Symbol(name) => Some(name),
         _ => None,
@@ -217,7 +217,7 @@ pub(super) fn pair<'a, 'e>(form: &'a Edn<'e>) -> Option<(&'a Edn<'e>, &'a Edn<'e
 ///
 /// # Errors
 /// It is too deep.
-pub(super) fn value(form: &Edn<'_>) -> Result<Option<Text>, String> {
+pub(crate) fn value(form: &Edn<'_>) -> Result<Option<Text>, String> {
     if matches!(form, Edn::Nil) { Ok(None) } else { Ok(Some(spelled(form, DEEPEST)?.into())) }
 }
 

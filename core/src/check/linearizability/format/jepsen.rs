@@ -25,6 +25,7 @@
 
 mod line;
 mod log;
+pub(crate) mod outline;
 mod versions;
 
 use std::collections::BTreeMap;
@@ -154,9 +155,8 @@ impl Logged for Queue {
 /// # Errors
 /// The first line that is wrong.
 pub fn read<M: Logged>(text: &str) -> Result<Told<Keyed<M>>, Problem> {
-    let is_edn = text.trim_start().starts_with(['{', '[', '(', '#', ';']);
     let (readable, log);
-    let Found { mut lines, nemesis, other_lines, unknown_fields } = if is_edn {
+    let Found { mut lines, nemesis, other_lines, unknown_fields } = if is_edn(text) {
         readable = edn::readable(text);
         Found::in_maps(&readable)?
     } else {
@@ -172,6 +172,11 @@ pub fn read<M: Logged>(text: &str) -> Result<Told<Keyed<M>>, Problem> {
     let times = Times::of(lines.iter().map(|line| line.number));
     let told = operations::<M>(&lines, times)?;
     Ok(Told { nemesis, versions, other_lines, unknown_fields, ..told })
+}
+
+/// Tells whether a file has maps, and not an event on each line.
+fn is_edn(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '[', '(', '#', ';'])
 }
 
 /// A value that somebody typed, as it is spelled in a history; `None` for `nil`. What is not EDN is

@@ -45,10 +45,9 @@ use crate::raft::store::Text;
 
 /// An object that has a history among its fields, or has not.
 #[derive(Deserialize)]
-#[serde(bound = "M::Action: DeserializeOwned, M::Answer: DeserializeOwned")]
-struct Holder<M: Model> {
+struct Holder<R> {
     #[serde(default = "Option::default")]
-    history: Option<Vec<Row<M>>>,
+    history: Option<Vec<R>>,
 }
 
 /// One operation.
@@ -80,7 +79,7 @@ struct Fields<A, R> {
 /// A time in microseconds. Languages that have only fractions write 5 as `5.0`.
 #[derive(Clone, Copy, Deserialize)]
 #[serde(try_from = "Number")]
-struct Time(u64);
+pub(crate) struct Time(pub u64);
 
 impl TryFrom<Number> for Time {
     type Error = &'static str;
@@ -201,27 +200,9 @@ where
     M::Action: DeserializeOwned,
     M::Answer: DeserializeOwned,
 {
-    let wrong = |error: serde_json::Error| {
-        Problem::new(error.line(), format!("column {}: {}", error.column(), without_place(&error)))
-    };
-    let rows: Vec<Row<M>> = if text.trim_start().starts_with('[') {
-        serde_json::from_str(text).map_err(wrong)?
-    } else {
-        let mut found = None;
-        for holder in serde_json::Deserializer::from_str(text).into_iter::<Holder<M>>() {
-            if let Some(rows) = holder.map_err(wrong)?.history
-                && found.replace(rows).is_some()
-            {
-                return Err(Problem::new(0, "the file contains two histories"));
-            }
-        }
-        found.ok_or_else(|| {
-            Problem::new(0, "expected a list of operations or an object with `history`")
-        })?
-    };
     let (mut history, mut failed) = (Vec::new(), Vec::new());
     let mut unknown_fields = BTreeSet::new();
-    for Row { operation, has_failed, unknown_fields: unknown } in rows {
+    for Row { operation, has_failed, unknown_fields: unknown } in rows::<Row<M>>(text)? {
         unknown_fields.extend(unknown);
         if has_failed {
             failed.push(Failed { operation, timed_out: false });
@@ -230,4 +211,24 @@ where
         }
     }
     Ok(Told { unknown_fields, ..Told::new(history, failed, Times::Microseconds) })
+}
+
+/// Parses the operations of a history as values of `R`.
+pub(crate) fn rows<R: DeserializeOwned>(text: &str) -> Result<Vec<R>, Problem> {
+    let wrong = |error: serde_json::Error| {
+        Problem::new(error.line(), format!("column {}: {}", error.column(), without_place(&error)))
+    };
+    if text.trim_start().starts_with('[') {
+        return serde_json::from_str(text).map_err(wrong);
+    }
+    let mut found = None;
+    for holder in serde_json::Deserializer::from_str(text).into_iter::<Holder<R>>() {
+        if let Some(rows) = holder.map_err(wrong)?.history
+            && found.replace(rows).is_some()
+        {
+            return Err(Problem::new(0, "the file contains two histories"));
+        }
+    }
+    found
+        .ok_or_else(|| Problem::new(0, "expected a list of operations or an object with `history`"))
 }

@@ -6,18 +6,18 @@
 //! - [`json_events`]: the events of the first two, written as JSON.
 //!
 //! A file comes from outside: what is wrong with it is said with its line. The first two are
-//! Clojure's data, for whose reader only the command line has room.
+//! Clojure's data, whose reader comes with the feature `recording`.
 
-#[cfg(feature = "cli")]
-mod edn;
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
+pub(crate) mod edn;
+#[cfg(feature = "recording")]
 mod events;
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
 pub mod jepsen;
 pub mod json;
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
 pub mod json_events;
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
 pub mod porcupine;
 mod spelling;
 
@@ -61,7 +61,7 @@ pub struct Failed<M: Model> {
 }
 
 /// Whether a reason, or what else a client wrote down, speaks of a timeout.
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
 fn speaks_of_timeout(reason: &str) -> bool {
     let reason = reason.to_lowercase();
     ["timeout", "timed out", "timed-out"].iter().any(|words| reason.contains(words))
@@ -92,7 +92,7 @@ pub struct Told<M: Model> {
 
 impl<M: Model> Told<M> {
     /// Of a file of which nothing was left out.
-    fn new(history: Vec<Operation<M>>, failed: Vec<Failed<M>>, times: Times) -> Self {
+    pub(crate) fn new(history: Vec<Operation<M>>, failed: Vec<Failed<M>>, times: Times) -> Self {
         let (nemesis, versions, other_lines, unknown_fields) = Default::default();
         let endless_drain = None;
         Self {
@@ -141,14 +141,14 @@ pub enum Times {
 
 impl Times {
     /// How events are numbered that begin in these lines: a line tells more, if it tells enough.
-    #[cfg(feature = "cli")]
+    #[cfg(feature = "recording")]
     fn of(lines: impl Iterator<Item = usize> + Clone) -> Self {
         let next = lines.clone().skip(1);
         if lines.zip(next).all(|(line, next)| line < next) { Self::Lines } else { Self::Events }
     }
 
     /// The time of an event, by its line and how many came before it.
-    #[cfg(feature = "cli")]
+    #[cfg(feature = "recording")]
     const fn at(self, line: usize, before: usize) -> u64 {
         match self {
             Self::Lines => line as u64,

@@ -21,7 +21,7 @@ pub(super) const OUTCOME: Optional =
     Optional { name: "outcome", synonyms: &["status", "state", "result", "ok", "success"] };
 
 /// The value of one of Jepsen's events.
-#[cfg(feature = "cli")]
+#[cfg(feature = "recording")]
 pub(super) const VALUE: Optional =
     Optional { name: "value", synonyms: &["v", "val", "input", "output", "result", "answer"] };
 

@@ -1,0 +1,134 @@
+//! The part of the output of `lockstep trace` that is for people.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use lockstep_core::recording::english::{self, duration, moment};
+use lockstep_core::recording::time::{DAY_US, Scale, date};
+use lockstep_core::recording::{Begin, Ending, Finding, Period, Recording, Summary};
+
+/// The most rows of a list. The JSON has them all.
+const MAX_ROWS: usize = 100;
+
+/// Replaces the control characters of a log's text, which a terminal would obey.
+pub(super) fn printable(text: &str) -> String {
+    text.replace(|letter: char| letter.is_control() && letter != '\t', "\u{fffd}")
+}
+
+/// Writes the sections that have anything to say.
+pub(super) fn write(
+    recording: &Recording,
+    period: Period,
+    output: &mut impl Write,
+) -> io::Result<()> {
+    let summary = &recording.summary;
+    let remarks = summary.remarks.iter().map(|remark| english::remark(summary, *remark)).collect();
+    let leaders_title = match summary.scale {
+        Scale::Dates => format!("Leaders (UTC, from {})", date(summary.extent.from_us)),
+        _ => "Leaders".to_owned(),
+    };
+    for (title, rows) in [
+        ("Files", files(summary)),
+        ("Remarks", remarks),
+        (&*leaders_title, leaders(summary, period)),
+        (
+            "Votes and requests for votes whose arrival is not logged",
+            missing_votes(recording, period),
+        ),
+        ("Checks", checks(summary)),
+    ] {
+        if !rows.is_empty() {
+            writeln!(output, "{title}")?;
+            rows.iter()
+                .take(MAX_ROWS)
+                .try_for_each(|row| writeln!(output, "  {}", printable(row)))?;
+        }
+        if rows.len() > MAX_ROWS {
+            writeln!(output, "  and {} more", rows.len() - MAX_ROWS)?;
+        }
+    }
+    Ok(())
+}
+
+fn files(summary: &Summary) -> Vec<String> {
+    let read = summary.sources.iter().filter(|source| source.skipped.is_none());
+    read.map(|it| {
+        let format = it.format.as_deref().unwrap_or_default();
+        format!("{}: {format}, {} lines, {} left out", it.name, it.lines, it.left_out)
+    })
+    .collect()
+}
+
+fn leaders(summary: &Summary, period: Period) -> Vec<String> {
+    let is_one_day = summary.extent.from_us / DAY_US == summary.extent.to_us / DAY_US;
+    let at = |time_us| match moment(summary.scale, time_us) {
+        time if summary.scale == Scale::Dates && !is_one_day => format!("{} {time}", date(time_us)),
+        time => time,
+    };
+    let led = summary.leaders.iter().map(|leader| {
+        let from = if leader.begin == Begin::Earlier {
+            "earlier".to_owned()
+        } else {
+            at(leader.period.from_us)
+        };
+        let to = if leader.ending == Ending::NotLogged {
+            "?".to_owned()
+        } else {
+            at(leader.period.to_us)
+        };
+        let term = leader.term.map_or_else(String::new, |term| format!(", term {term}"));
+        let ending = english::ending(summary.scale, leader);
+        (
+            leader.period,
+            format!("{from:12} – {to:12}  {}{term} ({ending})", summary.name(leader.node)),
+        )
+    });
+    let gaps = summary.gaps.iter().map(|gap| {
+        let (from, to, length) = (at(gap.from_us), at(gap.to_us), duration(gap.length_us()));
+        (*gap, format!("{from:12} – {to:12}  no known leader for {length}"))
+    });
+    let mut rows: Vec<_> = led.chain(gaps).filter(|(time, _)| time.touches(period)).collect();
+    rows.sort_by_key(|(time, _)| time.from_us);
+    rows.into_iter().map(|(_, row)| row).collect()
+}
+
+fn missing_votes(recording: &Recording, period: Period) -> Vec<String> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for message in
+        recording.messages.iter().filter(|it| it.is_missing_vote() && it.period().touches(period))
+    {
+        *counts.entry((message.from, message.to, &message.kind)).or_default() += 1;
+    }
+    let name = |node: Option<usize>| node.map_or("?", |node| recording.summary.name(node));
+    let row =
+        |((from, to, kind), count)| format!("{} → {}: {count} × {kind}", name(from), name(to));
+    counts.into_iter().map(row).collect()
+}
+
+fn checks(summary: &Summary) -> Vec<String> {
+    let mut rows = Vec::new();
+    for report in &summary.checks {
+        let (name, verdict) =
+            (english::check_name(report.check, summary.model), report.verdict.name());
+        rows.push(format!(
+            "{name:20}  {verdict:11}  {}",
+            english::verdict(summary, report.check, &report.verdict)
+        ));
+    }
+    for failure in summary.failures() {
+        let Finding::History { operations, .. } = &failure.finding else { continue };
+        for it in operations {
+            let [from, to] =
+                [it.period.from_us, it.period.to_us].map(|it| moment(summary.scale, it));
+            let to = if it.has_ended { &to } else { "…" };
+            let row = format!(
+                "  * {from} – {to}  {}  {}  {}",
+                it.client,
+                english::operation(it),
+                it.text
+            );
+            rows.push(row.trim_end().to_owned());
+        }
+    }
+    rows
+}

@@ -1,0 +1,230 @@
+//! The readers: files in, a [`Trace`] out.
+//!
+//! A file's format is found from its first megabyte, and its lines are handed to that format's
+//! reader one at a time, so a log is never in memory as a whole. To add a format, write a module
+//! with a `FORMAT`, and list it in `FORMATS`.
+
+mod etcd;
+mod histories;
+mod jepsen;
+mod lines;
+mod maelstrom;
+mod operations;
+mod trace;
+
+use std::io::Read;
+use std::ops::ControlFlow;
+
+use self::histories::History;
+use self::lines::Lines;
+use super::history::Model;
+use super::problem::{Cause, Problem};
+use super::time::{Scale, Stamp};
+use super::trace::{Place, Source, Trace};
+use super::{MAX_BYTES, MAX_EVENTS, MAX_LANES};
+
+/// The formats, in the order in which they are tried.
+const FORMATS: [Format; 5] =
+    [trace::FORMAT, maelstrom::FORMAT, jepsen::FORMAT, operations::FORMAT, etcd::FORMAT];
+
+/// A format of files.
+struct Format {
+    /// The name that users see.
+    name: &'static str,
+    /// Tells whether a file that starts with this text has the format.
+    recognises: fn(&str) -> bool,
+    /// Creates the reader, which gets all files of the format.
+    reader: fn() -> Box<dyn Reader>,
+}
+
+/// The reader of one format.
+trait Reader {
+    /// Reads a line that is not blank.
+    fn line(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem>;
+
+    /// Ends the file with this index.
+    fn end_file(&mut self, _file: usize, _found: &mut Found) -> Result<(), Problem> {
+        Ok(())
+    }
+
+    /// Adds the events that depend on several files.
+    fn finish(&mut self, _found: &mut Found) -> Result<(), Problem> {
+        Ok(())
+    }
+}
+
+/// The findings of the readers so far.
+#[derive(Default)]
+struct Found {
+    trace: Trace,
+    /// The histories, which are joined once all events are known.
+    histories: Vec<History>,
+    /// The time zone of timestamps without one.
+    zone_us: Option<i64>,
+    /// The number of nodes whose order a file has set.
+    fixed_nodes: usize,
+}
+
+impl Found {
+    /// Converts a timestamp to UTC, and notes what it lacks for that.
+    fn utc(&mut self, stamp: Stamp) -> Stamp {
+        let zone_us = self.zone_us.filter(|_| stamp.lacks.is_some());
+        let stamp = zone_us.map_or(stamp, |zone_us| stamp.in_zone(zone_us));
+        self.trace.lacks = self.trace.lacks.max(stamp.lacks);
+        stamp
+    }
+}
+
+/// The facts that files may not tell.
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Options {
+    /// How far the time zone of timestamps without one is ahead of UTC.
+    pub zone_us: Option<i64>,
+    /// The model to check the operations against, instead of the one that they suggest.
+    pub model: Option<Model>,
+    /// The value of a register or key before the first operation. An empty text is no value.
+    pub initial: Option<String>,
+}
+
+/// A file to be read.
+pub struct Input<'a> {
+    /// The name that users know it by.
+    pub name: String,
+    /// Its size, or 0 if that is unknown.
+    pub size_bytes: u64,
+    /// Its contents, which may be gzipped.
+    pub bytes: Box<dyn Read + 'a>,
+}
+
+impl<'a> Input<'a> {
+    /// Wraps a file that is in memory.
+    #[must_use]
+    pub fn of(name: &str, bytes: &'a [u8]) -> Self {
+        Self { name: name.to_owned(), size_bytes: bytes.len() as u64, bytes: Box::new(bytes) }
+    }
+}
+
+/// Reads files into one trace. A file of no known format is left out, unless all are.
+///
+/// # Errors
+/// A file breaks its format, the files pass a limit, or they hold nothing to show.
+pub fn read(inputs: Vec<Input<'_>>, options: &Options) -> Result<Trace, Problem> {
+    if inputs.iter().fold(0, |sum: u64, it| sum.saturating_add(it.size_bytes)) > MAX_BYTES {
+        return Err(Cause::TooLarge.into());
+    }
+    let mut found = Found { zone_us: options.zone_us, ..Found::default() };
+    let mut readers = FORMATS.map(|format| (format.reader)());
+    let mut room_bytes = MAX_BYTES;
+    for Input { name, bytes, .. } in inputs {
+        found.trace.sources.push(Source { name: name.clone(), ..Source::default() });
+        let read = read_file(bytes, &mut readers, &mut found, &mut room_bytes);
+        read.map_err(|problem| problem.in_file(&name))?;
+    }
+    for reader in &mut readers {
+        reader.finish(&mut found)?;
+    }
+    let Found { mut trace, histories, fixed_nodes, .. } = found;
+    within_limits(&trace)?;
+    let mut scales = trace.events.iter().map(|event| (Scale::of(event.time_us), event.place));
+    let first = scales.next().map(|(scale, _)| scale);
+    if let Some((_, Place { file, line })) = scales.find(|(scale, _)| Some(*scale) != first) {
+        let problem = Problem { line: Some(line), ..Cause::OtherScale.into() };
+        return Err(problem.in_file(&trace.sources[file].name));
+    }
+    histories::join(histories, first, &mut trace);
+    trace.sort_nodes(fixed_nodes);
+    trace.sources.iter_mut().for_each(count_left_out);
+    if trace.events.is_empty() && trace.calls.is_empty() {
+        return Err(nothing_to_show(&trace.sources));
+    }
+    trace.model = options.model.or(trace.model);
+    trace.initial = options.initial.clone().or(trace.initial).filter(|it| !it.is_empty());
+    Ok(trace)
+}
+
+/// Reads the file of the trace's last source.
+fn read_file(
+    bytes: Box<dyn Read + '_>,
+    readers: &mut [Box<dyn Reader>],
+    found: &mut Found,
+    room_bytes: &mut u64,
+) -> Result<(), Problem> {
+    let file = found.trace.sources.len() - 1;
+    let mut lines = Lines::open(bytes, *room_bytes)?;
+    let start = lines.start();
+    let known = FORMATS.iter().zip(readers).find(|(format, _)| (format.recognises)(&start));
+    let Some((format, reader)) = known.filter(|_| !lines.is_archive()) else {
+        found.trace.sources[file].skipped = Some(match start.trim() {
+            _ if lines.is_archive() => Cause::Archive,
+            "" => Cause::Empty,
+            _ => Cause::UnknownFormat,
+        });
+        return Ok(());
+    };
+    found.trace.sources[file].format = Some(format.name.to_owned());
+    while let Some((line, text)) = lines.next()? {
+        found.trace.sources[file].lines += 1;
+        reader.line(&text, Place { file, line }, found)?;
+        within_limits(&found.trace)?;
+    }
+    *room_bytes = lines.room_bytes();
+    // A reader marks each line that it cannot parse; only an unfinished last line is cut off.
+    found.trace.sources[file].cut_off.take_if(|line| !lines.is_unfinished(*line));
+    reader.end_file(file, found)?;
+    let source = &mut found.trace.sources[file];
+    source.cut_off = source.cut_off.or(lines.broken_off());
+    Ok(())
+}
+
+fn within_limits(trace: &Trace) -> Result<(), Cause> {
+    if trace.events.len() + trace.faults.len() > MAX_EVENTS {
+        return Err(Cause::TooManyEvents);
+    }
+    if trace.nodes.len() > MAX_LANES { Err(Cause::TooManyLanes) } else { Ok(()) }
+}
+
+fn count_left_out(source: &mut Source) {
+    source.used.sort_unstable();
+    source.used.dedup();
+    if source.skipped.is_some() {
+        source.used.clear();
+    }
+    source.left_out = source.lines.saturating_sub(source.used.len());
+    if source.left_out == 0 {
+        source.used = Vec::new();
+    }
+}
+
+fn nothing_to_show(sources: &[Source]) -> Problem {
+    let are_all_skipped = sources.iter().all(|source| source.skipped.is_some());
+    match sources {
+        [Source { name, skipped: Some(cause), .. }, ..] if are_all_skipped => {
+            Problem::from(cause.clone()).in_file(name)
+        }
+        [only] => Problem::from(Cause::NoEvents).in_file(&only.name),
+        _ => Cause::NoEvents.into(),
+    }
+}
+
+/// Reads the file of `source` again, and passes each line that was left out to `visit`, with its
+/// number.
+///
+/// # Errors
+/// The file cannot be read.
+pub fn left_out(
+    source: &Source,
+    bytes: Box<dyn Read + '_>,
+    mut visit: impl FnMut(usize, &str) -> ControlFlow<()>,
+) -> Result<(), Problem> {
+    if source.left_out == 0 {
+        return Ok(());
+    }
+    let in_file = |problem: Problem| problem.in_file(&source.name);
+    let mut lines = Lines::open(bytes, MAX_BYTES).map_err(in_file)?;
+    while let Some((line, text)) = lines.next().map_err(in_file)? {
+        if source.used.binary_search(&line).is_err() && visit(line, &text).is_break() {
+            break;
+        }
+    }
+    Ok(())
+}
