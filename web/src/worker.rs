@@ -1,5 +1,5 @@
 //! The web worker: the part of the program that reads and writes files, and does long jobs such as
-//! futures, the trial of an exercise, and marking.
+//! futures, the trial of an exercise, marking, and the reading of logs.
 //!
 //! Files of scenarios and exports are JSON and other texts for people and programs; reading and
 //! writing them takes a tenth of all code, and most visits never do it. So it is a second program,
@@ -16,6 +16,7 @@ mod comparison;
 pub mod exercise;
 pub mod futures;
 pub mod marking;
+pub mod recording;
 pub mod tuning;
 
 use lockstep_core::lab::Session;
@@ -87,6 +88,14 @@ pub enum Errand {
     Exercise(exercise::Job, String),
     /// Do a step of marking hand-ins.
     Marking(marking::Job),
+    /// Answer a question about logs. Progress and the pieces of a saved file come before the
+    /// [reply](recording::Reply).
+    Recording {
+        /// The [question](recording::Question), packed.
+        question: String,
+        /// The logs, which the web worker reads itself.
+        files: Vec<web_sys::File>,
+    },
 }
 
 /// A piece of a file that is being written, and how much of it there is by now, in percent.
@@ -113,6 +122,7 @@ impl Errand {
             Self::Tune { link, options } => vec!["tune", link, options],
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
             Self::Marking(job) => job.parts(),
+            Self::Recording { question, .. } => vec!["recording", question],
         }
     }
 

@@ -35,6 +35,9 @@ const CLASSROOM: &str = "classroom";
 /// The part for the comparison of protocols, with a lab's budget. Its labs are counted apart.
 const COMPARISON: &str = "comparison";
 
+/// The part for the logs of real systems, with a lab's budget. Their readers are in the web worker.
+const RECORDINGS: &str = "recordings";
+
 /// The lab that is made of others and loads them first: what it shares is counted with them.
 const COMPOSED: &str = "system";
 
@@ -127,6 +130,7 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
     loads.extend(labs(loader).into_iter().map(|(lab, files)| Load {
         what: match &*lab {
             CLASSROOM => "exercises, marking and practice, on first use".to_string(),
+            RECORDINGS => "the view of logs and histories, on first use".to_string(),
             COMPARISON => "the comparison of protocols, without its labs".to_string(),
             _ => format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
         },

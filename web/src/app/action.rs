@@ -27,6 +27,7 @@ use crate::metrics;
 use crate::new_run;
 use crate::practice;
 use crate::quiz;
+use crate::recording;
 use crate::run;
 use crate::run::embed::{Control, Embed};
 use crate::run::history::Picked;
@@ -112,6 +113,8 @@ pub enum Action {
     Quiz(quiz::Action),
     /// An input to the comparison of protocols.
     Comparison(comparison::Action),
+    /// Something about the logs of a real system.
+    Recording(recording::Action),
     /// An input to the search for better settings.
     Tuning(tuning::Action),
     /// An input to practice.
@@ -154,6 +157,8 @@ pub enum Open {
     Visit(Option<String>, String),
     /// The bytes of a file, for the web worker to read.
     File(Vec<u8>),
+    /// Files that the user has dropped or chosen, a scenario or logs, with the start of the first.
+    Chosen(Vec<web_sys::File>, Vec<u8>),
     /// The web worker's result of reading a file: its link, or an error message.
     Read(Answer),
     /// The web worker's reason for failing to write a file.

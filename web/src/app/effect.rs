@@ -67,6 +67,8 @@ pub enum Effect {
     StopFutures,
     /// End the search for better settings.
     StopTuning,
+    /// End the web worker that reads logs.
+    StopReading,
     /// Offer a text as a file.
     Download {
         /// The file's name.

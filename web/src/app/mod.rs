@@ -13,6 +13,7 @@ pub mod keys;
 pub mod lazy_ui;
 pub mod model;
 pub mod parts;
+pub mod recordings;
 pub mod speech;
 pub mod update;
 pub mod view;

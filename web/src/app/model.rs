@@ -27,6 +27,7 @@ use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
 use crate::practice::Practice;
 use crate::quiz::Quiz;
+use crate::recording::Viewer;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
 use crate::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
@@ -84,6 +85,8 @@ pub struct Model {
     pub practice: Option<Box<Practice>>,
     /// The comparison of protocols. It stays while one of its runs is open.
     pub comparison: Option<Box<Board>>,
+    /// The view of recordings, once it has been shown.
+    pub recording: Option<Box<Viewer>>,
     /// The search for better settings. It stays when another run is opened.
     pub tuning: Option<Box<Tuning>>,
     /// The hand-ins that are being marked. They stay when another run is opened.
@@ -323,6 +326,7 @@ impl Model {
             quiz: None,
             practice: None,
             comparison: None,
+            recording: None,
             tuning: None,
             marking: None,
             exercise: None,

@@ -4,8 +4,8 @@
 //! chunk](crate::app::lazy_ui) loads as soon as the page is drawn, and each lab loads when one of
 //! its runs is opened. A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
-//! The classroom chunk, with exercises, marking and practice, is such a part too, and so is
-//! the comparison of protocols.
+//! The classroom chunk, with exercises, marking and practice, is such a part too, and so are
+//! the comparison of protocols and the view of recordings.
 //! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
@@ -24,6 +24,7 @@ use lockstep_core::lab::parts::{
 use crate::app::classroom::Classroom;
 use crate::app::comparing::Comparing;
 use crate::app::lazy_ui::LazyUi;
+use crate::app::recordings::Recordings;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
 use crate::new_run;
@@ -44,6 +45,8 @@ pub enum Part {
     Classroom,
     /// The view and updates of the comparison of protocols.
     Comparison,
+    /// The view and updates of recordings.
+    Recordings,
     /// A lab besides Raft's.
     Lab(Lab),
 }
@@ -79,6 +82,7 @@ pub type Judges = &'static [&'static dyn Histories];
 static JUDGES: OnceLock<()> = OnceLock::new();
 static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
 static COMPARING: OnceLock<&'static dyn Comparing> = OnceLock::new();
+static RECORDINGS: OnceLock<&'static dyn Recordings> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 
 /// Installs the lazy UI chunk once it has loaded.
@@ -107,6 +111,11 @@ pub fn install_classroom(classroom: &'static dyn Classroom) {
 /// Installs the comparison chunk once it has loaded.
 pub fn install_comparing(comparing: &'static dyn Comparing) {
     let _ = COMPARING.set(comparing);
+}
+
+/// Installs the recordings chunk once it has loaded.
+pub fn install_recordings(recordings: &'static dyn Recordings) {
+    let _ = RECORDINGS.set(recordings);
 }
 
 /// A lab has come.
@@ -145,6 +154,14 @@ pub fn comparing() -> Option<&'static dyn Comparing> {
     COMPARING.get().copied()
 }
 
+/// Returns the recordings chunk, if it has loaded.
+#[must_use]
+pub fn recordings() -> Option<&'static dyn Recordings> {
+    #[cfg(not(target_family = "wasm"))]
+    RECORDINGS.get_or_init(|| &crate::app::recordings::WholeRecordings);
+    RECORDINGS.get().copied()
+}
+
 /// Whether a part is there.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
@@ -152,6 +169,7 @@ pub fn is_here(part: Part) -> bool {
         Part::LazyUi => lazy_ui().is_some(),
         Part::Classroom => classroom().is_some(),
         Part::Comparison => comparing().is_some(),
+        Part::Recordings => recordings().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab),

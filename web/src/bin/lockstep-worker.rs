@@ -2,25 +2,36 @@
 //! Each message it sends is a list: a number from [`lockstep_web::worker::sent`], a text, and its
 //! progress.
 
+use std::io::{self, Cursor, Read};
+
+use lockstep_core::recording::read::Input;
 use lockstep_web::words::Language;
-use lockstep_web::worker::{carry_out, sent};
+use lockstep_web::words::number::microseconds as whole;
+use lockstep_web::worker::{carry_out, recording, sent};
 use wasm_bindgen::prelude::{Closure, JsCast, JsValue};
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
+use web_sys::{DedicatedWorkerGlobalScope, File, FileReaderSync, MessageEvent};
+
+/// The number of bytes that are fetched from a file at a time.
+const SLICE_BYTES: f64 = 4_194_304.0;
 
 fn main() {
     lockstep_core::lab::parts::install_all();
     let scope: DedicatedWorkerGlobalScope =
         js_sys::global().dyn_into().expect("this program runs in a web worker");
-    let answering = scope.clone();
-    let listener = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        answer(&js_sys::Array::from(&event.data()), &answering);
+    let (answering, mut reader) = (scope.clone(), recording::Reader::default());
+    let listener = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+        answer(&js_sys::Array::from(&event.data()), &answering, &mut reader);
     });
     // It listens for as long as the worker lives.
     scope.set_onmessage(Some(listener.into_js_value().unchecked_ref()));
 }
 
-/// An errand is a list of texts, the language's tag first, and maybe a file's bytes.
-fn answer(errand: &js_sys::Array, scope: &DedicatedWorkerGlobalScope) {
+/// Answers an errand: a list of texts, the language's tag first, and then a file's bytes or files.
+fn answer(
+    errand: &js_sys::Array,
+    scope: &DedicatedWorkerGlobalScope,
+    reader: &mut recording::Reader,
+) {
     let send = |kind: u8, text: &str, percent: u32| {
         let (kind, text, percent) = (kind.into(), JsValue::from_str(text), percent.into());
         // What cannot be sent cannot be said either.
@@ -34,6 +45,11 @@ fn answer(errand: &js_sys::Array, scope: &DedicatedWorkerGlobalScope) {
     let file = errand.iter().find_map(|part| part.dyn_into::<js_sys::Uint8Array>().ok());
     let file = file.map(|bytes| bytes.to_vec()).unwrap_or_default();
     let answer = match texts.as_slice() {
+        [_, "recording", question] => {
+            let open =
+                || errand.iter().filter_map(|part| part.dyn_into().ok()).map(input).collect();
+            reader.answer(question, &open, &mut give).ok_or_else(String::new)
+        }
         [tag, parts @ ..] => {
             carry_out(Language::of_tag(tag).unwrap_or_default(), parts, file, &mut give)
         }
@@ -42,5 +58,45 @@ fn answer(errand: &js_sys::Array, scope: &DedicatedWorkerGlobalScope) {
     match answer {
         Ok(text) => send(sent::DONE, &text, 100),
         Err(text) => send(sent::FAILED, &text, 0),
+    }
+}
+
+fn input(file: File) -> Input<'static> {
+    let (name, size_bytes) = (file.name(), whole(file.size()));
+    Input {
+        name,
+        size_bytes,
+        bytes: Box::new(Slices { file, next_byte: 0.0, slice: Cursor::default() }),
+    }
+}
+
+/// A file on the user's machine, read one slice at a time.
+struct Slices {
+    file: File,
+    next_byte: f64,
+    slice: Cursor<Vec<u8>>,
+}
+
+impl Slices {
+    fn fetch(&mut self) -> Result<(), JsValue> {
+        let slice =
+            self.file.slice_with_f64_and_f64(self.next_byte, self.next_byte + SLICE_BYTES)?;
+        let buffer = FileReaderSync::new()?.read_as_array_buffer(&slice)?;
+        self.slice = Cursor::new(js_sys::Uint8Array::new(&buffer).to_vec());
+        self.next_byte += SLICE_BYTES;
+        Ok(())
+    }
+}
+
+impl Read for Slices {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let length = self.slice.read(buffer)?;
+        if length > 0 || self.next_byte >= self.file.size() {
+            return Ok(length);
+        }
+        let why =
+            "the browser cannot read it; it may be a folder, or have changed since it was chosen";
+        self.fetch().map_err(|_| io::Error::other(why))?;
+        self.slice.read(buffer)
     }
 }

@@ -8,7 +8,7 @@
 //! lockstep.speed(factor)      // 0.001 to 100: the nearest stop of the slider
 //! lockstep.state()            // what there is to see, and what the page is doing
 //! lockstep.events(count)      // the events of the last steps, newest last, in the page's language
-//! lockstep.link()             // the address of this moment
+//! lockstep.link()             // the address of this moment; null while a recording is shown
 //! ```
 //!
 //! It comes a moment after the page is drawn: then the window gets an event `lockstep`.
@@ -29,6 +29,7 @@ use yew::Callback;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
+use crate::app::recordings;
 use crate::browser::calls::{Argument, COMMANDS};
 use crate::browser::{embedder, surroundings};
 use crate::run::Replay;
@@ -164,6 +165,8 @@ pub(crate) fn answer(model: &Model, question: &str, argument: &Argument) -> JsVa
     match question {
         "state" => plain(&State::of(model)),
         "events" => plain(&told(model, microseconds(argument.number().unwrap_or(1.0)))),
+        // The link of the hidden run would pass for that of the recording, which has none.
+        _ if recordings::is_shown(model) => JsValue::NULL,
         _ => {
             let fragment = model.scenario().encode();
             JsValue::from_str(&format!("{}#{fragment}", surroundings::address()))

@@ -1,4 +1,4 @@
-//! Files: scenarios that are dropped on the page, chosen, or saved.
+//! Files: scenarios and logs that are dropped on the page, chosen, or saved.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
@@ -10,7 +10,7 @@ use yew::Callback;
 use crate::app::action::{Action, Open};
 use crate::browser::chores;
 use crate::saved;
-use crate::ui::file::read;
+use crate::ui::file::read_first;
 
 /// Listens for files that are dropped anywhere on the page.
 pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventListener> {
@@ -25,9 +25,11 @@ pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventList
         event.prevent_default();
         let files = event.dyn_ref::<DragEvent>().and_then(|event| event.data_transfer()?.files());
         let is_taken = |files: &_| chores().is_some_and(|it| it.takes_files(files, &dispatch));
-        if opens && let Some(file) = files.filter(|it| !is_taken(it)).and_then(|it| it.get(0)) {
-            let opens = |bytes| Action::Open(Open::File(bytes));
-            read(&file, dispatch.reform(opens));
+        if opens && let Some(files) = files.filter(|it| !is_taken(it)) {
+            read_first(
+                &files,
+                dispatch.reform(|(files, start)| Action::Open(Open::Chosen(files, start))),
+            );
         }
     });
     vec![over, drop]

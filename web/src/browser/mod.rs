@@ -5,10 +5,10 @@
 pub mod api;
 pub(crate) mod calls;
 pub(crate) mod camera;
-pub(crate) mod comparison;
 pub(crate) mod embedder;
 pub mod files;
 pub(crate) mod finder;
+pub(crate) mod hidden_run;
 pub mod measure;
 pub mod memory;
 pub mod runner;
@@ -58,7 +58,7 @@ impl Chores for AllChores {
     }
 
     fn takes(&self, event: &KeyboardEvent) -> bool {
-        finder::takes(event) || comparison::takes(event)
+        finder::takes(event) || hidden_run::takes(event)
     }
 
     fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool {

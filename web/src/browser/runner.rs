@@ -52,6 +52,8 @@ pub struct Runner {
     sampler: Option<WebWorker>,
     /// Another one for the search for better settings.
     tuner: Option<WebWorker>,
+    /// Another one for logs, which keeps the recording.
+    reader: Option<WebWorker>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -76,6 +78,7 @@ impl Runner {
             counter: None,
             sampler: None,
             tuner: None,
+            reader: None,
             measures,
             _listeners: listeners,
         }
@@ -129,6 +132,7 @@ impl Runner {
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
             Effect::StopTuning => self.tuner = None,
+            Effect::StopReading => self.reader = None,
             Effect::DismissWorker => {
                 let left = self.worker.take().map(WebWorker::dismiss);
                 for (language, errand) in left.unwrap_or_default() {
@@ -217,9 +221,10 @@ impl Runner {
             Errand::Futures { .. } | Errand::Exercise(..) => (&mut self.counter, true),
             Errand::Figures { .. } => (&mut self.sampler, true),
             Errand::Tune { .. } => (&mut self.tuner, true),
+            Errand::Recording { .. } => (&mut self.reader, true),
             _ => (&mut self.worker, false),
         };
-        // Of futures, trials, figures and searches, only the last question is still asked.
+        // Of futures, trials, figures, searches and logs, only the last question is still asked.
         let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
         if worker.as_ref().is_none_or(is_gone) {
             *worker = WebWorker::call(self.dispatch.clone()).ok();

@@ -11,6 +11,7 @@ use yew::Callback;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
+use crate::app::{parts, recordings};
 use crate::timeline;
 use crate::timeline::update::wheel_factor;
 use crate::timeline::view::SURFACE;
@@ -35,12 +36,11 @@ pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<
         let by = wheel_factor(y);
         let (action, has_room) = if x.abs() > y.abs() {
             let pan = timeline::Action::Pan(x / area.width().max(1.0));
-            (pan, model.borrow().timeline.window.is_some())
+            // Only lanes that can be zoomed out can be panned.
+            (pan, can_zoom(&model.borrow(), 2.0))
         } else {
             let place = (f64::from(event.client_x()) - area.left()) / text_scale();
-            let model = model.borrow();
-            let has_room = model.timeline.can_zoom(&model.run, by);
-            (timeline::Action::Zoom(by, Some(place)), has_room)
+            (timeline::Action::Zoom(by, Some(place)), can_zoom(&model.borrow(), by))
         };
         // Once a turn scrolls the page, the browser lets nobody stop it before it ends.
         if has_room && event.cancelable() {
@@ -50,4 +50,11 @@ pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<
     };
     let window = web_sys::window()?;
     Some(EventListener::new_with_options(&window, "wheel", options, turned))
+}
+
+fn can_zoom(model: &Model, by: f64) -> bool {
+    match parts::recordings().filter(|_| recordings::is_shown(model)) {
+        Some(chunk) => chunk.can_zoom(model, by),
+        None => model.timeline.can_zoom(&model.run, by),
+    }
 }

@@ -19,10 +19,11 @@ use crate::futures;
 use crate::labs;
 use crate::labs::sweep::SweepAction;
 use crate::marking;
+use crate::recording;
 use crate::saved;
 use crate::tuning;
 use crate::words::Language;
-use crate::worker::{Answer, Errand, sent};
+use crate::worker::{Answer, Errand, recording::FILE_NAME, sent};
 
 /// Errands that are not answered yet, oldest first, each with the pieces that have come.
 type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
@@ -109,6 +110,9 @@ impl WebWorker {
         if let Some(file) = errand.file() {
             message.push(&Uint8Array::from(file));
         }
+        if let Errand::Recording { files, .. } = &errand {
+            files.iter().for_each(|file| _ = message.push(file));
+        }
         self.worker.post_message(&message)?;
         self.errands.borrow_mut().push_back((language, errand, Array::new()));
         Ok(())
@@ -134,6 +138,12 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
             Some((_, Errand::Tune { .. }, _)) => Action::Tuning(tuning::Action::Found(text())),
             Some((_, Errand::Exercise(..), _)) => {
                 Action::ExerciseEditor(exercise_editor::Action::Progress(percent))
+            }
+            Some((_, Errand::Recording { .. }, pieces)) => {
+                if said.get(1).is_truthy() {
+                    pieces.push(&said.get(1));
+                }
+                Action::Recording(recording::Action::Progress(percent))
             }
             Some((.., pieces)) => {
                 pieces.push(&said.get(1));
@@ -184,6 +194,12 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Marking(job), answer) => {
             page.emit(Action::Marking(marking::Action::Done(Box::new(job), answer)));
+        }
+        (Errand::Recording { .. }, answer) => {
+            if answer.is_ok() && pieces.length() > 0 {
+                let _ = files::download(FILE_NAME, &pieces);
+            }
+            page.emit(Action::Recording(recording::Action::Answered(answer)));
         }
         (Errand::Export { .. }, Err(problem)) => {
             page.emit(Action::Saved(saved::Action::Written));

@@ -86,6 +86,8 @@ pub enum Shown {
     Marking,
     /// The comparison of protocols whose address has this fragment.
     Comparison(String),
+    /// The logs of a real system.
+    Logs,
 }
 
 impl Shown {
@@ -114,6 +116,7 @@ impl Shown {
             Self::Practice => "practice".to_owned(),
             Self::Marking => "marking".to_owned(),
             Self::Comparison(fragment) => fragment.clone(),
+            Self::Logs => "logs".to_owned(),
         }
     }
 
@@ -127,6 +130,7 @@ impl Shown {
             "exercises" => Some(Self::Exercises),
             "practice" => Some(Self::Practice),
             "marking" => Some(Self::Marking),
+            "logs" => Some(Self::Logs),
             "compare" => Some(Self::Comparison(fragment.to_owned())),
             _ => None,
         }

@@ -7,6 +7,7 @@ use web_sys::{File, FileList};
 use yew::Callback;
 
 use crate::marking::Action;
+use crate::ui::file::listed;
 use crate::words::number::real;
 
 /// Adds dropped files as hand-ins if marking is shown. Returns whether it is.
@@ -21,7 +22,7 @@ pub(crate) fn take_dropped(files: &FileList, dispatch: Callback<Action>) -> bool
 
 /// Adds files one after the other, since their order can decide which hand-in counts.
 pub(super) fn add(files: &FileList, dispatch: Callback<Action>) {
-    let files: Vec<File> = (0..files.length()).filter_map(|index| files.get(index)).collect();
+    let files = listed(files);
     spawn_local(async move {
         for file in files {
             dispatch.emit(Action::AddFile(file.name(), bytes(&file).await));

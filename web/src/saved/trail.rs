@@ -92,13 +92,15 @@ pub enum View {
     Marking,
     /// The comparison of protocols.
     Comparison,
+    /// The logs of a real system.
+    Logs,
     /// A dialog, over any other.
     Dialog,
 }
 
 impl View {
     /// The views by their names in an entry's state. The first page has no state.
-    const NAMES: [(Self, &'static str); 11] = [
+    const NAMES: [(Self, &'static str); 12] = [
         (Self::Story, "story"),
         (Self::Laboratory, "laboratory"),
         (Self::TimelineData, "sheet"),
@@ -109,6 +111,7 @@ impl View {
         (Self::Practice, "practice"),
         (Self::Marking, "marking"),
         (Self::Comparison, "comparison"),
+        (Self::Logs, "logs"),
         (Self::Dialog, "dialog"),
     ];
 }

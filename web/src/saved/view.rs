@@ -197,6 +197,7 @@ fn exports(saved: &Saved, page: &Page<Action>) -> Html {
             { button(page, Action::Draw, word(SavedWord::Svg)) }
             { write(Format::Ndjson, SavedWord::Ndjson) }
             { write(Format::Mermaid, SavedWord::Mermaid) }
+            { write(Format::Trace, SavedWord::Trace) }
             { write(Format::Golden, SavedWord::Golden) }
             { button(page, Action::Details, word(SavedWord::Details)) }
         </div>

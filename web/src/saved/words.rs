@@ -45,6 +45,8 @@ pub enum SavedWord {
     Svg,
     /// Mermaid.
     Mermaid,
+    /// A trace.
+    Trace,
     /// Golden script.
     Golden,
     /// Stop writing.
@@ -99,8 +101,8 @@ impl Language {
             SavedWord::Files => choose!(self, "Scenario files", "Berkas skenario"),
             SavedWord::DropHint => choose!(
                 self,
-                "You can also drop a file anywhere on the page.",
-                "Anda juga bisa menyeret berkas ke halaman ini.",
+                "You can also drop a scenario or your own logs anywhere on the page.",
+                "Anda juga bisa menyeret skenario atau log Anda ke halaman ini.",
             ),
             SavedWord::Exports => {
                 choose!(self, "Export this run up to here", "Ekspor simulasi sampai di sini")
@@ -108,6 +110,7 @@ impl Language {
             SavedWord::Ndjson => choose!(self, "Events (NDJSON)", "Peristiwa (NDJSON)"),
             SavedWord::Svg => choose!(self, "Timeline (SVG)", "Lini masa (SVG)"),
             SavedWord::Mermaid => choose!(self, "Diagram (Mermaid)", "Diagram (Mermaid)"),
+            SavedWord::Trace => choose!(self, "Trace (JSONL)", "Trace (JSONL)"),
             SavedWord::Golden => choose!(self, "Copy as golden script", "Salin sebagai skrip uji"),
             SavedWord::Stop => choose!(self, "Stop", "Hentikan"),
             SavedWord::Details => choose!(self, "Link and embed code", "Tautan dan kode sematan"),

@@ -46,33 +46,60 @@ pub fn svg(
     marks: &[Labelled],
     cursor: Option<f64>,
 ) -> String {
+    let tick = |time_us| (time_us, format!("{} s", language.seconds(time_us)));
+    let margins = Margins {
+        names: names.nodes().map(|(_, name)| name.to_string()).collect(),
+        names_px: NAMES,
+        ticks: ticks(&picture.frame).into_iter().map(tick).collect(),
+    };
+    with_margins(picture, &margins, title, marks, cursor)
+}
+
+/// The texts round the lanes of a picture.
+#[derive(Debug)]
+pub(crate) struct Margins {
+    /// The names of the lanes.
+    pub names: Vec<String>,
+    /// The room for them.
+    pub names_px: u32,
+    /// The ticks of the axis, each with its label.
+    pub ticks: Vec<(u64, String)>,
+}
+
+/// Writes a picture as a file, with any names and times.
+pub(crate) fn with_margins(
+    picture: &Picture,
+    Margins { names, names_px, ticks }: &Margins,
+    title: &str,
+    marks: &[Labelled],
+    cursor: Option<f64>,
+) -> String {
     let frame = &picture.frame;
     let (width, bottom) = (frame.width, frame.bottom());
-    let (whole_width, whole_height) = (width + NAMES + MARGIN, TITLE + bottom + AXIS + MARGIN);
+    let (whole_width, whole_height) = (width + names_px + MARGIN, TITLE + bottom + AXIS + MARGIN);
     let title = escape(title);
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {whole_width} {whole_height}\" \
          width=\"{whole_width}\" height=\"{whole_height}\" role=\"img\" font-size=\"11\" \
          font-family=\"system-ui, sans-serif\" fill=\"{INK}\">\n<title>{title}</title>\n\
          <rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n\
-         <text x=\"{NAMES}\" y=\"19\" font-size=\"14\" font-weight=\"600\">{title}</text>\n\
-         <g transform=\"translate({NAMES} {TITLE})\">\n"
+         <text x=\"{names_px}\" y=\"19\" font-size=\"14\" font-weight=\"600\">{title}</text>\n\
+         <g transform=\"translate({names_px} {TITLE})\">\n"
     );
     // Writing into a string does not fail.
-    for time_us in ticks(frame) {
+    for &(time_us, ref time) in ticks {
         let (x, below) = (tenths(frame.x(time_us)), bottom + 12);
-        let time = language.seconds(time_us);
         let anchor = if frame.x(time_us) + 20.0 > f64::from(width) { "end" } else { "middle" };
         let _ = writeln!(
             text,
             "<path d=\"M{x} {RULER}V{bottom}\" stroke=\"{HAIRLINE}\"/>\
              <text x=\"{x}\" y=\"{below}\" text-anchor=\"{anchor}\" fill=\"{QUIET}\">\
-             {time} s</text>"
+             {time}</text>"
         );
     }
-    for (node, name) in names.nodes() {
-        let y = frame.middle(u32::from(node.0)) + 4;
-        let _ = writeln!(text, "<text x=\"-32\" y=\"{y}\" font-weight=\"600\">{name}</text>");
+    for (lane, name) in (0..).zip(names) {
+        let (x, y, name) = (names_px - 8, frame.middle(lane) + 4, escape(name));
+        let _ = writeln!(text, "<text x=\"-{x}\" y=\"{y}\" font-weight=\"600\">{name}</text>");
     }
     let _ = writeln!(text, "<svg width=\"{width}\" height=\"{bottom}\">");
     for stroke in &picture.strokes {
@@ -119,6 +146,15 @@ fn style(class: &str) -> Option<String> {
         _ => QUIET,
     };
     let (fill, stroke, more) = match (what, which) {
+        ("stretch", _) if class.ends_with("presumed") => {
+            ("none", kind, " stroke-dasharray=\"2 3\" opacity=\"0.6\"")
+        }
+        ("flight", _) if class.contains("unlogged") => ("none", kind, " stroke-dasharray=\"3 2\""),
+        ("recorded-band", "unled") => (CANDIDATE, "none", " opacity=\"0.17\""),
+        ("recorded-band", _) => (FAULT, "none", " opacity=\"0.1\""),
+        ("bar", "cause") => ("#e8bebc", FAULT, " stroke-width=\"2.2\""),
+        ("injected", _) => ("none", FAULT, " stroke-dasharray=\"4 3\""),
+        ("note" | "not-logged", _) => ("none", QUIET, ""),
         ("stretch", "down" | "paused") => ("none", kind, " stroke-dasharray=\"4 3\""),
         ("stretch", _) => ("none", kind, ""),
         ("ahead", _) => ("none", HAIRLINE, ""),

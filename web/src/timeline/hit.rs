@@ -60,7 +60,7 @@ fn distance(one: (f64, f64), other: (f64, f64)) -> f64 {
     (x * x + y * y).sqrt()
 }
 
-fn distance_to_line(at: (f64, f64), from: (f64, f64), to: (f64, f64)) -> f64 {
+pub(crate) fn distance_to_line(at: (f64, f64), from: (f64, f64), to: (f64, f64)) -> f64 {
     let (x, y) = (to.0 - from.0, to.1 - from.1);
     let length = (x * x + y * y).max(1e-9);
     let share = ((at.0 - from.0) * x + (at.1 - from.1) * y) / length;

@@ -67,7 +67,7 @@ pub fn stretches(bands: &[Band], frame: &Frame, edge_us: u64) -> Vec<Stretch> {
 }
 
 /// How thick a state is painted: states differ in height and line too, not only in colour.
-fn thickness(state: LaneState, pitch: u32) -> Option<u32> {
+pub(crate) fn thickness(state: LaneState, pitch: u32) -> Option<u32> {
     match state {
         LaneState::Leader => Some((pitch * 5 / 10).clamp(5, 14)),
         LaneState::Candidate => Some((pitch * 4 / 10).clamp(4, 11)),

@@ -73,7 +73,7 @@ impl Emphasis {
 
     /// That of a message, from its sending and its arrival: it belongs to what led to an event, or
     /// followed from it, where both do.
-    const fn of_both(sent: Self, ended: Self) -> Self {
+    pub(crate) const fn of_both(sent: Self, ended: Self) -> Self {
         match (sent, ended) {
             (Self::Selected, other) | (other, Self::Selected) => other,
             (Self::Past, Self::Past) => Self::Past,

@@ -160,7 +160,7 @@ pub(crate) fn drawing(kept: &Kept, input: &Input<'_>, language: Language) -> Htm
 }
 
 /// One path.
-fn path(stroke: Stroke) -> Html {
+pub(crate) fn path(stroke: Stroke) -> Html {
     let thickness = stroke.thickness.map(|thickness| thickness.to_string());
     html! {
         <path
@@ -173,7 +173,7 @@ fn path(stroke: Stroke) -> Html {
 }
 
 /// Every text of a picture.
-fn texts<'a>(labels: impl Iterator<Item = &'a Label>) -> Html {
+pub(crate) fn texts<'a>(labels: impl Iterator<Item = &'a Label>) -> Html {
     let labels = labels.enumerate().map(|(nth, label)| {
         html! {
             <text key={nth} class={label.class} x={tenths(label.x)} y={tenths(label.y)}>
@@ -291,7 +291,7 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame) -> Html {
 
 /// What a pointer does.
 #[derive(Clone, Copy, Debug)]
-enum Gesture {
+pub(crate) enum Gesture {
     Press,
     Move,
     Release,
@@ -299,7 +299,7 @@ enum Gesture {
 }
 
 /// Says where the pointer is on the lanes, and what it does there.
-fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
+pub(crate) fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         // Yew listens at the root of the page: the line is found from the element that was hit.
@@ -366,30 +366,36 @@ fn Grid(props: &GridProps) -> Html {
     };
     let written_us = step * ticks_to_a_label(frame, &label(frame.to_us));
     let tick = |time_us: u64| {
-        let place = frame.x(time_us);
-        let anchor = match whole(place) {
-            ..20 => "start",
-            at if at + 20 > i64::from(frame.width) => "end",
-            _ => "middle",
-        };
-        let x = tenths(place);
-        html! {
-            <g key={time_us}>
-                <line
-                    x1={x.clone()}
-                    x2={x.clone()}
-                    y1={RULER.to_string()}
-                    y2={frame.bottom().to_string()}
-                />
-                if time_us.is_multiple_of(written_us) {
-                    <text {x} y={(frame.bottom() + 12).to_string()} text-anchor={anchor}>
-                        { label(time_us) }
-                    </text>
-                }
-            </g>
-        }
+        tick(frame, time_us, time_us.is_multiple_of(written_us).then(|| label(time_us)))
     };
     html! { <g class="grid">{ for ticks(frame).into_iter().map(tick) }</g> }
+}
+
+/// Draws a thin line across the lanes, with its label below them.
+pub(crate) fn tick(frame: &Frame, time_us: u64, label: Option<String>) -> Html {
+    let place = frame.x(time_us);
+    let half = label.as_deref().map_or(0, label_length).max(40) / 2;
+    let anchor = match whole(place) {
+        at if at < half => "start",
+        at if at + half > i64::from(frame.width) => "end",
+        _ => "middle",
+    };
+    let x = tenths(place);
+    html! {
+        <g key={time_us}>
+            <line
+                x1={x.clone()}
+                x2={x.clone()}
+                y1={RULER.to_string()}
+                y2={frame.bottom().to_string()}
+            />
+            if let Some(label) = label {
+                <text {x} y={(frame.bottom() + 12).to_string()} text-anchor={anchor}>
+                    { label }
+                </text>
+            }
+        </g>
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]

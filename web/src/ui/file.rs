@@ -2,7 +2,7 @@
 
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::File;
+use web_sys::{File, FileList};
 use yew::Callback;
 
 /// As much of a file is read as this, in bytes. The core allows less, and says so of a longer one.
@@ -16,4 +16,16 @@ pub(crate) fn read(file: &File, done: Callback<Vec<u8>>) {
         let bytes = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec());
         done.emit(bytes.unwrap_or_default());
     });
+}
+
+/// Lists the files of a list.
+pub(crate) fn listed(files: &FileList) -> Vec<File> {
+    (0..files.length()).filter_map(|index| files.get(index)).collect()
+}
+
+/// Reads the first of some files, and passes on all of them with its bytes.
+pub(crate) fn read_first(files: &FileList, done: Callback<(Vec<File>, Vec<u8>)>) {
+    let files = listed(files);
+    let Some(first) = files.first().cloned() else { return };
+    read(&first, done.reform(move |start| (files.clone(), start)));
 }

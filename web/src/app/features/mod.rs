@@ -22,6 +22,7 @@ pub(crate) mod new_run;
 pub(crate) mod paper;
 pub(crate) mod practice;
 pub(crate) mod quiz;
+pub(crate) mod recording;
 pub(crate) mod saved;
 pub(crate) mod search;
 pub(crate) mod story;

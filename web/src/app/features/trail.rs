@@ -42,6 +42,7 @@ fn view(model: &Model) -> View {
         (Some(Shown::Practice), _) => View::Practice,
         (Some(Shown::Marking), _) => View::Marking,
         (Some(Shown::Comparison(_)), _) => View::Comparison,
+        (Some(Shown::Logs), _) => View::Logs,
         (None, Some(telling)) if telling.is_home => View::Welcome,
         (None, Some(telling)) if !telling.from_laboratory => View::Story,
         _ if model.sheet_open && is_narrow => View::TimelineData,

@@ -98,6 +98,9 @@ pub(crate) fn lacks(
     if classroom::takes(action) && !is_here(Part::Classroom) {
         return Some(Part::Classroom);
     }
+    if matches!(action, Action::Recording(_)) && !is_here(Part::Recordings) {
+        return Some(Part::Recordings);
+    }
     // A goal can be about the clients' history.
     if matches!(action, Action::Exercise(exercise::Action::Check)) && !is_here(Part::Judge) {
         return Some(Part::Judge);

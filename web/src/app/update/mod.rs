@@ -29,6 +29,7 @@ use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{self, is_here, lazy_ui};
+use crate::app::recordings;
 use crate::app::speech::Pace;
 use crate::branches;
 use crate::exercise_editor;
@@ -119,6 +120,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::quiz::watch(model));
     effects.extend(classroom::settle(model));
     effects.extend(comparing::settle(model, before.frame_ms));
+    effects.extend(recordings::settle(model));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
@@ -191,6 +193,9 @@ fn told(model: &Model, play: &Play) -> Option<story::Action> {
 /// What a person does besides playing.
 pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
     if let Some(effects) = comparing::intercept(model, &action) {
+        return effects;
+    }
+    if let Some(effects) = recordings::intercept(model, &action) {
         return effects;
     }
     if let Some(effects) = features::exercise::intercept(model, &action) {
@@ -273,6 +278,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
             parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
         }
         Action::Comparison(action) => comparing::act(model, action),
+        Action::Recording(action) => recordings::act(model, action),
         Action::Tuning(action) => features::tuning::update(model, action),
         Action::Film(action) => features::film::update(model, action),
     }

@@ -4,6 +4,7 @@ use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
 use lockstep_core::sim::rules::Rules;
+use web_sys::File;
 
 use crate::app::action::Open;
 use crate::app::effect::Effect;
@@ -11,6 +12,7 @@ use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::parts::lazy_ui;
+use crate::app::recordings;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
 use crate::author::Author;
@@ -75,7 +77,16 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
         }
         Open::Visit(state, fragment) => visit(model, state.as_deref(), &fragment),
-        Open::File(bytes) => {
+        Open::Chosen(files, start)
+            if recordings::are_logs(
+                model,
+                &Vec::from_iter(files.iter().map(File::name)),
+                &start,
+            ) =>
+        {
+            recordings::open(model, files)
+        }
+        Open::File(bytes) | Open::Chosen(_, bytes) => {
             model.opening.reading += 1;
             model.opening.then = Some(Vec::new());
             vec![Effect::Ask(Errand::Read(bytes), model.preferences.language)]

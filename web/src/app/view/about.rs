@@ -10,7 +10,7 @@ use crate::film;
 use crate::film::FilmWord;
 use crate::quiz;
 use crate::run::Origin;
-use crate::ui::file::read;
+use crate::ui::file::read_first;
 use crate::ui::form::as_set;
 use crate::words::number::digest;
 use crate::words::{Word, words};
@@ -97,19 +97,19 @@ pub(crate) fn film(page: &Context) -> Html {
     }
 }
 
-/// Opens a scenario file from this machine.
+/// Opens a scenario file, or logs, from this machine.
 pub(crate) fn open_file(page: &Context, label: &'static str) -> Html {
-    let open = page.dispatch.reform(|bytes| Action::Open(Open::File(bytes)));
+    let open = page.dispatch.reform(|(files, start)| Action::Open(Open::Chosen(files, start)));
     let onchange = Callback::from(move |event: Event| {
         let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
-        if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
-            read(&file, open.clone());
+        if let Some(files) = input.and_then(|input| input.files()) {
+            read_first(&files, open.clone());
         }
     });
     html! {
         <label class="button file-button">
             { label }
-            <input type="file" accept=".json,.json5,.jsonc,.txt,application/json" {onchange} />
+            <input type="file" multiple=true {onchange} />
         </label>
     }
 }

@@ -6,6 +6,7 @@ use crate::app::action::Action;
 use crate::app::classroom;
 use crate::app::comparing;
 use crate::app::model::Model;
+use crate::app::recordings;
 use crate::app::view::{Context, notice, stage_card};
 use crate::find;
 use crate::find::view::Additions;
@@ -19,6 +20,9 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     }
     if comparing::address(model).is_some() {
         return Some(comparing::view(model, page));
+    }
+    if recordings::is_shown(model) {
+        return Some(recordings::view(model, page));
     }
     let play = own.dispatch.reform(find::Action::Play);
     let added = Additions {

@@ -8,6 +8,7 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::lazy_ui::Form;
 use crate::app::model::{Model, Theme};
 use crate::app::parts::lazy_ui;
+use crate::app::recordings;
 use crate::app::view::header::{language, logo};
 use crate::app::view::{Context, notice, stage_card};
 use crate::find::{self, Shown};
@@ -216,7 +217,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
                 <h1 class="brand">{ "Lockstep" }</h1>
                 <button
                     class="lab"
-                    aria-current={current(is_list && !in_exercises)}
+                    aria-current={current(is_list && !in_exercises && !recordings::is_shown(model))}
                     onclick={list(page)}
                 >
                     { page.language.telling(TellWord::All) }

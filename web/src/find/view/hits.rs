@@ -9,7 +9,7 @@ use crate::find::hits::{Hits, Listed, count, nearest};
 use crate::find::query::Query;
 use crate::find::view::progress::mark;
 use crate::find::view::{
-    address, button, comparisons, exercises, follow, item, overview, to_search,
+    address, button, comparisons, exercises, follow, item, logs, overview, to_search,
 };
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
@@ -30,6 +30,7 @@ pub(super) fn hits(find: &Find, text: &str, page: &Page<Action>, picture: Option
         <div class="results">
             <div class="hit-list">
                 { groups(find, best, page) }
+                { logs::hit(&find.hits.query, page) }
                 { comparisons::hits(&find.comparisons, page) }
                 { exercises::hits(&find.exercises, &find.progress, language) }
                 { fold(mentions, language.more_mentions(count(mentions))) }
@@ -119,10 +120,15 @@ fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {
 
 fn nothing(find: &Find, text: &str, page: &Page<Action>) -> Html {
     let language = page.language;
-    if !find.exercises.is_empty() || !find.comparisons.is_empty() {
+    if !find.exercises.is_empty()
+        || !find.comparisons.is_empty()
+        || logs::is_found(&find.hits.query)
+    {
         let compared = comparisons::hits(&find.comparisons, page);
         let found = exercises::hits(&find.exercises, &find.progress, language);
-        return html! { <div class="overview">{ compared }{ found }</div> };
+        return html! {
+            <div class="overview">{ logs::hit(&find.hits.query, page) }{ compared }{ found }</div>
+        };
     }
     let hints = hints(text, language);
     let hint = |hint: &String| item(hint, to_search(page, "button strong", hint));

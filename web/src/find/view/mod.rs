@@ -8,6 +8,7 @@ pub(super) mod comparisons;
 mod course;
 pub(super) mod exercises;
 mod hits;
+mod logs;
 mod overview;
 pub(crate) mod progress;
 
@@ -48,7 +49,7 @@ pub(crate) fn finder(find: &Find, shown: &Shown, page: &Page<Action>, added: Add
         Shown::Course => (course::head(page), course::table(&find.progress, page)),
         Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
         // Other features draw these.
-        Shown::Practice | Shown::Marking | Shown::Comparison(_) => {
+        Shown::Practice | Shown::Marking | Shown::Comparison(_) | Shown::Logs => {
             (Html::default(), Html::default())
         }
     };

@@ -7,7 +7,7 @@ use crate::find::catalogue::{Group, Shelf};
 use crate::find::progress::Progress;
 use crate::find::register::SHELVES;
 use crate::find::view::progress::{mark, summary};
-use crate::find::view::{address, comparisons, item, to_search, to_story, to_view};
+use crate::find::view::{address, comparisons, item, logs, to_search, to_story, to_view};
 use crate::find::words::FindWord;
 use crate::find::{Action, Shown};
 use crate::story::reports::report;
@@ -89,6 +89,7 @@ fn incidents(progress: &Progress, page: &Page<Action>) -> Html {
             <div class="reported-head">
                 <h3>{ language.group(Group::Incidents) }</h3>
                 <p>{ language.find(FindWord::Reports) }</p>
+                { logs::link("every-question own-logs", page) }
                 { to_search(page, "every-question", language.find(FindWord::All)) }
             </div>
             <ul class="reported">{ for Group::Incidents.stories().into_iter().map(card) }</ul>

@@ -1,5 +1,5 @@
-//! Keys while protocols are compared. The run is hidden then, so its keys do nothing: a key presses
-//! the button that names it in `aria-keyshortcuts`.
+//! Keys while a comparison or a recording is shown. The run is hidden then, so its keys do nothing:
+//! a key presses the button that names it in `aria-keyshortcuts`.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -14,7 +14,7 @@ const OF_PAGE: [Shortcut; 5] =
 pub(crate) fn takes(event: &KeyboardEvent) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let Some(document) = document else { return false };
-    let Ok(Some(view)) = document.query_selector(".protocols") else { return false };
+    let Ok(Some(view)) = document.query_selector(".protocols, .recording") else { return false };
     let key = event.key();
     if OF_PAGE.iter().any(|shortcut| shortcut.keys().contains(&&*key)) {
         return false;

@@ -1,0 +1,189 @@
+//! The words for a recording's events, messages, operations and states.
+
+use lockstep_core::recording::{Event, Excerpt, Fate, Message, Operation, Outcome, Period, What};
+
+use crate::recording::Item;
+use crate::words::{Language, choose, say};
+
+/// An item in words.
+#[derive(Default)]
+pub(in crate::recording) struct Row {
+    /// The time that the item takes.
+    pub period: Period,
+    /// The node or the client.
+    pub who: String,
+    /// Our words.
+    pub what: String,
+    /// The file's words.
+    pub text: String,
+    /// The file and the line.
+    pub place: String,
+}
+
+impl Language {
+    pub(in crate::recording) fn row(self, excerpt: &Excerpt, item: Item) -> Row {
+        let summary = &excerpt.summary;
+        match item {
+            Item::Event(index) => self.event_row(excerpt, &excerpt.events[index]),
+            Item::Message(index) => {
+                let message = &excerpt.messages[index];
+                let event = [message.sent, message.ended]
+                    .into_iter()
+                    .find_map(|it| excerpt.event(it?.event));
+                let [from, to] =
+                    [message.from, message.to].map(|it| it.map_or("?", |it| summary.name(it)));
+                Row {
+                    period: message.period(),
+                    who: format!("{from} → {to}"),
+                    what: format!("{}: {}", message.kind, self.fate(message)),
+                    ..event.map(|event| self.event_row(excerpt, event)).unwrap_or_default()
+                }
+            }
+            Item::Operation(index) => {
+                let operation = &excerpt.operations[index];
+                let (who, what) =
+                    (operation.client.to_string(), self.recorded_operation(operation));
+                Row {
+                    period: operation.period,
+                    who,
+                    what,
+                    text: operation.text.to_string(),
+                    ..Row::default()
+                }
+            }
+            Item::Fault(index) => {
+                let fault = &excerpt.faults[index];
+                let (period, what) = (
+                    Period::new(fault.time_us, fault.time_us),
+                    say!(self, "injected fault", "gangguan buatan"),
+                );
+                Row { period, what, text: fault.text.to_string(), ..Row::default() }
+            }
+            Item::Span(lane, index) => {
+                let span = &summary.lanes[lane].spans[index];
+                let state = with_term(&span.state, span.term);
+                let what = match span.is_presumed {
+                    true => say!(
+                        self,
+                        "{state}, presumed: it logs nothing in this time, and no other node \
+                         contradicts it",
+                        "{state}, dugaan: ia tidak menulis log selama ini, dan tidak ada node \
+                         lain yang membantahnya",
+                    ),
+                    false => state,
+                };
+                Row {
+                    period: span.period,
+                    who: summary.name(lane).to_owned(),
+                    what,
+                    ..Row::default()
+                }
+            }
+        }
+    }
+
+    /// Writes an operation with its result: `get x → 5`.
+    pub(in crate::recording) fn recorded_operation(self, operation: &Operation) -> String {
+        let result = match operation.outcome {
+            Outcome::Ok => operation.answer.as_deref().unwrap_or("ok"),
+            Outcome::Failed => choose!(self, "failed", "gagal"),
+            Outcome::Unknown => choose!(self, "unknown", "tak diketahui"),
+        };
+        format!("{} → {result}", operation.request)
+    }
+
+    fn fate(self, message: &Message) -> String {
+        let took = self.recorded_duration(message.period().length_us());
+        match message.fate {
+            Fate::Arrived if message.sent.is_none() => say!(
+                self,
+                "arrived; its sending is not logged",
+                "tiba; pengirimannya tidak tercatat"
+            ),
+            Fate::Arrived => say!(self, "arrived after {took}", "tiba setelah {took}"),
+            Fate::Lost => say!(self, "lost", "hilang"),
+            Fate::NotLogged => say!(self, "no arrival is logged", "kedatangannya tidak tercatat"),
+            Fate::NotNeeded => say!(
+                self,
+                "no arrival is logged; the candidate won without it, and a winner logs no more \
+                 votes",
+                "kedatangannya tidak tercatat; kandidat menang tanpa suara ini, dan pemenang \
+                 tidak mencatat suara lagi",
+            ),
+        }
+    }
+
+    fn event_row(self, excerpt: &Excerpt, event: &Event) -> Row {
+        let summary = &excerpt.summary;
+        Row {
+            period: Period::new(event.time_us, event.time_us),
+            who: summary.name(event.node).to_owned(),
+            what: self
+                .recorded_event(&event.what, |node| node.map_or("?", |node| summary.name(node))),
+            text: event.text.to_string(),
+            place: format!("{}:{}", summary.sources[event.place.file].name, event.place.line),
+        }
+    }
+
+    fn recorded_event<'a>(self, what: &What, name: impl Fn(Option<usize>) -> &'a str) -> String {
+        let peer = name(match *what {
+            What::Follows { leader: node, .. }
+            | What::LostLeader { leader: node }
+            | What::Connection { peer: node, .. } => Some(node),
+            What::Sent { to: node, .. } | What::Ended { from: node, .. } => node,
+            _ => None,
+        });
+        match what {
+            What::State { name, term, is_earlier, .. } => {
+                let state = with_term(name, *term);
+                if *is_earlier {
+                    say!(self, "is already {state}", "sudah menjadi {state}")
+                } else {
+                    say!(self, "becomes {state}", "menjadi {state}")
+                }
+            }
+            What::Follows { term, .. } => {
+                say!(self, "follows {peer}, term {term}", "mengikuti {peer}, term {term}")
+            }
+            What::LostLeader { .. } => {
+                say!(self, "loses its leader {peer}", "kehilangan leader {peer}")
+            }
+            What::Stored(entries) => {
+                let last = entries.last().map_or(0, |(index, ..)| *index);
+                say!(self, "stores its log up to entry {last}", "menyimpan log sampai entri {last}")
+            }
+            What::Sent { kind, to: None, .. } => say!(self, "sends {kind}", "mengirim {kind}"),
+            What::Sent { kind, .. } => {
+                say!(self, "sends {kind} to {peer}", "mengirim {kind} ke {peer}")
+            }
+            What::Ended { message, kind, from, is_lost } => {
+                let kind = if kind.is_empty() { message } else { kind };
+                match (is_lost, from) {
+                    (true, _) => say!(self, "{kind} is lost", "{kind} hilang"),
+                    (false, None) => say!(self, "receives {kind}", "menerima {kind}"),
+                    (false, Some(_)) => {
+                        say!(self, "receives {kind} from {peer}", "menerima {kind} dari {peer}")
+                    }
+                }
+            }
+            What::Connection { is_open: true, .. } => {
+                say!(self, "connects to {peer}", "terhubung ke {peer}")
+            }
+            What::Connection { .. } => {
+                say!(self, "loses its connection to {peer}", "kehilangan koneksi ke {peer}")
+            }
+            What::Started { .. } => say!(self, "starts", "mulai berjalan"),
+            What::Stopped => say!(self, "stops", "berhenti"),
+            What::Alive => say!(
+                self,
+                "logs its last line before a silence",
+                "menulis baris terakhir sebelum diam"
+            ),
+            What::Noted => String::new(),
+        }
+    }
+}
+
+fn with_term(state: &str, term: Option<u64>) -> String {
+    term.map_or_else(|| state.to_owned(), |term| format!("{state}, term {term}"))
+}

@@ -1,0 +1,198 @@
+//! The words of recordings: times, labels, and the sentences above the timeline.
+
+mod findings;
+mod items;
+
+use std::cmp::Ordering;
+
+use lockstep_core::recording::time::{Lack, Scale, date};
+use lockstep_core::recording::{
+    Begin, Ending, Excerpt, Finding, Lane, Leadership, Model, Remark, Summary, Verdict, english,
+};
+
+use crate::words::number::grouped;
+use crate::words::{Language, choose, say};
+
+impl Language {
+    /// Writes a moment: `06:11:20.885`, `2.500 s` or `line 35`.
+    pub(super) fn recorded_moment(self, scale: Scale, time_us: u64) -> String {
+        let number = self.decimal(&scale.number(time_us, english::decimals(scale, time_us)));
+        match scale {
+            Scale::Dates => number,
+            Scale::Seconds => number + " s",
+            Scale::Lines => say!(self, "line {number}", "baris {number}"),
+            Scale::Events => say!(self, "event {number}", "peristiwa {number}"),
+        }
+    }
+
+    pub(super) fn recorded_duration(self, length_us: u64) -> String {
+        self.decimal(&english::duration(length_us))
+    }
+
+    /// Says what the numbers below the lanes are.
+    pub(super) fn axis_name(self, excerpt: &Excerpt) -> String {
+        let day = date(excerpt.period.from_us);
+        match excerpt.summary.scale {
+            Scale::Dates if excerpt.summary.remarks.contains(&Remark::Lacks(Lack::Year)) => {
+                say!(self, "Times as logged", "Waktu sesuai log")
+            }
+            Scale::Dates => format!("{day}, UTC"),
+            Scale::Seconds => say!(self, "Seconds", "Detik"),
+            Scale::Lines => say!(
+                self,
+                "Lines of the file, which has no times",
+                "Baris berkas, yang tidak memuat waktu"
+            ),
+            Scale::Events => say!(
+                self,
+                "Events of the file, which has no times",
+                "Peristiwa berkas, yang tidak memuat waktu"
+            ),
+        }
+    }
+
+    /// Returns the note below a lane's name, if it needs one.
+    pub(super) fn lane_note(self, lane: &Lane) -> Option<String> {
+        if !lane.has_log {
+            return Some(say!(self, "no log", "tanpa log"));
+        }
+        let (sign, by_us) = match lane.shift_us {
+            0 if lane.delay_us == 0 => return None,
+            0 => ("≤ +", lane.delay_us),
+            shift_us => (if shift_us < 0 { "−" } else { "+" }, shift_us.unsigned_abs()),
+        };
+        let by = self.recorded_duration(by_us);
+        Some(say!(self, "clock {sign}{by}", "jam {sign}{by}"))
+    }
+
+    pub(super) const fn presumed(self) -> &'static str {
+        choose!(self, "presumed", "dugaan")
+    }
+
+    pub(super) fn gap_label(self, length_us: u64) -> String {
+        let length = self.recorded_duration(length_us);
+        say!(self, "no leader, {length}", "tanpa leader, {length}")
+    }
+
+    pub(super) fn failure_label(self, finding: &Finding) -> String {
+        match finding {
+            Finding::TwoLeaders { term, .. } => {
+                say!(self, "two leaders in term {term}", "dua leader di term {term}")
+            }
+            Finding::TwoVotes { term, .. } => {
+                say!(self, "two votes in term {term}", "dua suara di term {term}")
+            }
+            Finding::LogsDiffer { .. } => say!(self, "logs differ", "log berbeda"),
+            Finding::History { .. } => say!(self, "contradiction", "kontradiksi"),
+        }
+    }
+
+    /// Names a leader with its term.
+    pub(super) fn leader_name(self, summary: &Summary, leader: &Leadership) -> String {
+        let name = summary.name(leader.node);
+        leader.term.map_or_else(|| name.to_owned(), |term| format!("{name} (term {term})"))
+    }
+
+    /// Tells of the excerpt's first change of leader; `None` if no line tells of a leader.
+    pub(super) fn leaders_headline(self, summary: &Summary) -> Option<String> {
+        let at = |time_us| self.recorded_moment(summary.scale, time_us);
+        let (first, next) = (summary.leaders.first()?, summary.leaders.get(1));
+        let (one, from, to) =
+            (self.leader_name(summary, first), at(first.period.from_us), at(first.period.to_us));
+        let Some(next) = next else {
+            return Some(match (first.begin, first.ending) {
+                (Begin::Earlier, Ending::NotLogged) => say!(
+                    self,
+                    "{one} is the only leader that the logs tell of.",
+                    "{one} satu-satunya leader yang disebut log."
+                ),
+                (_, Ending::NotLogged) => say!(
+                    self,
+                    "{one} leads from {from}. No line tells of a change.",
+                    "{one} memimpin sejak {from}. Tidak ada baris yang menyebut pergantian."
+                ),
+                _ => say!(
+                    self,
+                    "{one} led until {to}. No later leader is logged.",
+                    "{one} memimpin sampai {to}. Tidak ada leader berikutnya di log."
+                ),
+            });
+        };
+        let (other, elected) = (self.leader_name(summary, next), at(next.period.from_us));
+        let apart = self.recorded_duration(first.period.to_us.abs_diff(next.period.from_us));
+        let change = match first.period.to_us.cmp(&next.period.from_us) {
+            Ordering::Less => say!(
+                self,
+                "{one} led until {to}. No leader is known for {apart}; then {other} leads from \
+                 {elected}.",
+                "{one} memimpin sampai {to}. Selama {apart} tidak ada leader yang diketahui; \
+                 lalu {other} memimpin sejak {elected}.",
+            ),
+            Ordering::Equal => say!(
+                self,
+                "{other} took over from {one} at {elected}.",
+                "{other} menggantikan {one} pada {elected}."
+            ),
+            Ordering::Greater => say!(
+                self,
+                "{other} leads from {elected}, while {one} takes itself for the leader for \
+                 another {apart}.",
+                "{other} memimpin sejak {elected}, sementara {one} masih menganggap dirinya \
+                 leader selama {apart}.",
+            ),
+        };
+        let more = summary.leaders.len() - 2;
+        let longest = summary
+            .gaps
+            .iter()
+            .map(|gap| gap.length_us())
+            .max()
+            .map(|it| self.recorded_duration(it));
+        Some(match (more, longest) {
+            (0, _) => change,
+            (_, None) => say!(
+                self,
+                "{change} Later changes: {more}.",
+                "{change} Pergantian berikutnya: {more}."
+            ),
+            (_, Some(longest)) => say!(
+                self,
+                "{change} Later changes: {more}. Longest time without a leader: {longest}.",
+                "{change} Pergantian berikutnya: {more}. Terlama tanpa leader: {longest}.",
+            ),
+        })
+    }
+
+    /// Tells the verdict on the history, if there is one and it has not failed.
+    pub(super) fn history_headline(self, summary: &Summary) -> Option<String> {
+        let report = summary.checks.last()?;
+        Some(match (&report.verdict, summary.model) {
+            (Verdict::Fails(_) | Verdict::NoEvidence, _) => return None,
+            (Verdict::Holds, Some(Model::Coherence)) => {
+                say!(self, "The history is coherent.", "Riwayatnya koheren.")
+            }
+            (Verdict::Holds, Some(Model::TotalQueue)) => {
+                say!(
+                    self,
+                    "Every acknowledged element came out of the queue.",
+                    "Setiap elemen yang diakui sudah keluar dari antrean."
+                )
+            }
+            (Verdict::Holds, _) => {
+                say!(self, "The history is linearizable.", "Riwayatnya linearizable.")
+            }
+            (verdict, _) => self.recorded_verdict(summary, report.check, verdict),
+        })
+    }
+
+    /// Describes a recording without a leader or a history.
+    pub(super) fn plain_headline(self, excerpt: &Excerpt) -> String {
+        let [events, messages] =
+            [excerpt.events.len(), excerpt.messages.len()].map(|it| grouped(it as u64));
+        say!(
+            self,
+            "No line here tells of a leader. Events: {events}. Messages: {messages}.",
+            "Tidak ada baris di sini yang menyebut leader. Peristiwa: {events}. Pesan: {messages}.",
+        )
+    }
+}
