@@ -35,7 +35,7 @@ fn the_last_line_lists_the_leaders() {
     let first = json!(["etcd-c", 2, "2026-12-26T06:11:16.678000Z", "2026-12-26T06:11:20.885000Z"]);
     assert_eq!(leaders, [first, json!(["etcd-a", 3, "2026-12-26T06:11:22.175000Z", null])]);
     assert_eq!(result["no_leader"][0]["duration_us"], 1_290_000);
-    assert!(output.contains("no known leader for 1.29 s"), "{output}");
+    assert!(output.contains("no known leader for at least 1.29 s"), "{output}");
     let (_, later) = killed(&["--from", "2026-12-26T13:11:23+07:00"]);
     assert_eq!(later["leaders"], json!([result["leaders"][1]]));
 }
@@ -61,9 +61,11 @@ fn a_saved_file_has_the_same_leaders() {
 
 #[test]
 fn a_failing_check_exits_with_1_and_bad_input_with_2() {
-    assert_eq!(lockstep(&["trace", "maelstrom-jepsen.log"]).2, Some(1));
+    let (output, _, code) = lockstep(&["trace", "maelstrom-jepsen.log"]);
+    assert!(code == Some(1) && output.contains("is register, the initial value none"), "{output}");
     for (arguments, why) in [
         (&["trace"][..], "trace: missing FILE"),
+        (&["trace", "leader-killed"], "leader-killed: this is a folder"),
         (&["trace", "absent.log"], "absent.log: "),
         (&["trace", "../../../LICENSE-MIT"], "LICENSE-MIT: this is not an etcd log"),
         (&["trace", "maelstrom-jepsen.log", "--zone", "Jakarta"], "--zone: must be an offset"),

@@ -35,7 +35,7 @@ test("logs that are dropped on the first page show who led when, and a colleague
     const methods = new Set();
     page.on("request", (request) => methods.add(request.method()));
     await drop(page, [["etcd-a.log.gz", gzipSync(killed[0][1])], ...killed.slice(1)]);
-    await says(page, "etcd-c (term 2) led until 06:11:20.885. No leader is known for 1.29 s");
+    await says(page, "etcd-c (term 2) led until 06:11:20.885. No leader is known for at least 1.29 s");
     assert.deepEqual(await page.locator(".recorded-line li b").allInnerTexts(), ["etcd-a", "etcd-b", "etcd-c"]);
     await page.getByText("Nothing leaves your machine").waitFor();
     await page.getByText("Faults cannot be injected here").waitFor();
@@ -48,7 +48,7 @@ test("logs that are dropped on the first page show who led when, and a colleague
     assert.match(await page.locator(".left-out pre").innerText(), /^ +1 {2}\{"level".*configuring peer listeners/);
     assert.equal(await page.evaluate(() => globalThis.lockstep.link()), null);
     assert.equal(new URL(page.url()).hash, "#logs");
-    assert.match(await saved(page, "Save picture"), /^<svg[^]*no leader, 1\.29 s/);
+    assert.match(await saved(page, "Save picture"), /^<svg[^]*no known leader, ≥ 1\.29 s/);
     return saved(page, "Share as a file");
   });
   await withPage({ width: 390, height: 844, theme: "dark", language: "id" }, async (page) => {

@@ -129,6 +129,7 @@ fn files_that_give_no_picture_give_the_cause() {
     assert_eq!(refusal(&file(" \n")), "file: the file is empty");
     assert_eq!(refusal(&file("PK\u{3}\u{4} :invoke")), "file: this is an archive; unpack it first");
     assert!(refusal(&file("22:M 08 Feb 2024 * Ready")).contains("file: this is not an etcd log"));
+    assert!(refusal(&file("{'node': 'a', 'event': 'alive'}")).contains("json.dumps"));
     let quiet = r#"{"level":"info","ts":"2026-03-04T09:15:00.000Z","msg":"finished compaction"}"#;
     assert!(refusal(&file(quiet)).starts_with("file: no line tells of an election"));
     let node = |number| format!("{{\"time_us\":1,\"node\":{number},\"event\":\"alive\"}}\n");
@@ -213,7 +214,7 @@ proptest! {
             });
             prop_assert!(is_in_order, "{message:?}");
         }
-        for gap in &summary.gaps {
+        for gap in summary.gaps.iter().map(|gap| gap.period) {
             let overlaps = |it: &lockstep_core::recording::Leadership| {
                 it.period.from_us < gap.to_us && gap.from_us < it.period.to_us
             };

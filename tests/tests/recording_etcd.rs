@@ -51,6 +51,19 @@ fn messages(recording: &Recording, fate: Fate) -> BTreeMap<String, usize> {
     counts
 }
 
+fn gaps(recording: &Recording) -> Vec<String> {
+    recording.summary.gaps.iter().map(|gap| english::gap(*gap)).collect()
+}
+
+/// Opens lines that are given as `MINUTE:SECOND HOST MESSAGE`.
+fn journal(lines: &[&str]) -> Recording {
+    let line = |line: &&str| {
+        let [time, host, message] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!() };
+        format!("2026-03-04T09:{time}.000Z {host} etcd[7]: {message}\n")
+    };
+    open(&file(&lines.iter().map(line).collect::<String>()))
+}
+
 fn counts(expected: &[(&str, usize)]) -> BTreeMap<String, usize> {
     expected.iter().map(|(name, count)| ((*name).to_owned(), *count)).collect()
 }
@@ -59,7 +72,7 @@ fn counts(expected: &[(&str, usize)]) -> BTreeMap<String, usize> {
 fn a_killed_leader_is_presumed_until_the_first_sign_and_no_longer() {
     let recording = open(&case("leader-killed"));
     assert_eq!(leaders(&recording), KILLED);
-    assert_eq!(Vec::from_iter(recording.summary.gaps.iter().map(|it| it.length_us())), [1_290_000]);
+    assert_eq!(gaps(&recording), ["at least 1.29 s"]);
     let [.., certain, presumed] = &recording.summary.lanes[2].spans[..] else { panic!("no spans") };
     let ends = [certain, presumed]
         .map(|it| (&*it.state, it.is_presumed, english::moment(Scale::Dates, it.period.to_us)));
@@ -69,6 +82,38 @@ fn a_killed_leader_is_presumed_until_the_first_sign_and_no_longer() {
     );
     assert_eq!(verdicts(&recording), ["holds", "holds", "no_evidence", "holds"]);
     assert_eq!(remarks(&recording), [""; 0], "a vote that takes 234 ms moves no clock");
+}
+
+#[test]
+fn a_follower_that_is_cut_off_does_not_end_a_leadership_that_another_still_follows() {
+    let mut lines = vec![
+        "00:00 b raft.node: b2 elected leader a1 at term 5",
+        "00:00 c raft.node: c3 elected leader a1 at term 5",
+        "05:00 b b2 became candidate at term 6",
+        "05:00 b raft.node: b2 lost leader a1 at term 6",
+        "30:00 c finished scheduled compaction",
+        "40:00 b b2 became candidate at term 7",
+    ];
+    assert_eq!(leaders(&journal(&lines)), ["a1 5 09:00:00.000–?"]);
+    lines.push("39:00 c raft.node: c3 lost leader a1 at term 5");
+    assert_eq!(gaps(&journal(&lines)), ["at least 60 s"]);
+    // A follower that wakes up after the next election is no witness.
+    lines.insert(4, "05:01 b b2 became leader at term 6");
+    assert_eq!(leaders(&journal(&lines))[0], "a1 5 09:00:00.000–09:05:00.000");
+}
+
+#[test]
+fn a_time_without_a_leader_is_exact_only_after_a_logged_end() {
+    let after = |end| {
+        gaps(&journal(&[
+            "00:00 a a1 became leader at term 5",
+            end,
+            "00:12 b b2 became leader at term 6",
+        ]))
+    };
+    assert_eq!(after("00:10 a a1 became follower at term 5"), ["2 s"]);
+    assert_eq!(after("00:10 a the data-dir used by this member must be removed."), ["2 s"]);
+    assert_eq!(after("00:10 a restarting member a1 in cluster c1"), ["at least 2 s"]);
 }
 
 #[test]
@@ -147,7 +192,12 @@ fn every_form_of_a_line_gives_the_same_leaders() {
         format!("Dec 26 {}", Scale::Dates.number(time_us, 0))
     }
     type Form = fn(&str, u64, Value) -> Option<String>;
-    let forms: [Form; 12] = [
+    let forms: [Form; 14] = [
+        |name, _, line| Some(format!("{name}.log:{line}")),
+        |name, time_us, line| {
+            let unix = Scale::Seconds.number(time_us, 6);
+            Some(format!("{unix} {name} etcd[71]: {}", text(time_us, &line)))
+        },
         |_, time_us, line| at(line, rfc_3339(time_us + 7 * HOUR_US).replace('Z', "+0700")),
         |name, time_us, line| {
             at(
@@ -217,6 +267,11 @@ Mar 04 09:15:20 db1 systemd[1]: Started etcd.";
     assert_eq!(leaders(&recording), ["db1 8 09:15:00.000–09:15:09.000"]);
     assert!(remarks(&recording)[0].contains("no year"));
     assert_eq!(recording.summary.sources[0].left_out, 2);
+    for (prefix, name) in [("Wed 2026-03-04 09:15:00 CET db1", "db1"), ("Mar 04 09:15:00", "file")]
+    {
+        let recording = open(&file(&format!("{prefix} etcd[7]: 5d1a became leader at term 8")));
+        assert_eq!(leaders(&recording), [format!("{name} 8 09:15:00.000–?")]);
+    }
 }
 
 #[test]
@@ -297,6 +352,12 @@ fn terms_that_repeat_after_a_loss_of_data_are_excused() {
 #[test]
 fn the_logs_of_two_clusters_are_refused() {
     let files = vec![killed_logs().remove(0), case("text-with-restarts").remove(0)];
+    assert!(refusal(&files).starts_with("m0.log: the logs are of two clusters"));
+    let without_starts = |_: &str, _, line: Value| {
+        Some(line.to_string()).filter(|text| !text.contains("starting local member"))
+    };
+    let mut files = rewritten(&killed_logs(), without_starts);
+    files.push(case("text-with-restarts").remove(0));
     assert!(refusal(&files).starts_with("m0.log: the logs are of two clusters"));
 }
 

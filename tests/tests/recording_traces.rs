@@ -14,7 +14,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use serde_json::Value;
 
-use super::recording::{assert_saves, failures, file, leaders, open, refusal, verdicts};
+use super::recording::{assert_saves, failures, file, leaders, open, refusal, remarks, verdicts};
 
 const MANUAL: &str = include_str!("../../docs/trace-format.md");
 const PYTHON: &str = include_str!("../../docs/examples/lockstep_trace.py");
@@ -171,6 +171,25 @@ fn other_output_is_left_out_and_unknown_words_are_kept() {
     assert_eq!(leaders(&recording), ["0 4 09:15:00.500–?"]);
     assert_eq!(&*recording.trace.events[1].text, "compacted index=9");
     assert_eq!(recording.summary.sources[0].left_out, 2);
+}
+
+#[test]
+fn objects_that_threads_print_on_one_line_are_all_read_and_an_enum_names_a_leader() {
+    let leads = |node| {
+        format!(r#"{{"time_us":1,"node":"{node}","event":"state","state":"Role.LEADER","term":3}}"#)
+    };
+    let recording = open(&file(&(leads("a") + &leads("b"))));
+    assert!(failures(&recording)[0].starts_with("Term 3 has two leaders"));
+}
+
+#[test]
+fn dates_in_another_unit_get_a_remark() {
+    let count = |time: u64| remarks(&messages(&[&format!("{time} a alive -")])).len();
+    assert_eq!(
+        [1, 1_000, 1_000_000, 1_000_000_000].map(|it| count(1_772_615_700 * it)),
+        [1, 1, 0, 1]
+    );
+    assert_eq!(count(0), 0);
 }
 
 #[test]

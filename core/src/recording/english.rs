@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::history::{Contradiction, Model, Operation, Outcome, Why};
 use super::problem::{Cause, Problem};
-use super::summary::{Check, Ending, Failure, Finding, Leadership, Remark, Summary, Verdict};
+use super::summary::{Check, Ending, Failure, Finding, Gap, Leadership, Remark, Summary, Verdict};
 use super::time::{Lack, Scale};
 use super::{MAX_BYTES, MAX_EVENTS, MAX_LANES, MAX_WHOLE_BYTES};
 use crate::sim::time::SECOND_US;
@@ -39,9 +39,12 @@ pub fn cause(cause: &Cause) -> String {
             "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace"
                 .to_owned()
         }
+        Cause::SingleQuotes => {
+            "JSON needs double quotes; in Python, print json.dumps(line)".to_owned()
+        }
         Cause::NoEvents => {
-            "no line tells of an election, a message or an operation; etcd logs its \
-                            elections at the level info"
+            "no line tells of an election, a message or an operation; etcd logs its elections at \
+             the level info"
                 .to_owned()
         }
         Cause::TwoClusters([one, other]) => {
@@ -71,6 +74,12 @@ pub fn duration(length_us: u64) -> String {
     let fraction = &(step + steps % step).to_string()[1..];
     let number = format!("{}.{fraction}", steps / step);
     format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// Writes the length of a time without a leader: `3 ms` or `at least 1.29 s`.
+#[must_use]
+pub fn gap(gap: Gap) -> String {
+    format!("{}{}", if gap.is_minimum { "at least " } else { "" }, duration(gap.period.length_us()))
 }
 
 /// Writes a moment: `06:11:20.885`, `2.500 s` or `line 35`.
@@ -106,7 +115,7 @@ pub fn ending(scale: Scale, leader: &Leadership) -> String {
         Ending::SteppedDown => "stepped down".to_owned(),
         Ending::Stopped => "stopped".to_owned(),
         Ending::Silent => format!("the others lost it; {silent}"),
-        Ending::Restarted => format!("started again; {silent}"),
+        Ending::Restarted => format!("went down at an unknown time, and started again; {silent}"),
         Ending::NotLogged => format!("no end is logged; {silent}"),
     }
 }
@@ -148,7 +157,10 @@ pub fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
         }
         (Verdict::Holds, Check::LogMatching) => "The logged entries agree.",
         (Verdict::Holds, Check::History) => "The operations fit the model.",
-        (Verdict::NoEvidence, Check::ElectionSafety) => "No line names a leader with its term.",
+        (Verdict::NoEvidence, Check::ElectionSafety) => {
+            "No line names a leader with its term. In a trace, that is an event “state” with the \
+             state “leader” and a “term”."
+        }
         (Verdict::NoEvidence, Check::OneVotePerTerm) => "No line tells of a vote with its term.",
         (Verdict::NoEvidence, Check::LogMatching) => "No line lists log entries.",
         (Verdict::NoEvidence, Check::History) => "There is no client history.",
@@ -289,6 +301,11 @@ pub fn remark(summary: &Summary, remark: Remark) -> String {
         }
         Remark::WholeSeconds => {
             "Some times are in whole seconds, so a duration can be off by up to a second."
+                .to_owned()
+        }
+        Remark::OtherUnit => {
+            "If the times count from 1970, they are not in microseconds, and all durations are \
+             wrong."
                 .to_owned()
         }
         Remark::NoOverlap => "The history and the logs have no time in common.".to_owned(),

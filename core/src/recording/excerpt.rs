@@ -143,7 +143,7 @@ impl Recording {
         let mut summary = self.summary.clone();
         summary.lanes.iter_mut().for_each(|lane| lane.spans.retain(|it| it.period.touches(period)));
         summary.leaders.retain(|leader| leader.period.touches(period));
-        summary.gaps.retain(|gap| gap.touches(period));
+        summary.gaps.retain(|gap| gap.period.touches(period));
         summary
     }
 

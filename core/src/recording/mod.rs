@@ -25,8 +25,8 @@ pub use excerpt::{Excerpt, Hour, MAX_SHOWN};
 pub use history::{Call, Contradiction, Model, Operation, Outcome, Why};
 pub use problem::{Cause, Problem};
 pub use summary::{
-    Begin, Check, End, Ending, Failure, Fate, Finding, Lane, Leadership, Message, Period, Remark,
-    Report, Span, Summary, Verdict,
+    Begin, Check, End, Ending, Failure, Fate, Finding, Gap, Lane, Leadership, Message, Period,
+    Remark, Report, Span, Summary, Verdict,
 };
 pub use trace::{Entry, Event, Fault, Place, Source, Trace, What};
 

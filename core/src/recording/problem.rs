@@ -33,6 +33,8 @@ pub enum Cause {
     Archive,
     /// No reader knows the file's format.
     UnknownFormat,
+    /// The file is a trace, but in Python's notation instead of JSON.
+    SingleQuotes,
     /// The files are of a known format, but hold no event and no operation.
     NoEvents,
     /// The logs are of two clusters, with these IDs.

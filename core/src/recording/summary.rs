@@ -19,7 +19,7 @@ pub struct Summary {
     /// The leaders, in the order of their elections.
     pub leaders: Vec<Leadership>,
     /// The times without a known leader, after the first leader.
-    pub gaps: Vec<Period>,
+    pub gaps: Vec<Gap>,
     /// The verdicts.
     pub checks: Vec<Report>,
     /// The model that the operations were checked against.
@@ -156,6 +156,15 @@ pub enum Ending {
     Restarted,
     /// No line tells of an end.
     NotLogged,
+}
+
+/// A time without a known leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Gap {
+    /// The time from the end of one leadership to the start of the next.
+    pub period: Period,
+    /// Whether the earlier leader has logged no end, so the real time may have begun earlier.
+    pub is_minimum: bool,
 }
 
 /// A message.
@@ -326,6 +335,8 @@ pub enum Remark {
     Lacks(Lack),
     /// Some timestamps are in whole seconds.
     WholeSeconds,
+    /// The times would be dates if they were in seconds, milliseconds or nanoseconds.
+    OtherUnit,
     /// The operations lie wholly before or after the events.
     NoOverlap,
     /// The file with this index ends in the middle of a line.

@@ -99,7 +99,8 @@ fn is_same(word: &str, known: &str) -> bool {
 }
 
 fn state_look(span: &Span, index: usize) -> StateLook {
-    let word = span.look.as_ref().unwrap_or(&span.state);
+    // Programs print enums as `State.LEADER`.
+    let word = span.look.as_ref().unwrap_or(&span.state).rsplit(['.', ':']).next().unwrap_or("");
     let known = LaneState::ALL.into_iter().find(|state| is_same(word, state.name()));
     StateLook {
         name: span.state.clone(),

@@ -195,8 +195,18 @@ impl Drawing<'_> {
             self.on_ruler(left, "ruler-fault", &language.failure_label(&failure.finding));
         }
         let mut last_x = f64::MIN;
-        for gap in excerpt.summary.gaps.iter().filter(|gap| gap.touches(period(&frame))) {
-            let [left, right] = across(&frame, *gap, 1.5);
+        let gaps = excerpt.summary.gaps.iter().filter(|gap| gap.period.touches(period(&frame)));
+        // The longest has the first claim to a place on the ruler.
+        let longest = gaps.clone().max_by_key(|gap| gap.period.length_us());
+        if let Some(gap) = longest {
+            self.on_ruler(
+                across(&frame, gap.period, 1.5)[0],
+                "ruler-gap",
+                &language.gap_label(*gap),
+            );
+        }
+        for gap in gaps {
+            let [left, right] = across(&frame, gap.period, 1.5);
             if right >= last_x + 1.0 {
                 last_x = right;
                 strokes::frame(
@@ -204,7 +214,7 @@ impl Drawing<'_> {
                     [left, top, right, bottom],
                     false,
                 );
-                self.on_ruler(left, "ruler-gap", &language.gap_label(gap.length_us()));
+                self.on_ruler(left, "ruler-gap", &language.gap_label(*gap));
             }
         }
         last_x = f64::MIN;

@@ -4,7 +4,7 @@
 mod json;
 mod text;
 
-use std::fs::File;
+use std::fs::{File, Metadata};
 use std::io::{self, Write};
 use std::ops::ControlFlow;
 use std::process::ExitCode;
@@ -138,7 +138,11 @@ fn open(name: &str) -> Result<Input<'static>, Failure> {
         });
     }
     let file = File::open(name).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
-    let size_bytes = file.metadata().map_or(0, |metadata| metadata.len());
+    let metadata = file.metadata().ok();
+    if metadata.as_ref().is_some_and(Metadata::is_dir) {
+        return Err(Failure::Input(format!("{name}: this is a folder; give the files in it")));
+    }
+    let size_bytes = metadata.map_or(0, |metadata| metadata.len());
     Ok(Input { name: name.to_owned(), size_bytes, bytes: Box::new(file) })
 }
 

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use super::Ordered;
 use super::leaders::is_leader;
+use super::signs::Signs;
 use crate::raft::store::Text;
 use crate::recording::summary::{Begin, Ending, Lane, Leadership, Period, Span};
 use crate::recording::trace::What;
@@ -158,81 +159,6 @@ impl Walk<'_> {
                 term,
                 is_presumed: true,
             });
-        }
-    }
-}
-
-/// The events that tell about a node that is silent itself.
-struct Signs<'a> {
-    ordered: Ordered<'a>,
-    end_us: u64,
-    /// For each node, the ranks of the other nodes' events about it.
-    mentions: Vec<Vec<usize>>,
-    /// For each node, the ranks of its starts and changes of state.
-    changes: Vec<Vec<usize>>,
-    /// Each term that was higher than all before it, with the rank at which a node entered it.
-    terms: Vec<(u64, usize)>,
-}
-
-impl<'a> Signs<'a> {
-    fn new(ordered: Ordered<'a>, nodes: usize, end_us: u64) -> Self {
-        let lists = vec![Vec::new(); nodes];
-        let mut signs =
-            Self { ordered, end_us, mentions: lists.clone(), changes: lists, terms: Vec::new() };
-        for (rank, _, event) in ordered.iter() {
-            match event.what {
-                What::Follows { leader: node, is_earlier: false, .. }
-                | What::LostLeader { leader: node }
-                | What::Connection { peer: node, .. } => {
-                    signs.mentions[node].push(rank);
-                }
-                What::State { .. } | What::Started { .. } => signs.changes[event.node].push(rank),
-                _ => {}
-            }
-            if let What::Follows { term, .. } | What::State { term: Some(term), .. } = event.what
-                && signs.terms.last().is_none_or(|(highest, _)| term > *highest)
-            {
-                signs.terms.push((term, rank));
-            }
-        }
-        signs
-    }
-
-    /// Returns the time of a rank. The rank after the last stands for the recording's end.
-    fn time_us(&self, rank: usize) -> u64 {
-        self.ordered.order.get(rank).map_or(self.end_us, |timed| timed.time_us)
-    }
-
-    /// Finds until when a silent node's state may be presumed. `led` is its term, if it leads.
-    fn end_of(&self, node: usize, silence: Range<usize>, led: Option<u64>) -> (u64, Ending) {
-        let next =
-            self.ordered.order.get(silence.end).map(|_| &self.ordered.event(silence.end).what);
-        let restarts = matches!(next, Some(What::Started { .. }));
-        let later_term =
-            led.and_then(|led| self.terms.get(self.terms.partition_point(|it| it.0 <= led)));
-        let outdated =
-            later_term.map(|(_, rank)| silence.start.max(*rank)).filter(|it| *it < silence.end);
-        let until = outdated.unwrap_or(silence.end);
-        let mentions = &self.mentions[node];
-        let mentions = mentions[mentions.partition_point(|rank| *rank <= silence.start)..].iter();
-        let mut first_sign = None;
-        for &rank in mentions.take_while(|rank| **rank < until) {
-            match self.ordered.event(rank).what {
-                What::Connection { is_open: false, .. } | What::LostLeader { .. } => {
-                    first_sign = first_sign.or(Some(rank))
-                }
-                // The node lives after all. If its log goes on, it would have said so itself.
-                _ if !restarts => first_sign = None,
-                _ => {}
-            }
-        }
-        match first_sign.or(outdated).map(|rank| self.time_us(rank)) {
-            Some(time_us) if time_us < self.end_us || first_sign.is_some() => {
-                (time_us, Ending::Silent)
-            }
-            _ if restarts => (self.time_us(silence.end), Ending::Restarted),
-            _ if next.is_some() => (self.time_us(silence.end), Ending::SteppedDown),
-            _ => (self.end_us, Ending::NotLogged),
         }
     }
 }

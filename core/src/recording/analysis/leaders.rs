@@ -1,23 +1,28 @@
 //! Leaders, and the times without one.
 
-use crate::recording::summary::{Leadership, Period};
+use crate::recording::summary::{Ending, Gap, Leadership, Period};
 
-/// Tells whether a state is that of a leader.
+/// Tells whether a state is that of a leader. Programs print enums as `State.LEADER`.
 pub(super) fn is_leader(state: &str) -> bool {
-    state.eq_ignore_ascii_case("leader")
+    state.rsplit(['.', ':']).next().is_some_and(|name| name.eq_ignore_ascii_case("leader"))
 }
 
 /// Lists the times after the first leadership in which no node is known to lead. `leaders` is in
 /// the order of their starts.
-pub(super) fn gaps(leaders: &[Leadership], end_us: u64) -> Vec<Period> {
-    let Some(first) = leaders.first() else { return Vec::new() };
-    let (mut gaps, mut led_until_us) = (Vec::new(), first.period.to_us);
-    let periods = leaders.iter().map(|leader| leader.period).chain([Period::new(end_us, end_us)]);
-    for Period { from_us, to_us } in periods {
-        if led_until_us < from_us {
-            gaps.push(Period::new(led_until_us, from_us));
+pub(super) fn gaps(leaders: &[Leadership], end_us: u64) -> Vec<Gap> {
+    let Some(mut last_to_end) = leaders.first() else { return Vec::new() };
+    let gap = |before: &Leadership, to_us| {
+        let is_minimum = matches!(before.ending, Ending::Silent | Ending::Restarted);
+        let from_us = before.period.to_us;
+        (from_us < to_us).then_some(Gap { period: Period { from_us, to_us }, is_minimum })
+    };
+    let mut gaps = Vec::new();
+    for leader in leaders {
+        gaps.extend(gap(last_to_end, leader.period.from_us));
+        if leader.period.to_us > last_to_end.period.to_us {
+            last_to_end = leader;
         }
-        led_until_us = led_until_us.max(to_us);
     }
+    gaps.extend(gap(last_to_end, end_us));
     gaps
 }

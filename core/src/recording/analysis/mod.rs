@@ -7,13 +7,15 @@ mod lanes;
 mod leaders;
 mod messages;
 mod order;
+mod signs;
 
 use super::MAX_LANES;
 use super::history::{self, Operation};
 use super::problem::{Cause, Problem};
 use super::summary::{Check, Lane, Message, Period, Remark, Report, Summary};
-use super::time::MAX_TIME_US;
+use super::time::{DATES_US, MAX_TIME_US};
 use super::trace::{Event, Trace};
+use crate::sim::time::SECOND_US;
 
 /// An event whose time is less precise than this is reported as being in whole seconds.
 const COARSE_US: u32 = 100_000;
@@ -133,6 +135,11 @@ fn remarks(trace: &Trace, lanes: &[Lane], order: &[Timed]) -> Vec<Remark> {
         (period_of(order.iter().map(|it| it.time_us)), period_of(call_times_us(trace)));
     let is_apart = events.zip(calls).is_some_and(|(events, calls)| !events.touches(calls));
     remarks.extend(is_apart.then_some(Remark::NoOverlap));
+    let first_us = events.map_or(0, |events| events.from_us);
+    let as_dates_us =
+        [first_us / 1_000, first_us.saturating_mul(1_000), first_us.saturating_mul(SECOND_US)];
+    let has_other_unit = as_dates_us.iter().any(|time_us| DATES_US.contains(time_us));
+    remarks.extend(has_other_unit.then_some(Remark::OtherUnit));
     remarks.extend(trace.lacks.map(Remark::Lacks));
     let is_coarse = trace.events.iter().any(|event| event.resolution_us > COARSE_US);
     remarks.extend(is_coarse.then_some(Remark::WholeSeconds));

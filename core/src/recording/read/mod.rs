@@ -157,6 +157,7 @@ fn read_file(
         found.trace.sources[file].skipped = Some(match start.trim() {
             _ if lines.is_archive() => Cause::Archive,
             "" => Cause::Empty,
+            text if text.contains("'event': '") => Cause::SingleQuotes,
             _ => Cause::UnknownFormat,
         });
         return Ok(());

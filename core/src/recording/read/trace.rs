@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::histories::Text as Lines;
 use super::operations::{self, in_words};
-use super::{Format, Found, Reader};
+use super::{Format, Found, Reader, within_limits};
 use crate::check::linearizability::format::json::Time;
 use crate::raft::store::Text;
 use crate::recording::history::Model;
@@ -44,26 +44,21 @@ struct TraceFile {
 
 impl Reader for TraceFile {
     fn line(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem> {
-        // A logging library may put a prefix before the object.
-        let Some(text) = text.find('{').map(|start| &text[start..]) else { return Ok(()) };
-        let Ok(fields) = serde_json::from_str(text) else {
-            found.trace.sources[place.file].cut_off = Some(place.line);
-            return Ok(());
-        };
-        let mut fields = Fields(fields);
-        let read = match fields.0.remove("event") {
-            Some(Value::String(event)) if event == "operation" => {
-                let separator = if self.operations.lines.is_empty() { '[' } else { ',' };
-                Ok(self.operations.add(place.line, &format!("{separator}{text}"))?)
-            }
-            Some(Value::String(event)) => read_event(&event, fields, place, found),
-            Some(_) => Err("`event` must be a string".to_owned()),
-            None if fields.0.contains_key("lockstep_trace") => self.header(fields, found),
-            None if fields.0.contains_key("history") => Ok(self.result.add(place.line, text)?),
-            None => return Ok(()),
-        };
-        found.trace.use_line(place);
-        read.map_err(|what| Problem::malformed(place.line, what))
+        // A logging library may put a prefix before the object, and threads that print at the same
+        // time put several objects on one line.
+        let mut rest = text;
+        while let Some(start) = rest.find('{') {
+            let mut objects = serde_json::Deserializer::from_str(&rest[start..]).into_iter();
+            let Some(Ok(fields)) = objects.next() else {
+                found.trace.sources[place.file].cut_off = Some(place.line);
+                break;
+            };
+            let (text, after) = rest[start..].split_at(objects.byte_offset());
+            self.object(text, Fields(fields), place, found)?;
+            within_limits(&found.trace)?;
+            rest = after;
+        }
+        Ok(())
     }
 
     fn end_file(&mut self, file: usize, found: &mut Found) -> Result<(), Problem> {
@@ -80,6 +75,29 @@ impl Reader for TraceFile {
 }
 
 impl TraceFile {
+    /// Reads one object, given as its text and its fields.
+    fn object(
+        &mut self,
+        text: &str,
+        mut fields: Fields,
+        place: Place,
+        found: &mut Found,
+    ) -> Result<(), Problem> {
+        let read = match fields.0.remove("event") {
+            Some(Value::String(event)) if event == "operation" => {
+                let separator = if self.operations.lines.is_empty() { '[' } else { ',' };
+                Ok(self.operations.add(place.line, &format!("{separator}{text}"))?)
+            }
+            Some(Value::String(event)) => read_event(&event, fields, place, found),
+            Some(_) => Err("`event` must be a string".to_owned()),
+            None if fields.0.contains_key("lockstep_trace") => self.header(fields, found),
+            None if fields.0.contains_key("history") => Ok(self.result.add(place.line, text)?),
+            None => return Ok(()),
+        };
+        found.trace.use_line(place);
+        read.map_err(|what| Problem::malformed(place.line, what))
+    }
+
     fn header(&mut self, mut fields: Fields, found: &mut Found) -> Result<(), String> {
         let trace = &mut found.trace;
         let version = fields.number("lockstep_trace")?.unwrap_or(0);

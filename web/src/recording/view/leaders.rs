@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::recording::{Begin, Ending, Leadership, Period, Summary};
+use lockstep_core::recording::{Begin, Ending, Gap, Leadership, Period, Summary};
 use yew::prelude::*;
 
 use crate::recording::{Action, Item, Shown};
@@ -20,7 +20,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     }
     let leaders = summary.leaders.iter().map(|it| (it.period.from_us, Ok(it)));
     let mut rows: Vec<_> =
-        leaders.chain(summary.gaps.iter().map(|gap| (gap.from_us, Err(*gap)))).collect();
+        leaders.chain(summary.gaps.iter().map(|gap| (gap.period.from_us, Err(*gap)))).collect();
     rows.sort_by_key(|(from_us, _)| *from_us);
     let more = rows.len().saturating_sub(MAX_ROWS);
     let rows = rows.into_iter().take(MAX_ROWS).enumerate().map(|(index, (_, row))| match row {
@@ -97,17 +97,18 @@ fn leader_row(index: usize, summary: &Summary, leader: &Leadership, page: &Page<
     row(index, "led", page.on(Action::ZoomTo(election(summary, leader))), cells)
 }
 
-fn gap_row(index: usize, summary: &Summary, gap: Period, page: &Page<Action>) -> Html {
+fn gap_row(index: usize, summary: &Summary, gap: Gap, page: &Page<Action>) -> Html {
     let language = page.language;
-    let [from, to] = [gap.from_us, gap.to_us].map(|it| language.recorded_moment(summary.scale, it));
-    let length = language.recorded_duration(gap.length_us());
+    let [from, to] = [gap.period.from_us, gap.period.to_us]
+        .map(|it| language.recorded_moment(summary.scale, it));
+    let length = language.gap_length(gap);
     let cells = [
         say!(language, "None known", "Tak diketahui"),
         from,
         to,
-        say!(language, "after {length}", "setelah {length}"),
+        say!(language, "lasted {length}", "berlangsung {length}"),
     ];
-    row(index, "leaderless", page.on(Action::ZoomTo(gap)), cells)
+    row(index, "leaderless", page.on(Action::ZoomTo(gap.period)), cells)
 }
 
 /// Returns the time for which a leader has campaigned, or its leadership if that is not logged.

@@ -109,6 +109,9 @@ fn cause(cause: &Cause) -> String {
         Cause::UnknownFormat => {
             "ini bukan log etcd, riwayat klien, log Maelstrom, atau trace Lockstep".to_owned()
         }
+        Cause::SingleQuotes => {
+            "JSON memerlukan tanda kutip ganda; di Python, cetak json.dumps(line)".to_owned()
+        }
         Cause::NoEvents => "tidak ada baris tentang pemilihan, pesan, atau operasi; etcd mencatat \
                             pemilihan pada level info"
             .to_owned(),
@@ -132,7 +135,9 @@ fn ending(scale: Scale, leader: &Leadership) -> String {
         Ending::SteppedDown => "mundur".to_owned(),
         Ending::Stopped => "berhenti".to_owned(),
         Ending::Silent => format!("yang lain kehilangan dia; {silent}"),
-        Ending::Restarted => format!("mulai ulang; {silent}"),
+        Ending::Restarted => {
+            format!("mati pada waktu yang tak diketahui, lalu mulai ulang; {silent}")
+        }
         Ending::NotLogged => format!("akhirnya tidak tercatat; {silent}"),
     }
 }
@@ -156,7 +161,8 @@ fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
         (Verdict::Holds, Check::LogMatching) => "Entri yang tercatat saling cocok.",
         (Verdict::Holds, Check::History) => "Semua operasi sesuai dengan model.",
         (Verdict::NoEvidence, Check::ElectionSafety) => {
-            "Tidak ada baris yang menyebut leader beserta term-nya."
+            "Tidak ada baris yang menyebut leader beserta term-nya. Di trace, itu adalah event \
+             “state” dengan state “leader” dan sebuah “term”."
         }
         (Verdict::NoEvidence, Check::OneVotePerTerm) => {
             "Tidak ada baris yang menyebut suara beserta term-nya."
@@ -263,6 +269,10 @@ fn remark(summary: &Summary, remark: Remark) -> String {
         }
         Remark::WholeSeconds => {
             "Sebagian waktu dalam detik bulat, jadi durasi bisa meleset hingga satu detik."
+                .to_owned()
+        }
+        Remark::OtherUnit => {
+            "Jika waktu dihitung sejak 1970, satuannya bukan mikrodetik, dan semua durasi salah."
                 .to_owned()
         }
         Remark::NoOverlap => "Riwayat dan log tidak mencakup waktu yang sama.".to_owned(),

@@ -174,11 +174,7 @@ impl Language {
             }
             What::Started { .. } => say!(self, "starts", "mulai berjalan"),
             What::Stopped => say!(self, "stops", "berhenti"),
-            What::Alive => say!(
-                self,
-                "logs its last line before a silence",
-                "menulis baris terakhir sebelum diam"
-            ),
+            What::Alive => say!(self, "is running", "masih berjalan"),
             What::Noted => String::new(),
         }
     }

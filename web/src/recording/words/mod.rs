@@ -7,7 +7,8 @@ use std::cmp::Ordering;
 
 use lockstep_core::recording::time::{Lack, Scale, date};
 use lockstep_core::recording::{
-    Begin, Ending, Excerpt, Finding, Lane, Leadership, Model, Remark, Summary, Verdict, english,
+    Begin, Ending, Excerpt, Finding, Gap, Lane, Leadership, Model, Period, Remark, Summary,
+    Verdict, english,
 };
 
 use crate::words::number::grouped;
@@ -69,9 +70,15 @@ impl Language {
         choose!(self, "presumed", "dugaan")
     }
 
-    pub(super) fn gap_label(self, length_us: u64) -> String {
-        let length = self.recorded_duration(length_us);
-        say!(self, "no leader, {length}", "tanpa leader, {length}")
+    pub(super) fn gap_length(self, gap: Gap) -> String {
+        let length = self.recorded_duration(gap.period.length_us());
+        if gap.is_minimum { say!(self, "at least {length}", "sedikitnya {length}") } else { length }
+    }
+
+    pub(super) fn gap_label(self, gap: Gap) -> String {
+        let length = self.recorded_duration(gap.period.length_us());
+        let sign = if gap.is_minimum { "≥ " } else { "" };
+        say!(self, "no known leader, {sign}{length}", "leader tak diketahui, {sign}{length}")
     }
 
     pub(super) fn failure_label(self, finding: &Finding) -> String {
@@ -119,7 +126,10 @@ impl Language {
             });
         };
         let (other, elected) = (self.leader_name(summary, next), at(next.period.from_us));
-        let apart = self.recorded_duration(first.period.to_us.abs_diff(next.period.from_us));
+        let between = Period::new(first.period.to_us, next.period.from_us);
+        let gap = summary.gaps.iter().find(|gap| gap.period == between);
+        let apart = self
+            .gap_length(Gap { period: between, is_minimum: gap.is_some_and(|gap| gap.is_minimum) });
         let change = match first.period.to_us.cmp(&next.period.from_us) {
             Ordering::Less => say!(
                 self,
@@ -142,12 +152,8 @@ impl Language {
             ),
         };
         let more = summary.leaders.len() - 2;
-        let longest = summary
-            .gaps
-            .iter()
-            .map(|gap| gap.length_us())
-            .max()
-            .map(|it| self.recorded_duration(it));
+        let longest = summary.gaps.iter().max_by_key(|gap| gap.period.length_us());
+        let longest = longest.map(|gap| self.gap_length(*gap));
         Some(match (more, longest) {
             (0, _) => change,
             (_, None) => say!(
@@ -157,8 +163,9 @@ impl Language {
             ),
             (_, Some(longest)) => say!(
                 self,
-                "{change} Later changes: {more}. Longest time without a leader: {longest}.",
-                "{change} Pergantian berikutnya: {more}. Terlama tanpa leader: {longest}.",
+                "{change} Later changes: {more}. Longest time without a known leader: {longest}.",
+                "{change} Pergantian berikutnya: {more}. Terlama tanpa leader yang diketahui: \
+                 {longest}.",
             ),
         })
     }

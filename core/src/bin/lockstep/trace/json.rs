@@ -10,9 +10,13 @@ use serde_json::{Value, json};
 pub(super) fn result(recording: &Recording, period: Period) -> Value {
     let summary = &recording.summary;
     let leaders = summary.leaders.iter().filter(|leader| leader.period.touches(period));
-    let gaps = summary.gaps.iter().filter(|gap| gap.touches(period)).map(|gap| {
-        let [from, to] = [gap.from_us, gap.to_us].map(|time_us| time(summary, time_us));
-        json!({ "from": from, "to": to, "duration_us": gap.length_us() })
+    let gaps = summary.gaps.iter().filter(|gap| gap.period.touches(period)).map(|gap| {
+        json!({
+            "from": time(summary, gap.period.from_us),
+            "to": time(summary, gap.period.to_us),
+            "duration_us": gap.period.length_us(),
+            "at_least": gap.is_minimum,
+        })
     });
     let nodes = summary.lanes.iter().map(|lane| {
         json!({ "name": lane.name, "has_log": lane.has_log, "clock_shift_us": lane.shift_us })

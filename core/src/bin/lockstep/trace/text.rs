@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use lockstep_core::recording::english::{self, duration, moment};
+use lockstep_core::recording::english::{self, moment};
 use lockstep_core::recording::time::{DAY_US, Scale, date};
 use lockstep_core::recording::{Begin, Ending, Finding, Period, Recording, Summary};
 
@@ -84,8 +84,8 @@ fn leaders(summary: &Summary, period: Period) -> Vec<String> {
         )
     });
     let gaps = summary.gaps.iter().map(|gap| {
-        let (from, to, length) = (at(gap.from_us), at(gap.to_us), duration(gap.length_us()));
-        (*gap, format!("{from:12} – {to:12}  no known leader for {length}"))
+        let (from, to, length) = (at(gap.period.from_us), at(gap.period.to_us), english::gap(*gap));
+        (gap.period, format!("{from:12} – {to:12}  no known leader for {length}"))
     });
     let mut rows: Vec<_> = led.chain(gaps).filter(|(time, _)| time.touches(period)).collect();
     rows.sort_by_key(|(time, _)| time.from_us);
@@ -114,6 +114,12 @@ fn checks(summary: &Summary) -> Vec<String> {
             "{name:20}  {verdict:11}  {}",
             english::verdict(summary, report.check, &report.verdict)
         ));
+    }
+    if let Some(model) = summary.model {
+        let initial = summary.initial.as_deref().unwrap_or("none");
+        let initial = model.has_initial().then(|| format!(", the initial value {initial}"));
+        let (name, initial) = (model.name(), initial.unwrap_or_default());
+        rows.push(format!("  The model is {name}{initial}. See --model and --initial."));
     }
     for failure in summary.failures() {
         let Finding::History { operations, .. } = &failure.finding else { continue };

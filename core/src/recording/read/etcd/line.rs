@@ -39,7 +39,7 @@ struct Body<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// Parses a line, behind any prefix of journald, Kubernetes or Docker Compose.
+    /// Parses a line, behind any prefix of journald, Kubernetes, Docker Compose or `grep`.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let (mut rest, mut origin, mut outer, mut program) = (text, "", None, "");
         for _ in 0..MAX_PREFIX_PARTS {
@@ -59,8 +59,15 @@ impl<'a> Line<'a> {
                 (outer, rest) = (Some(stamp), after);
                 continue;
             }
+            if let Some((file, after)) = grep_prefix(rest).filter(|_| origin.is_empty()) {
+                (origin, rest) = (file, after);
+                continue;
+            }
             let (word, after) = rest.split_once(' ')?;
-            if outer.is_some() && !origin.is_empty() && word.ends_with(':') {
+            if let Some(stamp) = Stamp::parse_seconds(word) {
+                outer = Some(stamp);
+            } else if outer.is_some() && word.ends_with(if origin.is_empty() { "]:" } else { ":" })
+            {
                 program = word;
             } else if origin.is_empty() && is_origin(word) {
                 origin = word;
@@ -81,10 +88,20 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Tells whether a word of a prefix can name a pod or host. The others are the stream and the flag
-/// of a container runtime, a separator, or a time of day.
+/// Splits off the `NAME.log:` that `grep` puts before the lines of several files.
+fn grep_prefix(text: &str) -> Option<(&str, &str)> {
+    let (file, rest) = text.split_once(':').filter(|(file, _)| !file.contains(' '))?;
+    Some((file.split_once(".log")?.0, rest))
+}
+
+/// Tells whether a word of a prefix can name a pod or host.
 fn is_origin(word: &str) -> bool {
-    !["stderr", "stdout", "F", "P", "|"].contains(&word) && word.as_bytes().get(2) != Some(&b':')
+    let is_of_runtime = ["stderr", "stdout", "F", "P", "|"].contains(&word);
+    let is_weekday = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"].contains(&word);
+    let is_time_of_day = word.as_bytes().get(2) == Some(&b':');
+    let is_zone =
+        matches!(word.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'T'] | [_, _, b'S' | b'D', b'T']);
+    !(is_of_runtime || is_weekday || is_time_of_day || is_zone)
 }
 
 /// Combines a line's own timestamp with that of its prefix.

@@ -57,7 +57,13 @@ impl Members {
         let message = &*line.message;
         let word_after = |text: &str| message.split_once(text)?.1.split([' ', ']']).next();
         let mut name = None;
-        match message.split_once(' ').map_or("", |(first, _)| first) {
+        let first_word = message.split_once(' ').map_or("", |(first, _)| first);
+        if ["starting", "restarting", "added", "removed", "published"].contains(&first_word) {
+            let cluster = line.field("\"cluster-id\"");
+            let in_text = || word_after(" in cluster ").or_else(|| word_after(" to cluster "));
+            self.learn_cluster(cluster.as_deref().or_else(in_text))?;
+        }
+        match first_word {
             "name" => name = word_after("name = ").map(str::to_owned),
             "published" => {
                 let attributes = line.field("\"local-member-attributes\"");
@@ -73,10 +79,6 @@ impl Members {
             "starting" if message == "starting an etcd server" => {
                 name = line.field("\"name\"").map(String::from);
                 self.learn_urls(&line.field("\"initial-cluster\"").unwrap_or_default());
-            }
-            "starting" | "restarting" if member.is_some() => {
-                let cluster = line.field("\"cluster-id\"");
-                self.learn_cluster(cluster.as_deref().or_else(|| word_after(" in cluster ")))?;
             }
             _ => {}
         }

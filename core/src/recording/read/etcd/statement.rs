@@ -16,6 +16,9 @@ const NOTES: [&str; 5] = [
     "the clock difference against peer",
 ];
 
+/// The starts of the message with which a member stops after its removal from the cluster.
+const REMOVED: [&str; 2] = ["data-dir used by this member", "the data-dir used by this member"];
+
 /// The meaning of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Statement {
@@ -122,7 +125,7 @@ fn of_server(line: &Line<'_>, message: &str) -> Option<Statement> {
         Some(Statement::Started { is_empty: true })
     } else if starts(&["restarting local member", "restarting member "]) {
         Some(Statement::Started { is_empty: false })
-    } else if starts(&["received "]) && message.contains("shutting down") {
+    } else if starts(&["received "]) && message.contains("shutting down") || starts(&REMOVED) {
         Some(Statement::ShuttingDown)
     } else {
         starts(&NOTES).then_some(Statement::Note)
