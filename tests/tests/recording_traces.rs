@@ -254,6 +254,13 @@ fn a_name_that_is_used_again_still_pairs_its_ends() {
 }
 
 #[test]
+fn the_order_of_lines_does_not_change_which_ends_are_paired() {
+    let recording = messages(&["1 a sent m", "2 a sent m", "9 c delivered m", "5 b delivered m"]);
+    assert_eq!(Vec::from_iter(recording.messages.iter().map(|it| it.to)), [Some(2), Some(1)]);
+    assert_saves(&recording);
+}
+
+#[test]
 fn names_that_make_a_cycle_move_no_clock_without_end() {
     let recording =
         messages(&["1 a delivered y", "2 a sent x b", "1 b delivered x", "2 b sent y a"]);

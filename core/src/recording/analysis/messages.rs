@@ -27,7 +27,10 @@ pub(super) fn pairs(events: &[Event]) -> Vec<Pair> {
     sendings.sort_unstable();
     let mut is_taken = vec![false; events.len()];
     let mut pairs = Vec::new();
-    for (index, event) in events.iter().enumerate() {
+    // The order of the files and of their lines must not decide.
+    let mut by_time: Vec<(usize, &Event)> = events.iter().enumerate().collect();
+    by_time.sort_by_key(|(_, event)| event.time_us);
+    for (index, event) in by_time {
         let What::Ended { message, from, is_lost, .. } = &event.what else { continue };
         let (before, after) = sendings
             .split_at(sendings.partition_point(|it| (&it.0, it.1) <= (message, event.time_us)));
