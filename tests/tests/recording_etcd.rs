@@ -117,6 +117,21 @@ fn a_time_without_a_leader_is_exact_only_after_a_logged_end() {
 }
 
 #[test]
+fn a_member_that_is_removed_and_added_again_is_two_members_in_one_log() {
+    let recording = journal(&[
+        "00:00 a a1 became leader at term 5",
+        "00:10 a the data-dir used by this member must be removed.",
+        "00:30 a etcd Version: 3.3.15",
+        "00:30 a starting member a2 in cluster c1",
+        "00:40 a a2 became leader at term 7",
+    ]);
+    assert_eq!(
+        leaders(&recording),
+        ["a (a1) 5 09:00:00.000–09:00:10.000", "a (a2) 7 09:00:40.000–?"]
+    );
+}
+
+#[test]
 fn a_vote_without_an_arrival_is_not_lost() {
     let recording = open(&killed_logs());
     let unheard = [("etcd-a>etcd-c pre_vote_request", 1), ("etcd-a>etcd-c vote_request", 1)];

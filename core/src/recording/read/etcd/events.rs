@@ -113,7 +113,7 @@ impl<'a> Member<'a> {
             Statement::Booting => self.start(record, later),
             Statement::Started { .. } if self.is_booting => {}
             Statement::Started { .. } => self.start(record, later),
-            Statement::ShuttingDown => {
+            Statement::ShuttingDown | Statement::Removed => {
                 self.push(record, What::Noted);
                 self.stopping = Some(self.event(record, What::Stopped));
             }

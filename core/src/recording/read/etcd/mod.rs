@@ -15,7 +15,7 @@ mod members;
 mod statement;
 mod votes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use self::line::Line;
 use self::members::Members;
@@ -76,6 +76,8 @@ struct Etcd {
     /// The streams of the current file by their prefix, each with its latest time.
     streams: BTreeMap<String, (usize, Stamp)>,
     latest: BTreeMap<Writer, Latest>,
+    /// The streams whose member has been removed from the cluster.
+    removed: BTreeSet<usize>,
 }
 
 impl Reader for Etcd {
@@ -89,7 +91,13 @@ impl Reader for Etcd {
         if line.is_of_systemd && statement.is_none() {
             return Ok(());
         }
+        if statement == Some(Statement::Booting) {
+            self.end_stream_if_removed(&line);
+        }
         let (stream, stamp) = self.stream(&line, place);
+        if statement == Some(Statement::Removed) {
+            self.removed.insert(stream);
+        }
         self.members.learn(&line, stream, member)?;
         let writer = member.map_or(Writer::Stream(stream), Writer::Member);
         if matches!(statement, Some(Statement::Booting | Statement::Started { .. })) {
@@ -157,6 +165,18 @@ impl Etcd {
         let stream = self.members.add_stream(place.file, line.origin);
         self.streams.insert(line.origin.to_owned(), (stream, stamp));
         (stream, stamp)
+    }
+
+    /// Ends the stream of a removed member, given the first line of the next process. That process
+    /// is a new member, with another ID.
+    fn end_stream_if_removed(&mut self, start: &Line<'_>) {
+        if let Some(&(stream, _)) = self.streams.get(start.origin)
+            && self.removed.remove(&stream)
+        {
+            self.end_life(Writer::Stream(stream), start.stamp);
+            self.latest.remove(&Writer::Stream(stream));
+            self.streams.remove(start.origin);
+        }
     }
 
     /// Notes that a writer has written a line.

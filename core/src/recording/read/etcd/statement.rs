@@ -16,9 +16,6 @@ const NOTES: [&str; 5] = [
     "the clock difference against peer",
 ];
 
-/// The starts of the message with which a member stops after its removal from the cluster.
-const REMOVED: [&str; 2] = ["data-dir used by this member", "the data-dir used by this member"];
-
 /// The meaning of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Statement {
@@ -28,6 +25,8 @@ pub(super) enum Statement {
     Started { is_empty: bool },
     /// A member has been told to stop. It may still hand its leadership over.
     ShuttingDown,
+    /// A member has been removed from the cluster, and stops.
+    Removed,
     /// systemd has seen the process end.
     Exited,
     /// A member has taken a role.
@@ -125,8 +124,10 @@ fn of_server(line: &Line<'_>, message: &str) -> Option<Statement> {
         Some(Statement::Started { is_empty: true })
     } else if starts(&["restarting local member", "restarting member "]) {
         Some(Statement::Started { is_empty: false })
-    } else if starts(&["received "]) && message.contains("shutting down") || starts(&REMOVED) {
+    } else if starts(&["received "]) && message.contains("shutting down") {
         Some(Statement::ShuttingDown)
+    } else if starts(&["data-dir used by this member", "the data-dir used by this member"]) {
+        Some(Statement::Removed)
     } else {
         starts(&NOTES).then_some(Statement::Note)
     }
