@@ -54,9 +54,10 @@ test("logs that are dropped on the first page show who led when, and a colleague
   await withPage({ width: 390, height: 844, theme: "dark", language: "id" }, async (page) => {
     await open(page);
     await drop(page, [["recording.txt", file]]);
-    await says(page, "Selama 1,29 s tidak ada leader yang diketahui");
+    await says(page, "Selama sedikitnya 1,29 s tidak ada leader yang diketahui");
     await says(page, "Riwayatnya linearizable.");
     assert.ok(await page.evaluate(() => document.querySelector(".recording").scrollWidth <= 390));
+    assert.ok(await page.locator(".leaderless td").evaluateAll((cells) => cells.every((it) => it.scrollWidth <= it.clientWidth)));
     await assertAccessible(page);
   });
 });
