@@ -106,7 +106,8 @@ fn a_saved_recording_opens_as_it_was() {
 
 #[test]
 fn a_file_reads_the_same_however_it_was_saved() {
-    let forms: [fn(&str) -> Vec<u8>; 5] = [
+    let forms: [fn(&str) -> Vec<u8>; 6] = [
+        |text| text.replace('\n', "  \n").into(),
         |text| gzipped(text.as_bytes()),
         |text| text.replace('\n', "\r\n").into(),
         |text| text.replace('\n', "\r").into(),

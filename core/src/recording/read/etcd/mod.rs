@@ -30,7 +30,12 @@ use crate::sim::time::SECOND_US;
 
 pub(super) const FORMAT: Format = Format {
     name: "etcd",
-    recognises: |start| start.lines().any(|text| Line::parse(&line::unwrapped(text)).is_some()),
+    recognises: |start| {
+        start
+            .lines()
+            .map(str::trim_ascii_end)
+            .any(|text| Line::parse(&line::unwrapped(text)).is_some())
+    },
     reader: || Box::new(Etcd::default()),
 };
 
