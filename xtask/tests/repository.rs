@@ -34,12 +34,12 @@ fn tree(options: &str) -> String {
 fn plain_cargo_test_covers_the_page_and_the_command_line() {
     let tested = tree("--depth=0");
     assert!(tested.contains("lockstep_web ["), "{tested}");
-    assert!(tested.contains("lockstep_core [cli,example-lab,marking]"), "{tested}");
+    assert!(tested.contains("lockstep_core [cli,example-lab,marking,recording]"), "{tested}");
 }
 
 #[test]
 fn the_page_and_the_library_are_built_without_the_command_line() {
-    for (package, features) in [("lockstep-core", ""), ("lockstep-web", "marking")] {
+    for (package, features) in [("lockstep-core", ""), ("lockstep-web", "marking,recording")] {
         let built = tree(&format!("--edges=normal --package={package}"));
         let core = format!("lockstep_core [{features}]");
         assert!(built.contains(&core) && !built.contains("lexopt"), "{built}");
