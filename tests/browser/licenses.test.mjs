@@ -43,7 +43,8 @@ test("the page has the notice of each package in it, and of no tool", async () =
   }
   assert.match(text, /^mediabunny \S+: MPL-2.0, source code at https:/m);
   // Nor those of the command line, which must stay out of the page.
-  assert.deepEqual(["serde", "eslint", "proptest", "lexopt", "clojure-reader"].filter((name) => lists(text, name)), ["serde"]);
+  const names = ["serde", "clojure-reader", "eslint", "proptest", "lexopt", "regex"];
+  assert.deepEqual(names.filter((name) => lists(text, name)), ["serde", "clojure-reader"]);
 });
 
 test("the overview of stories and the laboratory link to the notices, below any path", async () => {
