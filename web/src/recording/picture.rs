@@ -26,6 +26,8 @@ const NOTE: &str = "m0-4v8";
 pub(super) const UNKNOWN: &str = "m-2.2-2.6a2.2 2.2 0 1 1 3 2q-.8.5-.8 1.8m0 1.6v1.3";
 /// The width of such a line, in pixels.
 const STUB_PX: f64 = 12.0;
+/// The width of a question mark with the space beside it, in pixels.
+const UNKNOWN_PX: f64 = 7.0;
 /// The part of a lane's height that states and bars are drawn in. The rest is for labels.
 const DRAWN_PITCH: u32 = 26;
 /// The most characters of a lane's name in a file.
@@ -336,7 +338,7 @@ impl Drawing<'_> {
         let seen = shown.excerpt.messages.iter().filter(|it| it.period().touches(period(&frame)));
         let seen: Vec<&Message> = seen.filter(|it| !shown.looks.kind(&it.kind).is_hidden).collect();
         let is_crowded = is_crowded(seen.len(), f64::from(frame.width));
-        let mut drawn_x = BTreeMap::new();
+        let (mut drawn_x, mut unknown_x) = (BTreeMap::new(), BTreeMap::new());
         for message in seen {
             let ([start, end], look) = (ends(message, &frame), shown.looks.kind(&message.kind));
             let drawn_x =
@@ -369,6 +371,15 @@ impl Drawing<'_> {
                 Fate::Lost => ("broken".to_owned(), strokes::CROSS),
                 Fate::NotLogged | Fate::NotNeeded => ("not-logged".to_owned(), UNKNOWN),
             };
+            if icon == UNKNOWN {
+                // Question marks that would overlap between the same two lanes are drawn once.
+                let gap = whole(((end.1 - y(&frame, 0)) / f64::from(frame.pitch)).floor());
+                let last_x = unknown_x.entry((gap, emphasis)).or_insert(f64::MIN);
+                if (end.0 - *last_x).abs() < UNKNOWN_PX {
+                    continue;
+                }
+                *last_x = end.0;
+            }
             let beside = if icon == UNKNOWN { 4.0 } else { 0.0 };
             strokes::mark(self.path(&(class + emphasis), None), (end.0 + beside, end.1), icon);
         }

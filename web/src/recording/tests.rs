@@ -2,7 +2,7 @@
 
 use lockstep_core::recording::read::Input;
 
-use super::picture::{ends, y};
+use super::picture::{UNKNOWN, ends, y};
 use super::{Action, Item, Shown, Trouble};
 use crate::app::action::{Action as Page, Open};
 use crate::app::effect::Effect;
@@ -67,6 +67,22 @@ fn the_picture_shows_what_is_known_and_what_is_not() {
     }
     assert!(!picture(&model).strokes.iter().any(|it| it.class == "broken"), "nothing is lost");
     assert!(picture(&model).labels.iter().any(|label| label.text == "leader, term 2"));
+}
+
+#[test]
+fn question_marks_that_would_overlap_are_drawn_once() {
+    let log = r#"{"time_us": 0, "node": "a", "event": "sent", "message": 1, "to": "b"}
+        {"time_us": 100, "node": "b", "event": "sent", "message": 2, "to": "a"}
+        {"time_us": 200, "node": "b", "event": "sent", "message": 3, "to": "c"}
+        {"time_us": 500000, "node": "a", "event": "sent", "message": 4, "to": "b"}
+        {"time_us": 1000000, "node": "c", "event": "alive"}"#;
+    let model = opened(log);
+    let count = |class: &str, shape| -> usize {
+        let strokes = picture(&model).strokes.iter().filter(|it| it.class.contains(class));
+        strokes.map(|stroke| stroke.path.matches(shape).count()).sum()
+    };
+    assert_eq!(count("unlogged", "M"), 4, "each message keeps its line");
+    assert_eq!(count("not-logged", UNKNOWN), 3, "the first two share a mark");
 }
 
 #[test]
