@@ -5,7 +5,7 @@ use lockstep_core::labs::cache::protocol::placement::Placement;
 use lockstep_core::labs::cache::protocol::setting::Features;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
 
-use crate::bench::{Bench, SMALL, random_operation, shuffle_delays};
+use crate::cache::bench::{Bench, SMALL, random_operation, shuffle_delays};
 use crate::rng::Rng;
 
 /// Random operations of all nodes over links whose delays change when nothing is under way.

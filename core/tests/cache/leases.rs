@@ -13,8 +13,8 @@ use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 
-use crate::bench::SMALL;
-use crate::checks::Watched;
+use crate::cache::bench::SMALL;
+use crate::cache::checks::Watched;
 use crate::rng::Rng;
 
 /// Both layers that see to it that what is said arrives.

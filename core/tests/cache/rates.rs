@@ -14,9 +14,9 @@ use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 
-use crate::bench::SMALL;
-use crate::checks::{Watched, always_judged};
-use crate::leases::LAYERS;
+use crate::cache::bench::SMALL;
+use crate::cache::checks::{Watched, always_judged};
+use crate::cache::leases::LAYERS;
 
 /// The first word of the first line.
 const X: Address = Address { line: Line(0), word: 0 };

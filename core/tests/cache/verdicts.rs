@@ -13,8 +13,8 @@ use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 
-use crate::bench::SMALL;
-use crate::checks::Watched;
+use crate::cache::bench::SMALL;
+use crate::cache::checks::Watched;
 
 /// Who owns the line first.
 const OWNER: NodeId = NodeId(0);

@@ -12,7 +12,7 @@ use lockstep_core::sim::time::Moment;
 pub(crate) use lockstep_core::sim::world::Surroundings;
 use lockstep_core::sim::world::World;
 
-use crate::ping::{Bell, Ping, Request, Settings, Watch, Word};
+use crate::kernel::ping::{Bell, Ping, Request, Settings, Watch, Word};
 
 /// How long every message takes in a quiet world, in microseconds.
 pub(crate) const DELAY_US: u64 = 10_000;

@@ -2,8 +2,8 @@
 
 use lockstep_core::sim::choice::Choice;
 
-use crate::bench::{A, B, Bench};
-use crate::ping::{Bell, Request};
+use crate::kernel::bench::{A, B, Bench};
+use crate::kernel::ping::{Bell, Request};
 
 const SET: Request = Request::Set { bell: Bell::Beat, delay_us: 10_000 };
 

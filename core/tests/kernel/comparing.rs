@@ -9,9 +9,9 @@ use lockstep_core::sim::run::{Goal, Timed};
 use lockstep_core::sim::time::Moment;
 use proptest::prelude::*;
 
-use crate::bench::{A, B, lively};
-use crate::ping::{Ping, Request, Watch};
-use crate::travel::{choices, config};
+use crate::kernel::bench::{A, B, lively};
+use crate::kernel::ping::{Ping, Request, Watch};
+use crate::kernel::travel::{choices, config};
 
 type PingHistory = History<Ping, Watch>;
 

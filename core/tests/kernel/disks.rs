@@ -5,8 +5,8 @@ use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::world::Surroundings;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
-use crate::ping::{HASTY, Request, Word};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
+use crate::kernel::ping::{HASTY, Request, Word};
 
 fn syncs(bench: &Bench) -> Vec<u64> {
     bench

@@ -7,8 +7,10 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::{Goal, Run, Timed};
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::{A, B, C, DELAY_US, PingRun, lively, portrait, rough, steady, straight, world};
-use crate::ping::{DOWN, Ping, Request, Watch};
+use crate::kernel::bench::{
+    A, B, C, DELAY_US, PingRun, lively, portrait, rough, steady, straight, world,
+};
+use crate::kernel::ping::{DOWN, Ping, Request, Watch};
 
 type PingHistory = History<Ping, Watch>;
 

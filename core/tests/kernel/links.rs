@@ -5,8 +5,8 @@ use lockstep_core::sim::event::LossReason;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
-use crate::ping::Word;
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
+use crate::kernel::ping::Word;
 
 const ALL: [NodeId; 3] = [A, B, C];
 

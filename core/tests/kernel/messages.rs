@@ -6,8 +6,10 @@ use lockstep_core::sim::network::{LinkSettings, MessageId};
 use lockstep_core::sim::run::{Goal, Timed};
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::{A, B, Bench, DELAY_US, Surroundings, lively, one_in, steady, straight, world};
-use crate::ping::{Request, Word};
+use crate::kernel::bench::{
+    A, B, Bench, DELAY_US, Surroundings, lively, one_in, steady, straight, world,
+};
+use crate::kernel::ping::{Request, Word};
 
 /// Pings 1 and 2 leave A at time zero; the first one is named.
 fn two_pings() -> (Bench, MessageId) {

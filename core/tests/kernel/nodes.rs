@@ -4,8 +4,8 @@ use lockstep_core::sim::choice::{Choice, Refusal};
 use lockstep_core::sim::event::{LossReason, What};
 use lockstep_core::sim::process::TimerKind;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
-use crate::ping::{Bell, Request, Word};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
+use crate::kernel::ping::{Bell, Request, Word};
 
 const BEAT: u8 = Bell::Beat as u8;
 

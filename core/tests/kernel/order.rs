@@ -7,8 +7,8 @@ use lockstep_core::sim::event::{Event, EventId, What};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::run::Goal;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, lively, rough, straight, world};
-use crate::ping::{Bell, Ping, Request};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, lively, rough, straight, world};
+use crate::kernel::ping::{Bell, Ping, Request};
 
 /// A run in which everything happens at least once.
 fn eventful(seed: u64) -> Bench {

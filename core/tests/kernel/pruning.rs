@@ -5,8 +5,8 @@ use lockstep_core::sim::history::History;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::{A, B, C, PingChoice, lively};
-use crate::ping::{Ping, Watch};
+use crate::kernel::bench::{A, B, C, PingChoice, lively};
+use crate::kernel::ping::{Ping, Watch};
 
 /// Four branches: A; B from A at 20 ms; C from B at 40 ms; D from B at 10 ms, which A shares.
 fn tree() -> History<Ping, Watch> {

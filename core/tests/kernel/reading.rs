@@ -7,8 +7,8 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::lively;
-use crate::ping::{Ping, Watch};
+use crate::kernel::bench::lively;
+use crate::kernel::ping::{Ping, Watch};
 
 const STEPS: u64 = 3_000;
 

@@ -4,8 +4,8 @@ use lockstep_core::sim::choice::{Choice, Refusal};
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::network::MessageId;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, PingChoice};
-use crate::ping::{Bell, CALL, Request};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, PingChoice};
+use crate::kernel::ping::{Bell, CALL, Request};
 
 /// Asserts that a choice is refused so, in one step that changes no state and calls no process.
 fn assert_refused(bench: &mut Bench, choice: PingChoice, refusal: Refusal) {

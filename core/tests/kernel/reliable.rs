@@ -18,9 +18,9 @@ use lockstep_core::sim::world::{Node, Stepped, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::bench::{one_in, rough, steady};
-use crate::relay::{Note, Relay, Say, Saying};
-use crate::travel::config;
+use crate::kernel::bench::{one_in, rough, steady};
+use crate::kernel::relay::{Note, Relay, Say, Saying};
+use crate::kernel::travel::config;
 
 const NODES: u8 = 3;
 /// When nothing is done to the world any more, in microseconds.

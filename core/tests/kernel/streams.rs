@@ -7,8 +7,8 @@ use lockstep_core::sim::network::{LinkSettings, Transport};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
-use crate::ping::{GREETING, Word};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
+use crate::kernel::ping::{GREETING, Word};
 
 /// Timeouts lie between the first and the second, in microseconds, and then double.
 pub(crate) const TIMEOUTS_US: (u64, u64) = (2 * DELAY_US, 4 * DELAY_US);

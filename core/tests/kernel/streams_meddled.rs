@@ -5,8 +5,8 @@ use lockstep_core::sim::connection::Phase;
 use lockstep_core::sim::event::{LossReason, What};
 use lockstep_core::sim::network::MessageId;
 
-use crate::bench::{A, B, Bench, C, DELAY_US};
-use crate::streams::{pings, streams, told};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US};
+use crate::kernel::streams::{pings, streams, told};
 
 /// Pings 1 to 4 leave A for B, a millisecond apart from time zero on.
 fn four() -> (Bench, [MessageId; 4]) {
@@ -118,7 +118,7 @@ fn what_a_break_has_lost_cannot_be_touched_any_more() {
 
 #[test]
 fn a_message_that_would_be_given_up_can_be_delivered() {
-    let mut bench = streams(|link| link.loss = crate::bench::one_in(1));
+    let mut bench = streams(|link| link.loss = crate::kernel::bench::one_in(1));
     let id = bench.ping(A, B, 1);
     bench.before(5_000).choose(Choice::Deliver(id)).through(6_000);
     assert_eq!(pings(&bench, B), [(5_000, 1)]);

@@ -15,9 +15,9 @@ use lockstep_core::sim::run::{Goal, Run, Timed};
 use lockstep_core::sim::time::Moment;
 use proptest::prelude::*;
 
-use crate::bench::{PingRun, Surroundings, portrait, rough, steady, straight, world};
-use crate::ping::{ECHOES, Ping, Request, Watch};
-use crate::travel::{LONGEST_US, choices, config};
+use crate::kernel::bench::{PingRun, Surroundings, portrait, rough, steady, straight, world};
+use crate::kernel::ping::{ECHOES, Ping, Request, Watch};
+use crate::kernel::travel::{LONGEST_US, choices, config};
 
 const NODES: u8 = 3;
 

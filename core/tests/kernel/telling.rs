@@ -6,8 +6,8 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, PingChoice, lively, portrait, straight};
-use crate::ping::{Bell, CALL, ECHOES, Request, Word};
+use crate::kernel::bench::{A, B, Bench, C, DELAY_US, PingChoice, lively, portrait, straight};
+use crate::kernel::ping::{Bell, CALL, ECHOES, Request, Word};
 
 const ALL: [NodeId; 3] = [A, B, C];
 

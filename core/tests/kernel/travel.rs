@@ -17,8 +17,8 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::{Goal, Run, Timed};
 use lockstep_core::sim::time::Moment;
 
-use crate::bench::{PingChoice, PingRun, lively, one_in, portrait, rough, straight, world};
-use crate::ping::{Bell, HASTY, Ping, Request, Watch};
+use crate::kernel::bench::{PingChoice, PingRun, lively, one_in, portrait, rough, straight, world};
+use crate::kernel::ping::{Bell, HASTY, Ping, Request, Watch};
 
 const SEED: u64 = 41;
 pub(crate) const LONGEST_US: u64 = 250_000;

@@ -4,9 +4,9 @@ use lockstep_core::check::linearizability::model::{KvAction, RegisterAction, Val
 use lockstep_core::check::linearizability::{Judge, Kv, Operation, Register, Verdict, judge};
 use lockstep_core::raft::store;
 
-use crate::objects::small;
-use crate::random::{Rng, real};
-use crate::{PLENTY, done, open, searched};
+use crate::linearizability::objects::small;
+use crate::linearizability::random::{Rng, real};
+use crate::linearizability::{PLENTY, done, open, searched};
 
 fn write(value: u64) -> RegisterAction {
     RegisterAction::Write(Some(value.to_string().into()))

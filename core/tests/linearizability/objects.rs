@@ -2,9 +2,9 @@
 
 use lockstep_core::check::linearizability::{Bag, Kv, Mutex, Operation, Queue, Register};
 
-use crate::naive::has_order;
-use crate::random::{Rng, Sampled, alter, real};
-use crate::{is_linearizable, open};
+use crate::linearizability::naive::has_order;
+use crate::linearizability::random::{Rng, Sampled, alter, real};
+use crate::linearizability::{is_linearizable, open};
 
 const HISTORIES: u64 = 6_000;
 
@@ -94,9 +94,9 @@ fn the_naive_twin_knows_right_from_wrong() {
     let write = || RegisterAction::Write(Some("1".into()));
     let read = |seen: Option<&str>, times| {
         let answer = ValueAnswer::Value(seen.map(Into::into));
-        crate::done::<Register>("b", RegisterAction::Read, times, answer)
+        crate::linearizability::done::<Register>("b", RegisterAction::Read, times, answer)
     };
-    let written = crate::done("a", write(), (1, 2), ValueAnswer::Done);
+    let written = crate::linearizability::done("a", write(), (1, 2), ValueAnswer::Done);
     assert!(!has_order(&[written.clone(), read(None, (3, 4))]));
     assert!(has_order(&[written.clone(), read(None, (2, 4))]), "no order within an instant");
     assert!(has_order(&[written, read(Some("1"), (3, 4))]));

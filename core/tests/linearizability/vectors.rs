@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use lockstep_core::check::linearizability::format::{jepsen, porcupine};
 use lockstep_core::check::linearizability::{Model, Operation, Register};
 
-use crate::is_linearizable;
+use crate::linearizability::is_linearizable;
 
 /// The histories of Jepsen's etcd test that are linearizable; the others of 0 to 49 are not.
 const LINEARIZABLE: [u32; 10] = [2, 5, 7, 18, 25, 31, 38, 45, 48, 49];

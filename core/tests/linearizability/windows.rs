@@ -5,10 +5,10 @@ use lockstep_core::check::linearizability::{
     Kv, Model, Mutex, Operation, Queue, Register, Verdict, Violation, judge,
 };
 
-use crate::naive::{has_order, has_order_from, states};
-use crate::objects::small;
-use crate::random::Sampled;
-use crate::{PLENTY, done, open, violation};
+use crate::linearizability::naive::{has_order, has_order_from, states};
+use crate::linearizability::objects::small;
+use crate::linearizability::random::Sampled;
+use crate::linearizability::{PLENTY, done, open, violation};
 
 /// What is seen of an operation from `from` to `to`; as the judge defines it.
 fn seen<M: Model>(operation: &Operation<M>, from: u64, to: u64) -> Option<Operation<M>> {

@@ -3,8 +3,8 @@
 use lockstep_core::check::linearizability::model::{RegisterAction, ValueAnswer};
 use lockstep_core::check::linearizability::{Operation, Register, Verdict, judge};
 
-use crate::random::written_once;
-use crate::{PLENTY, done, searched};
+use crate::linearizability::random::written_once;
+use crate::linearizability::{PLENTY, done, searched};
 
 #[test]
 fn zones_come_to_the_verdict_and_the_window_of_a_search() {

@@ -15,9 +15,9 @@ use lockstep_core::labs::locks::protocol::table::LockTable;
 use petgraph::algo::{has_path_connecting, tarjan_scc};
 use petgraph::graphmap::DiGraphMap;
 
-use crate::clients::Clients;
+use crate::locks::clients::Clients;
+use crate::locks::scene::{Scene, queued, scene};
 use crate::rng::Rng;
-use crate::scene::{Scene, queued, scene};
 
 type Graph = DiGraphMap<Owner, bool>;
 

@@ -4,8 +4,8 @@ use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
 use lockstep_core::labs::locks::protocol::resolution::{Rules, Whose};
 
-use crate::auditor::{Auditor, has_cycle};
-use crate::clients::Clients;
+use crate::locks::auditor::{Auditor, has_cycle};
+use crate::locks::clients::Clients;
 use crate::rng::Rng;
 
 const STEPS: u64 = 400;

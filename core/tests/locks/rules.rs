@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::protocol::command::{Action, Answer, Ask, Refusal
 use lockstep_core::labs::locks::protocol::effects::Origin;
 use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
 
-use crate::scene::{acquire, exclusive, queued, refused, released, scene, shared};
+use crate::locks::scene::{acquire, exclusive, queued, refused, released, scene, shared};
 
 #[test]
 fn a_free_lock_is_granted_at_once() {

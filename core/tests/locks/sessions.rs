@@ -5,7 +5,7 @@ use lockstep_core::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal}
 use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
 use lockstep_core::labs::locks::protocol::policy::Policy;
 
-use crate::scene::{
+use crate::locks::scene::{
     aborted, acquire, exclusive, queued, refused, released, scene, scene_under, shared,
 };
 

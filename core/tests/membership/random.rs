@@ -8,7 +8,7 @@ use lockstep_core::raft::quorum::{self, VoteResult};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::naive::{self, Members, Nodes};
+use crate::membership::naive::{self, Members, Nodes};
 use crate::rng::Rng;
 
 impl Rng {

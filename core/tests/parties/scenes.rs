@@ -9,7 +9,7 @@ use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::labs::locks::protocol::vault::Shelf;
 use lockstep_core::sim::choice::Choice;
 
-use crate::bench::{Bench, MS, Plan, SECOND};
+use crate::parties::bench::{Bench, MS, Plan, SECOND};
 
 /// A world in which somebody leads.
 fn led(plan: Plan) -> Bench {

@@ -12,7 +12,7 @@ use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::{Luck, Probability};
 
-use crate::bench::{Bench, MS, Plan, SECOND};
+use crate::parties::bench::{Bench, MS, Plan, SECOND};
 
 /// How long it storms, in tenths of a second.
 const STORM: u64 = 80;

@@ -2,11 +2,6 @@
 //!
 //! The judge here is written apart from the laboratory's checks, and more simply.
 
-#[path = "../shared/cache_bugs.rs"]
-mod cache_bugs;
-#[path = "../shared/rng.rs"]
-mod rng;
-
 mod bench;
 mod bugs;
 mod checks;

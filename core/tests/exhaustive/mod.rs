@@ -3,9 +3,6 @@
 
 #![allow(clippy::print_stdout, reason = "how many states there are is printed")]
 
-#[path = "../shared/cache_bugs.rs"]
-mod cache_bugs;
-
 mod bugs;
 mod bus;
 mod failure;

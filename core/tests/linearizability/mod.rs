@@ -5,8 +5,6 @@ mod budget;
 mod naive;
 mod objects;
 mod random;
-#[path = "../shared/rng.rs"]
-mod rng;
 #[cfg(feature = "cli")]
 mod vectors;
 mod windows;

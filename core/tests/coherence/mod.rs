@@ -3,8 +3,6 @@
 mod hand;
 mod naive;
 mod random;
-#[path = "../shared/rng.rs"]
-mod rng;
 
 use lockstep_core::check::coherence::{
     Memory, MemoryAction, MemoryAnswer, Verdict, Violation, judge,

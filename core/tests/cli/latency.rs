@@ -23,7 +23,7 @@ fn the_result_has_the_last_write_and_the_leader_costs_that_the_manual_shows() {
     let line = |cost: &Value| format!("{} {}\n", cost["place"].as_str().unwrap(), cost["total_us"]);
     let lines: String = costs.as_array().unwrap().iter().map(line).collect();
     assert!(
-        include_str!("../../docs/places.md").contains(&format!("```text\n{lines}```")),
+        include_str!("../../../docs/places.md").contains(&format!("```text\n{lines}```")),
         "{lines}"
     );
 }

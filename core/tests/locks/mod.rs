@@ -6,8 +6,6 @@ mod clients;
 mod graphs;
 mod leader_task;
 mod random;
-#[path = "../shared/rng.rs"]
-mod rng;
 mod rules;
 mod scene;
 mod sessions;

@@ -619,7 +619,7 @@ fn a_goal_is_compared_with_a_negative_stock() {
 
 #[test]
 fn a_released_link_exits_with_0_though_its_checks_have_changed() {
-    let link = include_str!("../../tests/cases/released/hand-lost-message.txt").trim();
+    let link = include_str!("../../../tests/cases/released/hand-lost-message.txt").trim();
     let output = run(&["run", link]);
     let result: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert_eq!(

@@ -3,7 +3,4 @@
 
 mod naive;
 mod random;
-#[path = "../shared/rng.rs"]
-#[expect(dead_code, reason = "not every kind of test picks")]
-mod rng;
 mod vectors;

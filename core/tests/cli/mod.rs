@@ -1,0 +1,10 @@
+//! The command line's contract, tested on the program itself: one file for each group of commands.
+
+mod check;
+mod compare;
+mod latency;
+mod mark;
+mod random;
+mod run;
+mod trace;
+mod tune;
