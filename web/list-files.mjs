@@ -1,15 +1,39 @@
-// Names the worker by its content, and tells the service worker what belongs to the page: Trunk calls this when a build is
-// complete (see Trunk.toml).
+// Names the page's files by their final content, and tells the service worker what belongs to the page: web/finish.sh calls this
+// when a build is complete.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { minified } from "./minify.mjs";
 
 const folder = process.env.TRUNK_STAGING_DIR;
+const isDevelopment = process.env.TRUNK_PROFILE === "debug";
 const read = (name) => readFileSync(join(folder, name));
 // Not what lies in folders: the protocol's source, which is only linked to.
-const entries = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
-const names = entries.map(({ name }) => name).sort();
+const staged = () => readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile()).map(({ name }) => name).sort();
+
+/**
+ * Replaces the hash in the names of a group of files by that of their bytes, and updates the scripts and the page that refer to
+ * them. Trunk's own hash is that of its input, which the build has changed since.
+ * @param {string} group what the names begin with, before the hash
+ */
+const nameByContent = (group) => {
+  const stem = new RegExp(`${group}-[0-9a-f]+`, "g");
+  const members = staged().filter((name) => name.search(stem) === 0);
+  const withStem = (name, by) => (name.endsWith(".wasm") ? read(name) : read(name).toString().replace(stem, by));
+  const hash = createHash("sha256");
+  for (const name of members) hash.update(name.replace(stem, group)).update(withStem(name, group));
+  const named = `${group}-${hash.digest("hex").slice(0, 16)}`;
+  for (const name of [...members, "index.html"]) writeFileSync(join(folder, name), withStem(name, named));
+  for (const name of members) renameSync(join(folder, name), join(folder, name.replace(stem, named)));
+};
+
+if (!isDevelopment) {
+  for (const name of staged().filter((name) => name.startsWith("start-"))) {
+    writeFileSync(join(folder, name), minified(read(name).toString()));
+  }
+  ["start", "lockstep-web"].forEach(nameByContent);
+}
+const names = staged();
 
 // Trunk writes a hash into the name of each file but the worker's and the camera's, which ask for one another by fixed names.
 // They get a folder that is named by what is in them, where the page looks for them (see web/src/browser/worker.rs).
@@ -41,22 +65,34 @@ const withCard = (text) => {
   return filled(text, `content="${PICTURE}"`, `content="${new URL(name, home)}"`);
 };
 const page = filled(withCard(source), 'data-worker=""', `data-worker="${workerName}"`);
-// The page says itself which build it is of: a host may add to it what it likes.
-const version = createHash("sha256").update(page).digest("hex").slice(0, 16);
-writeFileSync(join(folder, "index.html"), filled(page, 'data-build=""', `data-build="${version}"`));
-for (const name of names.filter((name) => name.startsWith("start-"))) {
-  writeFileSync(join(folder, name), minified(read(name).toString()));
-}
 
-// All names change with what is in the files, so they need no more than to be listed.
-const isForOthers = (name) => ["index.html", "service-worker.js", "licenses.txt", PICTURE].includes(name);
-const others = names.filter((name) => !workerFiles.includes(name) && !isForOthers(name));
-// What makes videos is as large as the worker, and seldom wanted: without a network, there are GIFs.
-const kept = workerFiles.filter((name) => name !== "video.js");
-const files = [...others, ...kept.map((name) => `worker-${workerName}/${name}`)];
+/** Writes the published page, and the service worker that keeps it. */
+const publish = () => {
+  // The page says itself which build it is of: a host may add to it what it likes.
+  const version = createHash("sha256").update(page).digest("hex").slice(0, 16);
+  writeFileSync(join(folder, "index.html"), filled(page, 'data-build=""', `data-build="${version}"`));
 
-const worker = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
-writeFileSync(
-  join(folder, "service-worker.js"),
-  filled(worker, "const FILES = [];", `const FILES = ${JSON.stringify(files)};`),
-);
+  // All names change with what is in the files, so they need no more than to be listed.
+  const isForOthers = (name) => ["index.html", "service-worker.js", "licenses.txt", PICTURE].includes(name);
+  const others = names.filter((name) => !workerFiles.includes(name) && !isForOthers(name));
+  // What makes videos is as large as the worker, and seldom wanted: without a network, there are GIFs.
+  const kept = workerFiles.filter((name) => name !== "video.js");
+  const files = [...others, ...kept.map((name) => `worker-${workerName}/${name}`)];
+
+  const worker = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
+  writeFileSync(
+    join(folder, "service-worker.js"),
+    filled(worker, "const FILES = [];", `const FILES = ${JSON.stringify(files)};`),
+  );
+};
+
+/** Writes the development page. It has no service worker, which would store every rebuild. */
+const develop = () => {
+  // `trunk serve` appends an inline script that reloads the page. It has to run before start.js forbids inline scripts.
+  const [reload = ""] = /<script>.*<\/script>/s.exec(page) ?? [];
+  writeFileSync(join(folder, "index.html"), page.replace(reload, "").replace("<script src=", (start) => reload + start));
+  rmSync(join(folder, "service-worker.js"));
+};
+
+if (isDevelopment) develop();
+else publish();

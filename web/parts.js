@@ -1,5 +1,5 @@
 // How the parts of the program come. web/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
-/* global OF_TOUR, makeLoad */
+/* global OF_LINK, OF_TOUR, makeLoad */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
 export const instantiate = async (coming, imports) => {
@@ -48,11 +48,11 @@ export const loadPacked = async (user) => {
   await Promise.all((await pack).filter(({ users }) => users.includes(user)).map(({ load }) => load()));
 };
 
-// Who comes for the tour waits for the lazy UI, then for four labs, then for the whole system. Asked for one after the other,
-// they would leave the network idle in between.
+// Every link waits for the viewer, and the tour then for four labs and for the whole system. Requested one after the other, they
+// would leave the network idle in between.
 const early = new Map();
-if (location.hash.startsWith("#tour=")) {
-  for (const name of OF_TOUR) {
+if (location.hash.length > 1) {
+  for (const name of location.hash.startsWith("#tour=") ? OF_TOUR : OF_LINK) {
     const address = new URL(name, import.meta.url).href;
     early.set(address, fetch(address));
   }

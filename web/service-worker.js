@@ -7,6 +7,8 @@
 // Online, the page comes from the host, so that a new version shows at once; its files, which never change, come from
 // whichever cache has them. A host forgets old files when a new version comes. But a new worker waits until the last page
 // of the old one is closed, and throws the old cache away only then: so an open page finds its files as long as it is open.
+//
+// If the host is unreachable, reports an error of its own or stalls, the page comes from the cache.
 const VERSION = "";
 const FILES = [];
 
@@ -15,13 +17,28 @@ const NAME = `lockstep ${HERE} `; // Others may live on this host.
 const CACHE = NAME + VERSION;
 const PAGES = [HERE, `${HERE}index.html`];
 const NAMED_BY_CONTENT = /-[0-9a-f]+[._/]/;
+// How long the host may take to send the page before the cached one is shown.
+const PATIENCE_MS = 3000;
 
 // What the browser itself has kept may be a page whose files are gone: the host is always asked.
 const fresh = (request) => fetch(request, { cache: "no-cache" });
 
+/**
+ * Fetches the page of this version. A host may serve it only as index.html, and not at the folder's address.
+ * @returns {Promise<Response>}
+ */
+const ownPage = async () => {
+  for (const address of PAGES) {
+    const response = await fresh(address);
+    const text = await response.text();
+    // A new response, because a browser refuses to navigate to one that was redirected.
+    if (response.ok && text.includes(VERSION)) return new Response(text, { headers: response.headers });
+  }
+  throw new Error("Another version has come meanwhile.");
+};
+
 const install = async () => {
-  const page = await fresh(HERE);
-  if (!(await page.clone().text()).includes(VERSION)) throw new Error("Another version has come meanwhile.");
+  const page = await ownPage();
   const cache = await caches.open(CACHE);
   await cache.addAll(FILES.map((file) => HERE + file));
   await cache.put(HERE, page);
@@ -32,14 +49,23 @@ const forgetOthers = async () => {
   await Promise.all(others.map((name) => caches.delete(name)));
 };
 
+/**
+ * Fetches a page to its last byte, since a connection can also stall after the headers. Rejects on a server error.
+ * @param {Request} request
+ * @returns {Promise<Response>}
+ */
+const complete = async (request) => {
+  const response = await fresh(request);
+  if (response.status >= 500) throw new Error(`The host answers with status ${response.status}.`);
+  await response.clone().arrayBuffer();
+  return response;
+};
+
 const page = async (request) => {
-  try {
-    return await fresh(request);
-  } catch (error) {
-    const old = await (await caches.open(CACHE)).match(HERE);
-    if (old) return old;
-    throw error;
-  }
+  const cached = await (await caches.open(CACHE)).match(HERE);
+  if (!cached) return fresh(request);
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, cached));
+  return Promise.race([complete(request).catch(() => cached), late]);
 };
 
 const file = async (request) => (await caches.match(request.url)) ?? fetch(request);

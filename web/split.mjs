@@ -2,11 +2,10 @@
 // (web/src/main.rs says which). Trunk knows nothing of that: what it has staged is made again here, out of what cargo
 // linked.
 //
-// All files get the stem of the name that Trunk gave the program, in which there is the hash of the whole of it: parts of
-// two builds never meet.
+// All files get the stem of the name that Trunk gave the program. web/list-files.mjs then replaces the hash in it.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -21,8 +20,6 @@ const PROGRAM = "lockstep-web";
 const PACKED_BYTES = 20_000;
 
 const staged = process.env.TRUNK_STAGING_DIR;
-// `trunk serve` is to be quick.
-const isReleased = process.env.TRUNK_PROFILE === "release";
 const run = (program, ...options) =>
   execFileSync(program, options, { stdio: ["ignore", "pipe", "inherit"], maxBuffer: 2 ** 28 });
 
@@ -76,13 +73,13 @@ const linked = join(JSON.parse(metadata).target_directory, "wasm32-unknown-unkno
 const work = mkdtempSync(join(tmpdir(), "lockstep-split-"));
 try {
   const [parts, bound] = [join(work, "parts"), join(work, "bound")];
-  run("wasm-split-cli", linked, parts, "--out-name", stem, "--target", "web");
+  run("wasm-split-cli", linked, parts, "--out-name", PROGRAM, "--target", "web");
   // Without --keep-lld-exports the parts find neither memory nor table.
   const options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle"];
-  run("wasm-bindgen", join(parts, `${stem}.wasm`), "--out-dir", bound, "--out-name", stem, ...options);
+  run("wasm-bindgen", join(parts, `${PROGRAM}.wasm`), "--out-dir", bound, "--out-name", PROGRAM, ...options);
 
-  const program = join(bound, `${stem}_bg.wasm`);
-  const [glue, code] = withNumbers(readFileSync(join(bound, script)).toString(), readFileSync(program, "latin1"));
+  const program = join(bound, `${PROGRAM}_bg.wasm`);
+  const [glue, code] = withNumbers(readFileSync(join(bound, `${PROGRAM}.js`)).toString(), readFileSync(program, "latin1"));
   writeFileSync(program, code, "latin1");
 
   const apart = readdirSync(parts).filter((name) => /^(split|chunk)_/.test(name));
@@ -90,8 +87,7 @@ try {
     { from: program, to: join(staged, `${stem}_bg.wasm`) },
     ...apart.map((name) => ({ from: join(parts, name), to: join(staged, `${stem}_${name}`) })),
   ];
-  if (isReleased) await shrink(files);
-  else for (const { from, to } of files) copyFileSync(from, to);
+  await shrink(files);
   rearrange(files[0].to);
 
   // The program asks for its loader by a fixed name. Only where a script imports from is renamed: the name is also a key.
@@ -104,6 +100,7 @@ try {
     if (!parted.includes(old)) throw new Error(`the loader of wasm-split has lost its place for ${by}`);
     parted = parted.replaceAll(old, by);
   };
+  replace(`from "./${PROGRAM}.js"`, `from "./${script}"`);
   replace('new URL("./', `new URL("./${stem}_`);
   replace("WebAssembly.instantiateStreaming(", "instantiate(");
   // The browser may paint, and listen to the person, between making a part and starting it.
@@ -123,10 +120,15 @@ try {
     rmSync(file);
   }
   parted = parted.replace(/(export const __wasm_split_load_(\w+) = [^]*?\n\s*, \[)/g, '$1() => loadPacked("$2"), ');
-  // The tour needs nearly all parts: web/parts.js asks for them together.
+  // web/parts.js asks early for the files that an address is sure to need.
   replace("fetch(new URL(", "fetchPart(new URL(");
-  const ofTour = apart.filter((name) => !small.includes(name) && /^chunk_|^split_(lazy_ui|locks|cache|brokers|detectors|system)\./.test(name));
-  parted += `const OF_TOUR = ${JSON.stringify(ofTour.map((name) => `${stem}_${name}`))};\n`;
+  const filesOf = (...chunks) => {
+    const usersOf = (name) => /^split_(\w+)/.exec(name)?.[1] ?? parted.match(`/\\* ([\\w, ]+) \\*/\\s*const __${name.replace(".wasm", "")} `)[1];
+    const isNeeded = (name) => !small.includes(name) && usersOf(name).split(", ").some((user) => chunks.includes(user));
+    return JSON.stringify(apart.filter(isNeeded).map((name) => `${stem}_${name}`));
+  };
+  parted += `const OF_LINK = ${filesOf("viewer")};\n`;
+  parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));
   writeFileSync(join(staged, loader), bare(parted + readFileSync(new URL("parts.js", import.meta.url))));

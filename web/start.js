@@ -8,11 +8,14 @@
   // 'wasm-unsafe-eval' to be compiled. The page's host is named by its address, because 'self' is nobody in a sandboxed frame
   // of WebKit. (A file has no host.)
   const here = location.host ? location.origin : "'self'";
+  // In a development build, Trunk announces each rebuild over a WebSocket.
+  const isDevelopment = !root.dataset.build;
+  const rebuilds = isDevelopment ? ` ws://${location.host}` : "";
   const policy = document.createElement("meta");
   policy.httpEquiv = "Content-Security-Policy";
   policy.content =
     `default-src 'none'; script-src ${here} 'wasm-unsafe-eval'; style-src ${here}; img-src ${here} data:; ` +
-    `connect-src ${here}; worker-src ${here}; base-uri 'none'; form-action 'none'`;
+    `connect-src ${here}${rebuilds}; worker-src ${here}; base-uri 'none'; form-action 'none'`;
   document.head.append(policy);
 
   // The style sheet now hides what the shell says to those whose browser does not understand this script.
@@ -125,7 +128,7 @@
   addEventListener("unhandledrejection", sayStopped);
 
   // The parts of the program that are fetched later tell of themselves (web/src/browser/api.rs, web/src/browser/runner.rs).
-  addEventListener("lockstep", keepForLater, { once: true });
+  if (!isDevelopment) addEventListener("lockstep", keepForLater, { once: true });
   addEventListener("lockstep-missed", async () => {
     if (await isReplaced()) location.reload();
   });

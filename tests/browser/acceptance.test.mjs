@@ -62,7 +62,7 @@ test("a new user finds why an isolated leader's write was lost, and links to its
     await opensThere(link, here);
   }));
 
-test("a write that is pressed tells why it was lost, and leads to where it was removed", () =>
+test("a write that is pressed tells why it was lost, and leads to where it was removed @quick", () =>
   withPage({}, async (page) => {
     await playTheStory(page);
     await tab(page, "Clients");

@@ -70,7 +70,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
     }));
 }
 
-test("a note is dragged along the timeline, and a draft survives a reload", () =>
+test("a note is dragged along the timeline, and a draft survives a reload @quick", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { told: true });
     await begin(page);

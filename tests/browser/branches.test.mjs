@@ -48,7 +48,7 @@ async function write(page, text) {
   await page.locator("#entry").waitFor({ state: "detached" });
 }
 
-test("branches are a tree with names, and a click goes to one", () =>
+test("branches are a tree with names, and a click goes to one @quick", () =>
   withPage({}, async (page) => {
     await open(page);
     assert.equal(await page.locator(".limb").count(), 0, "one branch is no tree");

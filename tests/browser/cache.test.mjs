@@ -110,7 +110,7 @@ test("a chosen line paints the lanes, by mouse and by key", () =>
     assert.ok((await painted()) > 0);
   }));
 
-test("a processor is asked to read and to write", () =>
+test("a processor is asked to read and to write @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, { ...upgrade, choices: [] });
     await seek(page, 0.01);

@@ -15,7 +15,7 @@ const TRANSFER = JSON.stringify({
 
 const card = (page, name) => page.locator(`.stage [data-node=${name}]`);
 
-test("a coordinator that is crashed after the votes blocks the participants, whose locks refuse a transfer", () =>
+test("a coordinator that is crashed after the votes blocks the participants, whose locks refuse a transfer @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
     await page.evaluate((file) => globalThis.lockstep.open(file), TRANSFER);

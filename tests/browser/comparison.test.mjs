@@ -12,7 +12,7 @@ const picture = (page) => page.getByRole("table", { name: "Each protocol in each
 const figures = (page) => page.getByRole("table", { name: "The same faults with 100 seeds" });
 const verdicts = (within) => within.locator(".phase-verdict").allInnerTexts();
 
-test("a story shows its verdicts step by step, and Back returns from one of its runs", () =>
+test("a story shows its verdicts step by step, and Back returns from one of its runs @quick", () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#find", told: true });
     await page.getByRole("link", { name: "Compare protocols" }).first().click();

@@ -22,7 +22,7 @@ const load = async (page, scenario = crash) => {
 
 const node = (page, name) => page.locator(`.detector-card[data-node=${name}]`);
 
-test("one detector after the other finds a crash out", () =>
+test("one detector after the other finds a crash out @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
     await seek(page, 1.9);

@@ -1,12 +1,14 @@
 // Firefox and WebKit as Debian has them, driven by WebDriver: Playwright drives only its own builds of them. What they are
 // asked is the same in every browser, so a test hands one function to all three.
 //
-// `cargo xtask test --only browser` sets these variables where the programs are there:
+// `cargo xtask test` sets these variables where the programs are there:
 //   LOCKSTEP_GECKODRIVER       drives the Firefox that is on PATH
 //   LOCKSTEP_WEBKIT_DRIVER     drives WebKitGTK's own small browser, in a window that Xvfb shows to nobody
 
+import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { setTimeout as pause } from "node:timers/promises";
 import { Browser, Builder, Capabilities } from "selenium-webdriver";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { DriverService } from "selenium-webdriver/remote/index.js";
@@ -77,6 +79,17 @@ const withChromium = (use) =>
     complaints.length = 0;
     return result;
   });
+
+// Asks until the answer is another than nothing, and gives it.
+export async function until(ask) {
+  for (let time_ms = 0; time_ms < 30_000; time_ms += 100) {
+    // A frame that is still being loaded answers nothing at all.
+    const answer = await ask().catch(() => null);
+    if (answer) return answer;
+    await pause(100);
+  }
+  assert.fail(`nothing came of ${ask}`);
+}
 
 // The browsers that there are here, and why one is left out.
 export const browsers = [

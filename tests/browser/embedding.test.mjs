@@ -5,7 +5,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
-import { browsers } from "./drivers.mjs";
+import { browsers, until } from "./drivers.mjs";
 import { site } from "./harness.mjs";
 import { withHost } from "./host.mjs";
 
@@ -15,17 +15,6 @@ const withCourse = (body, use) => {
   const page = `<!doctype html><title>Course</title><link rel="icon" href="data:,">${body}`;
   return withHost(new Map([["", Buffer.from(page)]]), (course) => use(course.url));
 };
-
-// Asks until the answer is another than nothing, and gives it.
-async function until(ask) {
-  for (let time_ms = 0; time_ms < 30_000; time_ms += 100) {
-    // A frame that is still being loaded answers nothing at all.
-    const answer = await ask().catch(() => null);
-    if (answer) return answer;
-    await pause(100);
-  }
-  assert.fail(`nothing came of ${ask}`);
-}
 
 async function shoot(browser, name) {
   const folder = process.env.LOCKSTEP_SHOTS;
@@ -91,7 +80,7 @@ for (const { name, skip, withBrowser } of browsers) {
   );
 }
 
-test("the frame answers only the page around it, and nobody who has not asked", () => {
+test("the frame answers only the page around it, and nobody who has not asked @quick", () => {
   // A frame of a third host beside it speaks to it too.
   const neighbour = `<script>
     addEventListener("message", ({ data }) => parent.postMessage({ neighbour: data }, "*"));

@@ -52,7 +52,7 @@ test("a read at a member that is cut off is named as stale", () =>
     await shoot(page, "stale-read");
   }));
 
-test("a disk hangs, slows down and recovers", () =>
+test("a disk hangs, slows down and recovers @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await openRun(page, { servers: 3, load: { every: "100ms" } }, []);
     await seek(page, 0.3);

@@ -13,7 +13,7 @@ const run = {
 };
 const task = "Let the cluster elect a <b>second</b> leader.";
 
-test("an exercise is played, tested and handed out, and its draft survives Back and a reload", () =>
+test("an exercise is played, tested and handed out, and its draft survives Back and a reload @quick", () =>
   withPage({ width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     const button = (name) => page.getByRole("button", { name, exact: true });
     const next = async (name) => {

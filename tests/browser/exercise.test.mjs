@@ -12,7 +12,7 @@ async function pickTime(page, share) {
   await page.locator(".touch-area").click({ position: { x: width * share, y: 30 } });
 }
 
-test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work", () =>
+test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work @quick", () =>
   withPage({ width: 390, height: 844, fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.locator(".door", { hasText: "Exercises" }).click();

@@ -119,7 +119,7 @@ for (const [button, assertWhole, width, height] of [
     }));
 }
 
-test("a film can be stopped", () =>
+test("a film can be stopped @quick", () =>
   withPage({}, async (page) => {
     await ask(page);
     await page.getByRole("button", { name: "Make a GIF" }).click();

@@ -81,7 +81,7 @@ test("the course is copied with its links, and paper has every question", () =>
     assert.equal(await page.locator(".finder a:visible").count(), stories.length + incidents);
   }));
 
-test("a short link opens its step, is shared as it is, and says what does not exist", () =>
+test("a short link opens its step, is shared as it is, and says what does not exist @quick", () =>
   withPage({ ...laptop, ...clipboard }, async (page) => {
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
     await page.locator(".dot.now[aria-label='3']").waitFor();

@@ -23,7 +23,7 @@ for (const [width, height, language] of [[1280, 720, "en"], [1280, 720, "id"], [
     }));
 }
 
-test("each lab's button opens a story of its own lab", () =>
+test("each lab's button opens a story of its own lab @quick", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { told: true });
     const opened = new Set();

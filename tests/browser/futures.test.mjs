@@ -59,7 +59,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
     }));
 }
 
-test("the guess can be made with the keyboard", () =>
+test("the guess can be made with the keyboard @quick", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await openFile(page, "labs/locks/stories/lock-deadlock-decided", true);
     await page.locator(".dot").nth(3).click();

@@ -3,28 +3,16 @@
 // moment that the command line reaches from the link.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { readFile, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
-import { open, site, withPage } from "./harness.mjs";
+import { commandLine, open, withPage } from "./harness.mjs";
 
 // The example lab is compiled only for the Rust tests, and a comparison's stories are not scenarios.
 const core = fileURLToPath(new URL("../../core/src/", import.meta.url));
 const files = await readdir(core, { recursive: true });
 const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !/example|^comparison/.test(name));
-
-// What the command line prints, which may end with 1 where a check fails that nobody expected.
-async function lockstep(...parameters) {
-  const run = promisify(execFile)(site.cli, parameters, { maxBuffer: 1 << 26 });
-  const { stdout } = await run.catch((error) => {
-    if (error.code !== 1) throw error;
-    return error;
-  });
-  return stdout.trim();
-}
 
 // The clients' history is judged apart from the checks, and the page takes its time for it.
 function verdicts(checks) {
@@ -58,9 +46,9 @@ async function opened(page, text, origin, seconds) {
 }
 
 async function compare(page, file) {
-  const link = await lockstep("link", file);
-  const result = JSON.parse(await lockstep("run", file));
-  const fromLink = JSON.parse(await lockstep("run", link));
+  const link = await commandLine("link", file);
+  const result = JSON.parse(await commandLine("run", file));
+  const fromLink = JSON.parse(await commandLine("run", link));
   assert.equal(fromLink.digest, result.digest);
   const seconds = result.time_us / 1e6;
   for (const [text, origin] of [[link, "link"], [await readFile(file, "utf8"), "file"]]) {
@@ -71,7 +59,7 @@ async function compare(page, file) {
   }
   const shown = await seek(page, 0.437);
   const address = await page.evaluate(() => globalThis.lockstep.link());
-  const shared = JSON.parse(await lockstep("run", address.slice(address.indexOf("#"))));
+  const shared = JSON.parse(await commandLine("run", address.slice(address.indexOf("#"))));
   assert.equal(shared.digest, shown.digest, "a moment that the page shares");
   assert.equal(shared.time_us, shown.time_us);
   assert.equal(shared.replay, "verified");

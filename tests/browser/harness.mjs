@@ -3,24 +3,26 @@
 // console, an uncaught exception, a violation of the content security policy (the browser logs
 // those as errors), a failed request, or a request that leaves the site.
 //
-// `cargo xtask test --only browser` builds the page, serves it twice (at a root and below a folder)
-// and runs the tests with these variables set:
+// `cargo xtask test` builds the page, serves it twice (at a root and below a folder) and runs the tests. On the development
+// page it runs those with @quick in their name, and on the published page all. It sets these variables:
 //   LOCKSTEP_URL, LOCKSTEP_SUB_PATH_URL   where the page is, ending in a slash
-//   LOCKSTEP_CLI                          the released command line
+//   LOCKSTEP_CLI                          the command line
 //   LOCKSTEP_CHROMIUM                     the browser
 // A person may set LOCKSTEP_SHOTS to a folder, which then receives the screenshots that tests take.
 
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after } from "node:test";
+import { promisify } from "node:util";
 import axe from "axe-core";
 import { chromium } from "playwright-core";
 import { settled } from "./legibility.mjs";
 
 function fromEnvironment(name) {
   const value = process.env[name];
-  assert.ok(value, `${name} is not set: run \`cargo xtask test --only browser\``);
+  assert.ok(value, `${name} is not set: run \`cargo xtask test --browser NAME\``);
   return value;
 }
 
@@ -187,6 +189,17 @@ export async function started(page) {
   await page.waitForFunction(() => globalThis.lockstep);
 }
 
+// Keeps files back until the function that it gives is called.
+export async function hold(page, files) {
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route(files, async (route) => {
+    await held;
+    await route.continue();
+  });
+  return release;
+}
+
 // Saves a picture of what the window shows, where LOCKSTEP_SHOTS asks for pictures.
 export async function shoot(page, name) {
   const folder = process.env.LOCKSTEP_SHOTS;
@@ -208,6 +221,16 @@ export async function assertAccessible(page, within = null) {
     });
   }, within);
   assert.deepEqual(violations, []);
+}
+
+// What the command line prints, which may end with 1 where a check fails that nobody expected.
+export async function commandLine(...parameters) {
+  const run = promisify(execFile)(site.cli, parameters, { maxBuffer: 1 << 26 });
+  const { stdout } = await run.catch((error) => {
+    if (error.code !== 1) throw error;
+    return error;
+  });
+  return stdout.trim();
 }
 
 // What the page says of itself: see web/src/browser/api.rs.

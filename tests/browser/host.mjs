@@ -7,8 +7,8 @@ import { site } from "./harness.mjs";
 
 const sha256 = (text) => createHash("sha256").update(text).digest("hex");
 
-// How the program's scripts name its files. What ends so is a name within the program, which stays.
-const OWN = /lockstep-web-[0-9a-f]+(?![0-9a-f]|_bg\.js)/g;
+// How the program's scripts name its files.
+const OWN = /lockstep-web-[0-9a-f]+/g;
 
 // The files of the built page under other names, as another build would have them; `mark` tells the builds apart.
 export async function build(mark) {
@@ -37,14 +37,15 @@ export async function build(mark) {
 // Which build the page and its program are of.
 export const builds = (page) => page.evaluate(() => [document.title.split(" ")[1], globalThis.startedBy]);
 
-const types = { js: "text/javascript", css: "text/css", wasm: "application/wasm", "": "text/html" };
+const types = { js: "text/javascript", css: "text/css", wasm: "application/wasm", html: "text/html", "": "text/html" };
 
-// Gives `use` a host. Its `files` can be replaced, it can be `down`, `caching` says for a name how long a browser may
+// Gives `use` a host. Its `files` can be replaced, it can be `down` or answer all requests by `broken`, `caching` says for a name how long a browser may
 // keep a file, and `altered` what the host makes of the page itself. It is none of the harness's, so the page's complaints are what `use` has to look at.
 export async function withHost(files, use) {
   const host = { files, down: false, caching: () => "no-cache", altered: (page) => page };
   const server = createServer((request, response) => {
     if (host.down) return void request.socket.destroy();
+    if (host.broken) return void host.broken(response);
     const name = new URL(request.url, "http://host").pathname.slice(1);
     const content = host.files.get(name);
     const type = types[name.split(".").slice(1).pop() ?? ""] ?? "application/octet-stream";

@@ -25,7 +25,7 @@ async function drag(page, [fromX, fromY], [toX, toY], before = async () => {}) {
 // In the first story, the first candidate's requests for votes are on their way at this time.
 const VOTES_FLY = 0.203;
 
-test("a message is held, stays where it is, and is delivered", () =>
+test("a message is held, stays where it is, and is delivered @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await seek(page, VOTES_FLY);

@@ -18,7 +18,7 @@ const controls = (page) =>
     return all.filter((control) => control.checkVisibility()).map((control) => control.ariaLabel ?? control.textContent);
   });
 
-test("every lab opens with at most 30 controls, and without a fault", () =>
+test("every lab opens with at most 30 controls, and without a fault @quick", () =>
   withPage({ width: 1920, height: 1080 }, async (page) => {
     await open(page);
     const seen = [];

@@ -45,7 +45,7 @@ async function actTwice(page) {
   return here(page);
 }
 
-test("after a reload everything is as it was", () =>
+test("after a reload everything is as it was @quick", () =>
   withPage({}, async (page) => {
     await open(page);
     await story(page).selectOption("leader-crash");

@@ -64,7 +64,7 @@ for (const [width, height] of [[390, 844], [844, 390]]) {
     }));
 }
 
-test("a cut has all who hear each other on one side, and an answer is given in full", () =>
+test("a cut has all who hear each other on one side, and an answer is given in full @quick", () =>
   inStories(projector, async (page) => {
     const sides = await atStep(page, "minority-leader", 3, () => {
       const line = document.querySelector(".divide-line");

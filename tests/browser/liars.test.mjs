@@ -36,7 +36,7 @@ test("a lying leader splits its followers, and its sides can be changed", () =>
     assert.match(await report.innerText(), /not applicable.*so many lying servers.*Honest servers disagreed/s);
   }));
 
-test("two taps make a server lie in a story", () =>
+test("two taps make a server lie in a story @quick", () =>
   withPage({ width: 390, height: 844, hasTouch: true }, async (page) => {
     await open(page, { fragment: "#story=lying-leader&step=1", told: true });
     await page.locator(".stage [data-node=n1]").tap();

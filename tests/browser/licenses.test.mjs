@@ -47,7 +47,7 @@ test("the page has the notice of each package in it, and of no tool", async () =
   assert.deepEqual(names.filter((name) => lists(text, name)), ["serde", "clojure-reader"]);
 });
 
-test("the overview of stories and the laboratory link to the notices, below any path", async () => {
+test("the overview of stories and the laboratory link to the notices, below any path @quick", async () => {
   for (const [fragment, told, language, name] of [["#find", true, "en", "Licences"], ["", false, "id", "Lisensi"]]) {
     await withPage({ language }, async (page) => {
       await open(page, { url: site.subPathUrl, fragment, told });

@@ -23,7 +23,7 @@ async function openFile(page, scenario) {
   await waitFor(page, () => globalThis.lockstep.state().origin === "file");
 }
 
-test("a script is written with its error marked where it is, and the client does it", () =>
+test("a script is written with its error marked where it is, and the client does it @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await openFile(page, QUIET);

@@ -53,7 +53,7 @@ test("the lab chooser leads to the lock lab and back", () =>
     await page.waitForSelector(".lock-table", { state: "detached" });
   }));
 
-test("a deadlock is lit, its victim marked, and then it is broken", () =>
+test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, opposite);
     await seek(page, 0.45);

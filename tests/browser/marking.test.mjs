@@ -43,7 +43,7 @@ async function choose(page, text) {
   await page.getByRole("button", { name: "Use link" }).click();
 }
 
-test("a dropped file waits for its exercise, and the table outlasts a student's run", () =>
+test("a dropped file waits for its exercise, and the table outlasts a student's run @quick", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#marking", told: true });
     await page.getByLabel("A built-in exercise").waitFor();

@@ -15,7 +15,7 @@ async function measured(page) {
 
 const values = (page, name) => page.locator(".chart", { hasText: name }).locator(".values").innerText();
 
-test("a chart for each figure tells the moment's values, and a press on one goes to its time", () =>
+test("a chart for each figure tells the moment's values, and a press on one goes to its time @quick", () =>
   withPage({ height: 720 }, async (page) => {
     await measured(page);
     assert.equal(await values(page, "Elections won"), "2");

@@ -72,6 +72,41 @@ test("so does a page to which the host adds scripts of its own", async () => {
   );
 });
 
+const failures = {
+  "answers 503": (response) => response.writeHead(503).end("Service Unavailable"),
+  "does not answer": () => {},
+  "stalls after the headers": (response) => response.writeHead(200, { "content-type": "text/html" }).write("<!doctype html>"),
+};
+for (const [failure, broken] of Object.entries(failures)) {
+  test(`if the host ${failure}, the cached page opens a link`, async () => {
+    await withHost(await build("one"), (host) =>
+      withPage({}, async (page, complaints) => {
+        await open(page, { url: host.url });
+        await kept(page);
+        host.broken = broken;
+        await open(page, { url: `${host.url}?again`, fragment: "#story=lock-opposite-order", told: true });
+        await page.locator(".lock-table").waitFor();
+        assertNoComplaints(complaints);
+      }),
+    );
+  });
+}
+
+test("a host that serves the page only as index.html is not needed again", async () => {
+  const files = await build("one");
+  files.set("index.html", files.get("")).delete("");
+  await withHost(files, (host) =>
+    withPage({}, async (page, complaints) => {
+      await open(page, { url: `${host.url}index.html` });
+      await kept(page);
+      host.down = true;
+      await page.reload();
+      await started(page);
+      assertNoComplaints(complaints);
+    }),
+  );
+});
+
 test("of two versions, the page and its engine are always of the same", async () => {
   const [one, two] = await Promise.all([build("one"), build("two")]);
   await withHost(one, (host) =>
@@ -167,17 +202,18 @@ for (const [what, serviceWorkers] of [["a service worker", "allow"], ["no servic
   });
 }
 
-// Gives `use` a folder that holds these files, as a build has staged them, when their names are listed.
-async function withListed(index, names, use) {
+// Gives `use` a folder that holds these files, as a build has staged them, when their names are listed. `contents` has the
+// text of some of them.
+async function withListed(index, names, use, contents = {}) {
   const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
   try {
-    for (const name of names) await writeFile(join(folder, name), JSON.stringify(name));
+    for (const name of names) await writeFile(join(folder, name), contents[name] ?? JSON.stringify(name));
     await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="">${index}`);
     await copyFile("web/service-worker.js", join(folder, "service-worker.js"));
     execFileSync("node", ["web/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
     const worker = await read(join(folder, "service-worker.js"), "utf8");
     const listed = JSON.parse(/const FILES = (\[.*?\]);/.exec(worker)[1]);
-    await use(listed, await readdir(folder, { recursive: true }), await read(join(folder, "index.html"), "utf8"));
+    return await use(listed, await readdir(folder, { recursive: true }), await read(join(folder, "index.html"), "utf8"));
   } finally {
     await rm(folder, { recursive: true });
   }
@@ -193,6 +229,20 @@ test("the build lists every file by its very name", () => {
     // What has no name of its own lies in a folder that is named by what is in it.
     for (const name of listed) assert.match(name, /-[0-9a-f]+[._/]/);
   });
+});
+
+test("the program's names follow from its final bytes, and not from the hash that Trunk gave it", async () => {
+  const named = (stem, loader) => {
+    const contents = { [`${stem}_bg.wasm`]: "program", [`${stem}_parts.js`]: `${loader}("./${stem}_bg.wasm")` };
+    return withListed(`<link href="./${stem}_parts.js">`, Object.keys(contents), (listed, there, index) => {
+      assert.ok(index.includes(listed[1]), index);
+      return { listed, index };
+    }, contents);
+  };
+  const first = await named("lockstep-web-1a", "load");
+  assert.deepEqual(await named("lockstep-web-2b", "load"), first);
+  const changed = await named("lockstep-web-1a", "fetch");
+  assert.deepEqual(changed.listed.filter((name) => first.listed.includes(name)), []);
 });
 
 test("a link to the page has a picture once the page has a home", async () => {

@@ -75,7 +75,7 @@ test("acting in the past grows a branch, and the other future is kept", () =>
     assert.equal((await state(page)).digest, digest);
   }));
 
-test("a shared moment opens as the same moment elsewhere, and the command line agrees", () =>
+test("a shared moment opens as the same moment elsewhere, and the command line agrees @quick", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page);
     await seek(page, 0.5);

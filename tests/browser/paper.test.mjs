@@ -46,7 +46,7 @@ const handout = () => {
   };
 };
 
-test("a story prints each step with its picture, the answers, and a code that leads back", () =>
+test("a story prints each step with its picture, the answers, and a code that leads back @quick", () =>
   withPage({ theme: "dark", fresh: true }, async (page) => {
     await publishAt(page, HOME);
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });

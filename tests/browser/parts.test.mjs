@@ -5,19 +5,8 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { fromPairs, toPairs } from "../../web/pairs.js";
 import { fromStreams, toStreams } from "../../web/streams.js";
-import { chooseLab, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, hold, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
-
-// Keeps files back until the function that it gives is called.
-async function hold(page, files) {
-  let release;
-  const held = new Promise((resolve) => (release = resolve));
-  await page.route(files, async (route) => {
-    await held;
-    await route.continue();
-  });
-  return release;
-}
 
 // Where the large pieces of the page are, in whole pixels.
 const places = (page) =>
@@ -125,11 +114,11 @@ test("where the host has a new version instead of the part, the page is loaded a
   );
 });
 
-test("an address of the tour asks for its labs before the lazy UI has come, and for each file once", () =>
+test("an address of the tour asks for its labs before the viewer has come, and for each file once", () =>
   withPage({ fresh: true, serviceWorkers: "block" }, async (page) => {
     const asked = [];
     page.on("request", (request) => asked.push(request.url()));
-    const release = await hold(page, /_split_lazy_ui/);
+    const release = await hold(page, /_split_viewer/);
     await Promise.all([page.waitForRequest(/_split_system/), page.goto(`${site.url}#tour=1`)]);
     release();
     await page.locator(".system").first().waitFor();

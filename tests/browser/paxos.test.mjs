@@ -13,7 +13,7 @@ const load = async (page, scenario) => {
 
 const headline = (page) => page.locator("#headline").innerText();
 
-test("a value that a user proposes is chosen without the crashed server", () =>
+test("a value that a user proposes is chosen without the crashed server @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page, {});
     await page.locator(".stage [data-node=n3]").click();

@@ -13,7 +13,7 @@ const load = async (page, scenario) => {
 
 const card = (page, name) => page.locator(`.stage [data-node=${name}]`);
 
-test("a user's request is executed without the crashed backup", () =>
+test("a user's request is executed without the crashed backup @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page, {});
     await card(page, "n4").click();

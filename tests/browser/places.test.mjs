@@ -15,7 +15,7 @@ async function openStory(page, fragment, url) {
   await settled(page);
 }
 
-test("an engineer picks three regions and sees what a leader in each costs", () =>
+test("an engineer picks three regions and sees what a leader in each costs @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
     await button(page, "New run").click();

@@ -47,7 +47,7 @@ test("a round on a phone ends with its score, and its mistakes are still there a
     await page.getByText(`Question 1 of ${wrong}`).waitFor();
   }));
 
-test("a question is answered by keyboard, and both ways back from its run lead to the same place", () =>
+test("a question is answered by keyboard, and both ways back from its run lead to the same place @quick", () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#practice", told: true });
     await button(topic(page, "Raft"), "Start").press("Enter");

@@ -29,7 +29,7 @@ async function breakIt(page) {
   await page.getByText("A check fails: something is broken.").waitFor();
 }
 
-test("a bug is planted at random, and nothing on the page names it", () =>
+test("a bug is planted at random, and nothing on the page names it @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await page.keyboard.press("!");

@@ -91,7 +91,7 @@ test("the overview leads to the example, whose lanes follow the wheel and the ke
     await page.locator(".shelves").waitFor();
   }));
 
-test("a student's trace shows the term with two leaders, and its text stays text", () =>
+test("a student's trace shows the term with two leaders, and its text stays text @quick", () =>
   withPage({}, async (page) => {
     const example = fileURLToPath(new URL("../../docs/examples/election.py", import.meta.url));
     const trace = execFileSync("python3", ["-B", example], { encoding: "utf8" }).replaceAll("n3", "<img src=x>");

@@ -119,7 +119,7 @@ test("exports hold what the command line prints", () =>
     assert.equal(JSON.parse(file).lab, "raft");
   }));
 
-test("a scenario file is opened by its button and by dropping it", () =>
+test("a scenario file is opened by its button and by dropping it @quick", () =>
   withPage({}, async (page) => {
     await open(page);
     await showKept(page);

@@ -136,7 +136,7 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
   }
 }
 
-test("on a phone no answer is to be scrolled to, though there are nine servers", () =>
+test("on a phone no answer is to be scrolled to, though there are nine servers @quick", () =>
   withPage({ ...phone, fresh: true }, async (page) => {
     await open(page, { told: true });
     const story = JSON.parse(await readFile(new URL("../../core/src/labs/raft/stories/first-election.json", import.meta.url), "utf8"));

@@ -55,7 +55,7 @@ test("a long search can be stopped", () =>
     assert.equal((await state(page)).time_us, 0);
   }));
 
-test("playing stops when a leader is elected, at the very step", () =>
+test("playing stops when a leader is elected, at the very step @quick", () =>
   withPage({}, async (page) => {
     await open(page);
     await tab(page, "Checks");

@@ -109,7 +109,7 @@ test("the same seed with one switch turned is two clicks away, and what differs 
     await assertAccessible(page);
   }));
 
-test("leadership is handed over, by click and by keys", () =>
+test("leadership is handed over, by click and by keys @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await openFile(page, FULL);

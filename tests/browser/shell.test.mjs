@@ -211,7 +211,7 @@ test("a program that has stopped says so, and can be loaded again", () =>
     await started(page);
   }));
 
-test("the security policy is in force", () =>
+test("the security policy is in force @quick", () =>
   withPage({}, async (page, complaints) => {
     await open(page);
     const outcome = await page.evaluate(async () => {

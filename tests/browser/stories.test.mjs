@@ -129,7 +129,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
     }));
 }
 
-test("a guess is compared with what the run does", () =>
+test("a guess is compared with what the run does @quick", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { told: true });
     await openStory(page, told[3]);

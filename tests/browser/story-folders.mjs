@@ -1,6 +1,7 @@
 // The folder of stories of each lab that the page has.
 
 import { readdir } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 
 const LABS = new URL("../../core/src/labs/", import.meta.url);
 
@@ -8,3 +9,7 @@ const LABS = new URL("../../core/src/labs/", import.meta.url);
 const folders = (await readdir(LABS)).filter((name) => !name.endsWith(".rs") && name !== "example");
 
 export const STORY_FOLDERS = folders.map((name) => new URL(`${name}/stories/`, LABS));
+
+// Returns the path of one story file of each lab.
+export const storyOfEachLab = () =>
+  Promise.all(STORY_FOLDERS.map(async (folder) => fileURLToPath(new URL((await readdir(folder)).sort()[0], folder))));

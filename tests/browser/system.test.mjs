@@ -37,7 +37,7 @@ test("a crash is seen in every row, and in each layer alone", () =>
     }
   }));
 
-test("on a phone, an order is edited, sold and shipped", () =>
+test("on a phone, an order is edited, sold and shipped @quick", () =>
   withPage({ width: 390, height: 844 }, async (page) => {
     await load(page);
     await page.getByRole("button", { name: /^Script/ }).click();

@@ -35,7 +35,7 @@ async function openFile(page, scenario) {
   await waitFor(page, () => globalThis.lockstep.state().origin === "file");
 }
 
-test("every process has a lane, and messages are lines from send to arrival, by kind", () =>
+test("every process has a lane, and messages are lines from send to arrival, by kind @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await page.getByLabel("Scenario").selectOption("leader-crash");

@@ -5,7 +5,7 @@ import { assertAccessible, open, waitFor, withPage } from "./harness.mjs";
 
 const shows = (page, part) => page.locator(".asked", { hasText: `Part ${part}:` }).waitFor();
 
-test("the tour begins on the first page, and goes on where it was left", () =>
+test("the tour begins on the first page, and goes on where it was left @quick", () =>
   withPage({ language: "en", fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.getByRole("button", { name: "Take the tour" }).click();

@@ -10,7 +10,7 @@ async function inspect(page, name) {
   await page.locator(".inspect-title h3", { hasText: name }).waitFor();
 }
 
-test("each tuned timeout is drawn over its round trips", () =>
+test("each tuned timeout is drawn over its round trips @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page, { fragment: "#story=tuned-crash" });
     await seek(page, 0.3);

@@ -52,7 +52,7 @@ test("a story's search recommends a setting, whose run opens and which can be ta
     await verdict.waitFor();
   }));
 
-test("a file opens during a search, Stop keeps the points, and a lab without Raft says why not", () =>
+test("a file opens during a search, Stop keeps the points, and a lab without Raft says why not @quick", () =>
   withPage(phone, async (page) => {
     await open(page);
     await search(page);

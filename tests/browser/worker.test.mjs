@@ -13,7 +13,7 @@ const file = JSON.stringify({
 const opened = (page, origin) =>
   page.waitForFunction((wanted) => globalThis.lockstep.state().origin === wanted, origin);
 
-test("a scenario file is read, and written as it was read", () =>
+test("a scenario file is read, and written as it was read @quick", () =>
   withPage({ acceptDownloads: true }, async (page) => {
     const fetched = [];
     page.on("request", (request) => fetched.push(new URL(request.url()).pathname.split("/").at(-1)));

@@ -1,7 +1,7 @@
 //! The transition table leads into the gallery: which story shows which cell is found by playing
 //! them all.
 //!
-//! `LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests cache_cells::` writes down where.
+//! `LOCKSTEP_REGENERATE=1 cargo test --test all cache_cells::` writes down where.
 
 use std::path::Path;
 

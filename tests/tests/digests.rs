@@ -5,7 +5,7 @@
 //! a story, or after a protocol fix that changes one, regenerate the list with
 //!
 //! ```text
-//! LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests digests::
+//! LOCKSTEP_REGENERATE=1 cargo test --test all digests::
 //! ```
 //!
 //! `links/stories-N.txt` has the same for each released engine, whose runs keep its rules. A

@@ -1,7 +1,7 @@
 //! The preset "like etcd" behaves as `docs/etcd.md` says. The tests print the figures of its table:
 //!
 //! ```text
-//! cargo test -p lockstep-tests --test all etcd:: -- --nocapture
+//! cargo test --test all etcd:: -- --nocapture
 //! ```
 
 #![allow(clippy::print_stdout, reason = "the figures are worth reading")]

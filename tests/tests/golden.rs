@@ -7,7 +7,7 @@
 //! arrive are not listed: what they do is.
 //!
 //! A run that takes another course fails, and shows the difference. If the new course is right,
-//! `LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests golden::` writes it down, to be read
+//! `LOCKSTEP_REGENERATE=1 cargo test --test all golden::` writes it down, to be read
 //! again.
 
 use std::path::{Path, PathBuf};

@@ -1,7 +1,7 @@
 //! Tests of whole systems: each file is about one thing.
 //!
 //! They are one program, since most of the time would else go into compiling the core into each of
-//! fifty. `cargo test -p lockstep-tests gallery::` runs those of one file.
+//! fifty. `cargo test --test all gallery::` runs those of one file.
 
 mod advice;
 mod answers;

@@ -5,7 +5,7 @@
 //! released engine are never removed. Append new links with
 //!
 //! ```text
-//! LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests published::
+//! LOCKSTEP_REGENERATE=1 cargo test --test all published::
 //! ```
 
 #![allow(clippy::print_stdout, reason = "how long links are is worth reading")]

@@ -101,6 +101,7 @@ impl Component for App {
             chores.publish(&self.model, &context.link().callback(|action: Action| action));
             self.is_published = true;
         }
+        self.runner.catch_up();
         // First, so that a list of the last runs is one of now.
         let told = lazy_ui().map(|lazy_ui| lazy_ui.follow(&mut self.model.borrow_mut(), woken));
         let told = told.unwrap_or_default();
@@ -115,7 +116,8 @@ impl Component for App {
 
     fn rendered(&mut self, context: &Context<Self>, first: bool) {
         self.runner.drawn();
-        if first {
+        // The run of an address comes first, and asks for the lazy UI when it is open.
+        if first && visits::visited().is_none() {
             context.link().send_message(Action::Fetch(Part::LazyUi));
         }
     }

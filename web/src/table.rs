@@ -42,9 +42,15 @@ impl<T: ?Sized + Sync> Table<T> {
     /// If the lab has not come: whoever shows something of it has seen to that.
     #[must_use]
     pub fn of(&self, lab: Lab) -> &'static T {
+        self.get(lab).expect("a lab is loaded before it is shown")
+    }
+
+    /// Returns a lab's entry, if the lab has loaded.
+    #[must_use]
+    pub fn get(&self, lab: Lab) -> Option<&'static T> {
         #[cfg(test)]
         tests::all_labs_come();
-        self.0[lab as usize].get().copied().expect("a lab is loaded before it is shown")
+        self.0[lab as usize].get().copied()
     }
 }
 

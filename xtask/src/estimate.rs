@@ -48,11 +48,6 @@ impl Records {
         self.read(step).unwrap_or_else(|| scaled(minutes_from_nothing, cores()))
     }
 
-    /// Whether it has succeeded here before.
-    pub(crate) fn has(&self, step: &str) -> bool {
-        self.read(step).is_some()
-    }
-
     fn read(&self, step: &str) -> Option<Duration> {
         let seconds = fs::read_to_string(self.0.join(step)).ok()?;
         Some(Duration::from_secs(seconds.trim().parse().ok()?))

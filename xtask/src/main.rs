@@ -12,6 +12,7 @@
 //! - [`version`] reads what they say of their own version;
 //! - [`tools`] installs what is missing;
 //! - [`address`] writes where Lockstep is published, wherever that has to stand;
+//! - [`development`] builds and serves the page for the edit loop;
 //! - [`page`] builds `dist/`, [`size`] weighs it, [`serve`] hands it out over HTTP;
 //! - [`mod@bench`] measures, and [`against`] compares with another revision;
 //! - [`scaling`] measures how time and memory grow with the length of a run;
@@ -25,6 +26,7 @@
 mod address;
 mod against;
 mod bench;
+mod development;
 mod estimate;
 mod page;
 mod scaling;
@@ -39,15 +41,22 @@ mod version;
 use anyhow::{Context, Result, bail};
 use page::Variant;
 use std::process::ExitCode;
-use suite::Extent;
+use suite::{Extent, Plan, Scope};
 
 const USAGE: &str = "\
-cargo xtask serve [--port N] [--no-build]   build the page and serve it on this machine
-cargo xtask build                           leave the page in dist/, for any static host
-    (--messages, with either: a page that panics says why on the browser's console)
+cargo xtask serve [--port N]                serve a development build, and rebuild it on each save
+cargo xtask serve --release [--port N]      build the published page and serve it
+    (--no-build: serve the published page that is in dist/)
+cargo xtask build                           leave the published page in dist/, for any static host
+    (--messages, with either: a published page that panics says why on the browser's console)
     (--example-lab, with either: the page also has the lab of docs/adding-a-lab.md)
-cargo xtask test [--only STEP]…             run everything that must hold (STEP: one of those below)
-    (--all: twenty times as many random runs, from a fresh seed or --seed N, and more story walks)
+cargo xtask tools                           install what plain `trunk serve` needs
+cargo xtask test                            run the quick steps, which are listed below
+cargo xtask test --full                     run all steps (--rest: all but the quick ones)
+cargo xtask test --only STEP                run one step; can be repeated
+cargo xtask test --browser NAME             run tests/browser/NAME.test.mjs on the development page
+                                            (with --full: on the published page); can be repeated
+cargo xtask test --all [--seed N]           run all steps with long samples, from a fresh seed or N
 cargo xtask bench                           measure the core, natively and in wasm, and the page
 cargo xtask bench --against REVISION        compare the core with that of another revision
 cargo xtask bench --versus                  measure our Raft side by side with the `raft` crate
@@ -72,7 +81,8 @@ fn main() -> ExitCode {
 
 fn dispatch(arguments: &[String]) -> Result<()> {
     let Some((command, options)) = arguments.split_first() else {
-        println!("{USAGE}\n\nsteps: {}", suite::names().join(", "));
+        let [quick, rest] = [Scope::Quick, Scope::Rest].map(|scope| scope.names().join(", "));
+        println!("{USAGE}\n\nquick steps: {quick}\nother steps: {rest}");
         return Ok(());
     };
     let mut options = Options(options.to_vec());
@@ -80,12 +90,20 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "serve" => {
             let port = options.value("--port")?.map(|port| port.parse()).transpose();
             let port = port.context("--port takes a number from 0 to 65535")?;
-            let (build, variant) = (!options.flag("--no-build"), variant(&mut options));
+            let port = port.unwrap_or(serve::DEFAULT_PORT);
+            let (release, no_build) = (options.flag("--release"), options.flag("--no-build"));
+            let variant = variant(&mut options);
             options.finish()?;
-            if build {
-                page::build(variant)?;
+            match (release, no_build) {
+                (false, false) => return development::serve(variant, port),
+                (true, false) => page::build(variant)?,
+                (_, true) => {}
             }
-            serve::forever(&page::folder()?, port.unwrap_or(serve::DEFAULT_PORT))
+            serve::forever(&page::folder()?, port)
+        }
+        "tools" => {
+            options.finish()?;
+            tools::for_plain_trunk()
         }
         "build" => {
             let variant = variant(&mut options);
@@ -93,12 +111,9 @@ fn dispatch(arguments: &[String]) -> Result<()> {
             page::build(variant)
         }
         "test" => {
-            let only = options.values("--only")?;
-            let seed = options.value("--seed")?.map(|seed| seed.parse()).transpose();
-            let seed = seed.context("--seed takes a whole number")?;
-            let extent = Extent::of(options.flag("--all"), seed)?;
+            let plan = plan(&mut options)?;
             options.finish()?;
-            suite::run(&only, extent)
+            suite::run(&plan)
         }
         "bench" if options.flag("--scaling") => {
             let (lab, program) = (options.value("--lab")?, options.value("--program")?);
@@ -134,6 +149,21 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "help" | "--help" | "-h" => dispatch(&[]),
         other => bail!("there is no command `{other}`; the commands are\n{USAGE}"),
     }
+}
+
+/// Reads the options of `cargo xtask test`.
+fn plan(options: &mut Options) -> Result<Plan> {
+    let (only, browser_files) = (options.values("--only")?, options.values("--browser")?);
+    let seed = options.value("--seed")?.map(|seed| seed.parse()).transpose();
+    let seed = seed.context("--seed takes a whole number")?;
+    let all = options.flag("--all");
+    let scope = match (options.flag("--full"), options.flag("--rest")) {
+        (true, true) => bail!("--full and --rest: only one of them at a time"),
+        (false, true) => Scope::Rest,
+        (false, false) if !all => Scope::Quick,
+        _ => Scope::Full,
+    };
+    Ok(Plan { scope, only, browser_files, extent: Extent::of(all, seed)? })
 }
 
 fn variant(options: &mut Options) -> Variant {
@@ -201,6 +231,16 @@ mod tests {
     fn a_repeated_option_keeps_all_its_values() {
         let mut options = options(&["--only", "format", "--only", "browser"]);
         assert_eq!(options.values("--only").unwrap(), ["format", "browser"]);
+    }
+
+    #[test]
+    fn the_suite_is_quick_unless_more_is_asked_for() {
+        let scope = |arguments| plan(&mut options(arguments)).map(|plan| plan.scope).ok();
+        assert_eq!(scope(&[]), Some(Scope::Quick));
+        assert_eq!(scope(&["--full"]), Some(Scope::Full));
+        assert_eq!(scope(&["--all"]), Some(Scope::Full));
+        assert_eq!(scope(&["--rest"]), Some(Scope::Rest));
+        assert_eq!(scope(&["--full", "--rest"]), None);
     }
 
     #[test]

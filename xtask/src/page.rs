@@ -1,4 +1,4 @@
-//! Builds the page into `dist/`.
+//! Builds the published page into `dist/`.
 //!
 //! Trunk does the work (see Trunk.toml and index.html); this sets it up. All of the page's own URLs
 //! are relative and all its files but index.html carry a hash of their content in their names, so
@@ -8,7 +8,9 @@ use crate::estimate::{self, Records};
 use crate::shell::{cargo, command, find, root, run, timed};
 use crate::tools::{self, WASM_TARGET};
 use anyhow::{Context, Result, bail};
+use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::thread;
 use std::time::Instant;
 
@@ -24,6 +26,10 @@ const OWN_LIBRARY: [(&str, &str); 3] = [
     ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
     ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
 ];
+
+/// The hint that follows a failed compilation with [`OWN_LIBRARY`].
+const WAY_OUT: &str = "this build uses unstable compiler features; if the compiler refuses them, \
+                       `--messages` builds without them (see docs/contributing.md)";
 
 /// The ways in which a build can differ from the published page.
 #[derive(Clone, Copy, Default)]
@@ -47,13 +53,6 @@ pub(crate) fn build(variant: Variant) -> Result<()> {
     let records = Records::open()?;
     let minutes = estimate::minutes(records.expect(RECORD, MINUTES));
     println!("Building the page takes about {minutes} min on this machine.");
-    if !records.has(RECORD) {
-        println!(
-            "Next time it will be quicker. Meanwhile, in another terminal, the command line is\n\
-             there in 2 min:\n\n    \
-             cargo lockstep log core/src/labs/raft/stories/leader-crash.json\n"
-        );
-    }
     timed("tools for the page", tools::for_page)?;
     let begun = Instant::now();
     timed("building the page", || compile(variant))?;
@@ -64,26 +63,37 @@ pub(crate) fn build(variant: Variant) -> Result<()> {
 pub(crate) fn compile(variant: Variant) -> Result<()> {
     let library = if variant.panic_messages { None } else { tools::library::source()? };
     let settings = settings(library.as_deref())?;
-    // For minutes the compiler has work for one core only: the largest crate, and linking.
-    thread::scope(|scope| {
-        let programs = scope.spawn(tools::for_trunk);
-        let compiled = compile_programs(variant, &settings);
-        programs.join().expect("installing does not panic").and(compiled)
-    })?;
+    let compiled = compile_programs("page", variant, &settings);
+    if library.is_some() { compiled.context(WAY_OUT) } else { compiled }?;
     // Trunk asks cargo for the same once more, and finds it done.
-    let mut trunk = command(find("trunk").context("trunk is not on PATH")?)?;
-    trunk.args(["build", "--release"]).args(variant.features()).envs(settings);
-    // Trunk reads this as an option of its own, and refuses the usual value, `1`.
-    run(trunk.env_remove("NO_COLOR"))?;
+    run(trunk("build", variant)?.arg("--release").envs(settings))?;
     println!("the page is in {}", folder()?.display());
     Ok(())
 }
 
-/// Compiles the page's program and the web worker's, side by side.
-fn compile_programs(variant: Variant, settings: &[(&'static str, String)]) -> Result<()> {
-    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", "page"])?;
-    build.args(["--target", WASM_TARGET]).args(variant.features());
-    run(build.envs(settings.iter().cloned()))
+/// Compiles the page's program and the web worker's, and installs Trunk's tools meanwhile.
+pub(crate) fn compile_programs(
+    profile: &str,
+    variant: Variant,
+    settings: &[(&'static str, String)],
+) -> Result<()> {
+    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
+    build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
+    // For minutes the compiler has work for one core only: the largest crate, and linking.
+    thread::scope(|scope| {
+        let programs = scope.spawn(tools::for_trunk);
+        let compiled = run(&mut build);
+        programs.join().expect("installing does not panic").and(compiled)
+    })
+}
+
+/// Returns a command of Trunk that downloads nothing.
+pub(crate) fn trunk(subcommand: &str, variant: Variant) -> Result<Command> {
+    let mut trunk = command(find("trunk").context("trunk is not on PATH")?)?;
+    trunk.args([subcommand, "--offline", "--skip-version-check"]).args(variant.features());
+    // Trunk reads this as an option of its own, and refuses the usual value, `1`.
+    trunk.env_remove("NO_COLOR");
+    Ok(trunk)
 }
 
 /// What cargo is told beside the profile.
@@ -93,13 +103,17 @@ fn settings(library: Option<&Path>) -> Result<Vec<(&'static str, String)>> {
     Ok(own.chain([("CARGO_ENCODED_RUSTFLAGS", compiler_flags(library)?)]).collect())
 }
 
-/// The folder that holds the built page.
+/// Returns the folder that holds the published page.
 pub(crate) fn folder() -> Result<PathBuf> {
     let folder = root().join("dist");
-    if !folder.join("index.html").is_file() {
-        bail!("there is no page in dist/ yet: `cargo xtask build` makes it");
+    match fs::read_to_string(folder.join("index.html")) {
+        Err(_) => bail!("there is no page in dist/ yet: `cargo xtask build` makes it"),
+        // Plain `trunk serve` leaves one there.
+        Ok(index) if index.contains(r#"data-build="""#) => {
+            bail!("dist/ has a development build: `cargo xtask build` makes the published page")
+        }
+        Ok(_) => Ok(folder),
     }
-    Ok(folder)
 }
 
 /// What the compiler is told beside the profile; `library` is the source of the standard library,

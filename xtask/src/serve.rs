@@ -29,6 +29,10 @@ const PORTS_TRIED: u16 = 50;
 /// How hard files are compressed: nearly as well as can be, in a fraction of the time.
 const QUALITY: i32 = 9;
 
+/// Larger files are sent as they are. Only the development page has such files, and compressing
+/// them would take longer than the tests that load them.
+const MAX_COMPRESSED_BYTES: u64 = 8_000_000;
+
 /// Files as they are, and as they are sent.
 type Compressed = Arc<Mutex<BTreeMap<PathBuf, (Vec<u8>, Vec<u8>)>>>;
 
@@ -44,6 +48,10 @@ impl Site {
     fn new(folder: &Path, mount: &str) -> Site {
         let (folder, mount) = (folder.to_path_buf(), mount.to_string());
         Site { folder, mount, compressed: Compressed::default() }
+    }
+
+    fn is_worth_compressing(&self, name: &Path) -> bool {
+        fs::metadata(self.folder.join(name)).is_ok_and(|file| file.len() <= MAX_COMPRESSED_BYTES)
     }
 
     /// A file's bytes, compressed if that is asked for; none where there is no such file.
@@ -72,15 +80,32 @@ pub(crate) fn in_background(folder: &Path, mount: &str) -> Result<String> {
 /// Serves a folder until the person stops it.
 pub(crate) fn forever(folder: &Path, port: u16) -> Result<()> {
     let (server, port) = listen(Site::new(folder, "/"), port)?;
-    println!("\nLockstep is at http://127.0.0.1:{port}/ (Ctrl-C stops it)");
+    announce(port);
     server.join().context("the server has stopped")
+}
+
+/// Prints the page's address.
+pub(crate) fn announce(port: u16) {
+    println!("\nLockstep is at http://127.0.0.1:{port}/ (Ctrl-C stops it)");
+}
+
+/// Returns the first free port from `first` on, for another program to listen on.
+pub(crate) fn free_port(first: u16) -> Result<u16> {
+    free_ports(first).next().with_context(|| none_free(first))
+}
+
+fn free_ports(first: u16) -> impl Iterator<Item = u16> {
+    (first..=first.saturating_add(PORTS_TRIED)).filter_map(free)
+}
+
+fn none_free(first: u16) -> String {
+    format!("no port from {first} on is free: choose another with --port")
 }
 
 /// Takes the given port of this machine, or the next one that is free; 0 for any.
 fn listen(site: Site, first: u16) -> Result<(ListeningServer, u16)> {
     let site = Arc::new(site);
-    for port in first..=first.saturating_add(PORTS_TRIED) {
-        let Some(port) = free(port) else { continue };
+    for port in free_ports(first) {
         let site = Arc::clone(&site);
         let server = Server::new(move |request| answer(request, &site));
         // Somebody else may have taken it meanwhile: then the next will do.
@@ -88,7 +113,7 @@ fn listen(site: Site, first: u16) -> Result<(ListeningServer, u16)> {
             return Ok((server, port));
         }
     }
-    bail!("no port from {first} on is free: choose another with --port")
+    bail!(none_free(first))
 }
 
 /// The port, if it is free; for 0, one that is.
@@ -103,7 +128,8 @@ fn answer(request: &Request<Body>, site: &Site) -> Response<Body> {
         return refusal(StatusCode::METHOD_NOT_ALLOWED, "only GET and HEAD\n");
     }
     let name = file_for(request.uri().path(), &site.mount);
-    let brotli = takes_brotli(request);
+    let brotli =
+        takes_brotli(request) && name.as_ref().is_some_and(|name| site.is_worth_compressing(name));
     let bytes = name.as_ref().and_then(|name| site.read(name, brotli));
     let (Some(name), Some(bytes)) = (name, bytes) else {
         return refusal(StatusCode::NOT_FOUND, "not found\n");
@@ -278,5 +304,6 @@ mod tests {
         let (_first, taken) = listen(site.clone(), 0).unwrap();
         let (_second, port) = listen(site, taken).unwrap();
         assert!(port > taken);
+        assert!(![taken, port].contains(&free_port(taken).unwrap()));
     }
 }

@@ -5,12 +5,16 @@
 //! The first visit's budget is for gzip, and the labs' budgets are for Brotli. HTTP's own headers
 //! are not counted.
 //!
-//! Three loads have a budget. A first visit loads index.html and the files that it names, which is
-//! enough to play the first run. Opening a lab loads its part of the program, and the code that it
-//! shares only with other labs. Exercises, marking and practice load the classroom chunk, and the
-//! comparison of protocols has a chunk too. The rest loads in the background or on demand: the lazy
-//! UI chunk, one file with the program's small parts, the labs' styles, the history checkers, the
-//! web worker, and the sources that the page shows.
+//! These loads have a budget:
+//!
+//! - A first visit: index.html and the files that it names, which play the first run.
+//! - A link to a story, until it is drawn: the first visit, the viewer, and a lab with its texts.
+//!   A shared run that tells no story adds the laboratory.
+//! - Opening a lab on the whole page: its chunk, and the code that it shares only with other labs.
+//!   The classroom, the comparison of protocols and the view of logs count in the same way.
+//!
+//! The rest loads in the background or on demand: the lazy UI chunk, the history checkers, the web
+//! worker, and the sources that the page shows.
 
 use crate::tools::library;
 use anyhow::{Context, Result, bail};
@@ -21,13 +25,26 @@ use std::path::{Path, PathBuf};
 
 /// The budget for a first visit, with gzip.
 const BUDGET_BYTES: usize = 300_000;
+/// The budget for a link to a story, with gzip.
+const STORY_BUDGET_BYTES: usize = 900_000;
+/// The budget for a link to a run in the laboratory, with gzip.
+const RUN_BUDGET_BYTES: usize = 1_000_000;
 /// The target for opening a lab, with Brotli. The lock lab does not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
 const LAB_BUDGET_BYTES: usize = 150_000;
 
 /// The parts of the program that everybody is sent, if not at first.
-const FOR_ALL: [&str; 2] = ["lazy_ui", "judge"];
+const FOR_ALL: [&str; 5] = [VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
+
+/// The part that opens a link and draws a story.
+const VIEWER: &str = "viewer";
+
+/// The part that draws a run in the laboratory.
+const LABORATORY: &str = "laboratory";
+
+/// The part that a link to a run of Raft loads in place of a lab.
+const RAFT: &str = "raft_texts";
 
 /// The part for exercises, marking and practice. It loads on first use, with a lab's budget.
 const CLASSROOM: &str = "classroom";
@@ -111,14 +128,14 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
     }
     weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.brotli_bytes)));
     let loads = loads(&weights, &loader);
-    if loads.len() == 1 {
+    if labs(&loader).is_empty() {
         bail!("there are no labs in what loads the parts of the program");
     }
     println!("{}", table(&weights, &loads));
     judge(&weights, &loads)
 }
 
-/// Lists the loads that have a budget: the first visit, then each lab that `loader` names.
+/// Lists the loads that have a budget: the first visit, each lab that `loader` names, and links.
 fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
     let first = weights.iter().filter(|weight| weight.first);
     let mut loads = vec![Load {
@@ -138,14 +155,40 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
         budget_bytes: LAB_BUDGET_BYTES,
         compression: Compression::Brotli,
     }));
+    loads.extend(links(weights, loader));
     loads
 }
 
-/// The files that each lab brings along, by what loads the parts of the program: it names each file
-/// after a comment that lists the parts that need it, or as `split_` and the part.
-fn labs(loader: &str) -> BTreeMap<String, Vec<String>> {
-    let mut labs = BTreeMap::<String, Vec<String>>::new();
-    let mut users = "";
+/// Lists the load of a story's link for each lab but the composed one, and the heaviest load of a
+/// shared run.
+fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
+    let files = files_and_users(loader);
+    let load = |what: String, parts: &[&str], budget_bytes| {
+        let is_loaded = |Weight { name, first, .. }: &&Weight| {
+            let users = files.get(name.as_str()).into_iter().flatten();
+            // Every part comes with the small parts and the labs' styles (web/parts.js).
+            let is_for_all = name.ends_with("_pack.wasm") || name.starts_with("labs-");
+            *first || is_for_all || users.into_iter().any(|user| parts.contains(user))
+        };
+        let files = weights.iter().filter(is_loaded).map(|weight| weight.name.clone()).collect();
+        Load { what, files, budget_bytes, compression: Compression::Gzip }
+    };
+    let mut labs = labs(loader);
+    labs.retain(|lab, _| ![CLASSROOM, COMPARISON, RECORDINGS, COMPOSED].contains(&lab.as_str()));
+    let labs = || labs.keys().map(String::as_str).chain([RAFT]);
+    let story =
+        |lab| load(format!("a story's link with “{lab}”"), &[VIEWER, lab], STORY_BUDGET_BYTES);
+    let run = |lab| {
+        load(format!("a run's link with “{lab}”"), &[VIEWER, LABORATORY, lab], RUN_BUDGET_BYTES)
+    };
+    let heaviest = labs().map(run).max_by_key(|load| sum(weights, load, |it| it.gzip_bytes));
+    labs().map(story).chain(heaviest).collect()
+}
+
+/// Finds the parts that need each file. The loader names a file after a comment that lists them, or
+/// as `split_` and the part.
+fn files_and_users(loader: &str) -> BTreeMap<&str, Vec<&str>> {
+    let (mut files, mut users) = (BTreeMap::new(), "");
     for line in loader.lines() {
         if let Some(listed) = line.strip_prefix("/* ").and_then(|line| line.strip_suffix(" */")) {
             users = listed;
@@ -153,7 +196,15 @@ fn labs(loader: &str) -> BTreeMap<String, Vec<String>> {
         let Some((_, address)) = line.split_once("new URL(\"./") else { continue };
         let file = address.split('"').next().unwrap_or_default();
         let own = file.split_once("_split_").and_then(|(_, part)| part.strip_suffix(".wasm"));
-        let parts: Vec<&str> = own.map_or_else(|| users.split(", ").collect(), |own| vec![own]);
+        files.insert(file, own.unwrap_or(users).split(", ").collect());
+    }
+    files
+}
+
+/// Lists the files that each lab adds to the whole page.
+fn labs(loader: &str) -> BTreeMap<String, Vec<String>> {
+    let mut labs = BTreeMap::<String, Vec<String>>::new();
+    for (file, parts) in files_and_users(loader) {
         if !parts.iter().any(|part| FOR_ALL.contains(part)) {
             let is_shared = parts.len() > 1;
             for lab in parts.into_iter().filter(|lab| !(is_shared && *lab == COMPOSED)) {
@@ -243,7 +294,7 @@ mod tests {
         let verdict = |first_gzip_bytes, lab_brotli_bytes| {
             let weights = [
                 Weight { gzip_bytes: first_gzip_bytes, ..weight("index.html", 1) },
-                Weight { gzip_bytes: 999_999, first: false, ..weight(lab, lab_brotli_bytes) },
+                Weight { gzip_bytes: 200_000, first: false, ..weight(lab, lab_brotli_bytes) },
             ];
             let loads = loads(&weights, &format!("fetch(new URL(\"./{lab}\"))"));
             judge(&weights, &loads).map_err(|error| error.to_string())
@@ -281,6 +332,28 @@ export const __wasm_split_load_locks = wrapAsyncCb(makeLoad(() => {
             ("locks".to_string(), files(&["web_chunk_2.wasm", "web_split_locks.wasm"])),
         ];
         assert_eq!(labs(loader), BTreeMap::from(expected));
+    }
+
+    #[test]
+    fn a_link_loads_the_viewer_and_its_own_lab() {
+        let loader = r#"
+/* cache, lazy_ui, locks, viewer */
+fetch(new URL("./of_viewer"))
+/* lazy_ui, locks */
+fetch(new URL("./of_locks"))
+/* laboratory, lazy_ui */
+fetch(new URL("./of_laboratory"))
+fetch(new URL("./web_split_lazy_ui.wasm"))
+fetch(new URL("./web_split_locks.wasm"))
+"#;
+        let story = ["index.html", "labs-1.css", "web_pack.wasm", "of_viewer", "of_locks"];
+        let others = ["web_split_locks.wasm", "of_laboratory", "web_split_lazy_ui.wasm"];
+        let later =
+            |name: &&str| Weight { first: *name == story[0], gzip_bytes: 1, ..weight(name, 1) };
+        let weights: Vec<_> = story.iter().chain(&others).map(later).collect();
+        let files: Vec<_> = links(&weights, loader).into_iter().map(|load| load.files).collect();
+        let [of_story, of_run] = [1, 2].map(|more| [&story, &others[..more]].concat());
+        assert_eq!(files, [of_story, story[..4].to_vec(), of_run]);
     }
 
     #[test]

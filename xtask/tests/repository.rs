@@ -48,9 +48,30 @@ fn the_page_and_the_library_are_built_without_the_command_line() {
 
 #[test]
 fn the_page_is_published_only_after_the_tests() {
-    assert!(read(".ci/run").ends_with("\ncargo xtask test\n"));
-    let order = ["  test:", "run: .ci/run", "upload-pages-artifact", "needs: test", "deploy-pages"];
-    assert_in_order("page.yml", &order);
+    assert!(read(".ci/run").ends_with("\ncargo xtask test\ncargo xtask test --rest\n"));
+    let tests = ["  test:", "command: cargo xtask test }", "command: cargo xtask test --rest }"];
+    let then =
+        ["run: ${{ matrix.command }}", "upload-pages-artifact", "needs: test", "deploy-pages"];
+    assert_in_order("page.yml", &[&tests[..], &then].concat());
+}
+
+#[test]
+fn pull_requests_are_tested_with_a_cache_and_webkit_and_publish_nothing() {
+    let only_pushes = "needs: test\n    if: github.event_name != 'pull_request'";
+    assert_in_order(
+        "page.yml",
+        &["  pull_request:", "rust-cache", "webkit2gtk-driver", only_pushes],
+    );
+}
+
+/// Selecting a package changes the features of its dependencies, and so compiles the core again.
+#[test]
+fn no_documented_test_command_selects_a_package() {
+    let mut grep = Command::new("grep");
+    grep.current_dir(root()).args(["-rnE", "cargo test (-p|--package) [a-z]"]);
+    let places = ["README.md", "ARCHITECTURE.md", "docs", "core", "web/src", "tests/tests"];
+    let output = grep.args(places).output().expect("grep runs");
+    assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
 #[test]

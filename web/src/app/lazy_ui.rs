@@ -1,16 +1,16 @@
-//! The lazy UI chunk: everything that the first seconds of a visit do not need.
+//! The lazy UI chunk: everything that opening and playing a run does not need.
 //!
-//! The first chunk plays a run and draws it. All other user actions, most of the text, and the
-//! page's API arrive a moment later, as one file (see [`parts`](crate::app::parts)). [`LazyUi`] is
-//! the first chunk's whole interface to it. Until it has loaded, its areas of the page stay empty
-//! and requests to it wait.
+//! It has all other user actions, the side panel, menus, dialogs and editors, the catalogue with the
+//! texts of all labs, and the page's API. It loads in the background once a run is drawn (see
+//! [`parts`](crate::app::parts)). [`LazyUi`] is the earlier chunks' whole interface to it. Until it
+//! has loaded, its areas of the page stay empty and requests to it wait.
 
 use std::fmt::Debug;
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::lab::{Choice, Lab, Names};
-use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
-use lockstep_core::scenario::{Answer, Caption};
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::run::Goal;
 use yew::prelude::*;
 
@@ -21,25 +21,17 @@ use crate::app::update::Before;
 use crate::app::view::Context;
 use crate::app::{features, update, view};
 use crate::author;
-use crate::futures::words::FutureWord;
-use crate::interventions;
-use crate::interventions::{lie, node_menu};
-use crate::labs::Shown;
+use crate::interventions::{self, node_menu};
 use crate::map;
 use crate::new_run;
+use crate::run::Run;
 use crate::run::embed::{Control, shows};
-use crate::run::{Origin, Run};
 use crate::saved;
 use crate::saved::trail::Held;
 use crate::search::{Finding, Search};
-use crate::stage::space_time::Diagram;
-use crate::stage::view::Details;
 use crate::story::Telling;
-use crate::tour;
-use crate::words::{Language, Word};
-use lockstep_core::scenario::{Problem, Scenario};
 
-/// The interface through which the first chunk calls the lazy UI chunk.
+/// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
     /// Carries out what the first program does not do by itself.
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
@@ -47,8 +39,11 @@ pub trait LazyUi: Debug + Sync {
     /// The lab whose run an action opens, if it opens one.
     fn opens(&self, model: &Model, action: &Action) -> Option<Lab>;
 
-    /// Finds the first condition or query of a scenario that cannot be meant.
-    fn warning(&self, scenario: &Scenario) -> Option<Problem>;
+    /// Opens a scenario that is a lecturer's draft in the exercise editor, or closes the editor.
+    fn open_draft(&self, model: &mut Model, scenario: &Scenario);
+
+    /// Opens a scenario's exercise, or closes the one before.
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario);
 
     /// Does something to the run.
     fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect>;
@@ -71,44 +66,20 @@ pub trait LazyUi: Debug + Sync {
     /// What the browser is to be told of the run.
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
 
-    /// An intervention on a story's timeline, in a word or two.
-    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String;
+    /// Draws the open page of the laboratory's side panel.
+    fn panel(&self, model: &Model, page: &Context) -> Html;
 
-    /// A run in the laboratory: the page with all that it has.
-    fn laboratory(&self, model: &Model, page: &Context) -> Html;
-
-    /// What a story asks.
-    fn question(&self, language: Language, origin: Origin) -> &'static str;
-
-    /// What is asked, as a question.
-    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
-
-    /// Draws the parts of a story's page that futures or a space-time diagram replace.
-    fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
+    /// Draws the parts of a story's page that a question about futures replaces.
+    fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead>;
 
     /// What can happen from here, in the nodes.
     fn shares(&self, model: &Model) -> Option<Html>;
 
-    /// Draws the stage's faults, log table, map and detailed labels.
-    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
-
-    /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
-    fn diagram(&self, run: &Run, page: &Context) -> Option<Html>;
-
-    /// Draws the buttons that show and hide the log table and the map, where there are any.
-    fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
-
     /// A story as it is printed, if it has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
 
-    /// The buttons that open the form in which a story is written, and print it.
-    fn tools(&self, model: &Model, page: &Context) -> Html;
-
     /// The form, if it is open.
     fn form(&self, model: &Model, page: &Context) -> Option<Form>;
-
-    /// What can be done to what is selected in a story.
-    fn what_if(&self, model: &Model, page: &Context) -> Html;
 
     /// What stands in place of the story while another one is looked for.
     fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -116,17 +87,8 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the first page's ways into the labs, the tour and the outages.
     fn doors(&self, model: &Model, page: &Context) -> Html;
 
-    /// The claims that stand in place of the picture at the end of the tour.
-    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
-
     /// The lanes of a story, pulled up: with their messages.
     fn lanes(&self, model: &Model, page: &Context) -> Html;
-
-    /// Draws the legend of a story's folded timeline.
-    fn lane_legend(&self, model: &Model, language: Language) -> Html;
-
-    /// What the page has to say.
-    fn notice(&self, model: &Model, page: &Context) -> Html;
 
     /// The right answer in the picture, which only its author sees.
     fn right(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -174,11 +136,8 @@ fn in_link(link: &str) -> Option<Lab> {
     if let Some(name) = crate::exercise::list::name_in(link) {
         return BuiltIn::named(name).map(|exercise| exercise.lab);
     }
-    match ShortLink::read(link) {
-        Some(Ok(ShortLink { story, .. }) | Err(Unknown::Step { story, .. })) => {
-            Some(story.section().lab())
-        }
-        Some(Err(_)) => None,
+    match ShortLink::story_in(link) {
+        Some(story) => story.ok().map(|story| story.section().lab()),
         None => Scenario::decode(link).ok().map(|scenario| scenario.config.lab()),
     }
 }
@@ -205,8 +164,12 @@ impl LazyUi for WholeLazyUi {
         }
     }
 
-    fn warning(&self, scenario: &Scenario) -> Option<Problem> {
-        scenario.warnings().into_iter().next()
+    fn open_draft(&self, model: &mut Model, scenario: &Scenario) {
+        features::exercise_editor::restore(model, scenario);
+    }
+
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario) {
+        features::exercise::open(model, scenario);
     }
 
     fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect> {
@@ -237,47 +200,12 @@ impl LazyUi for WholeLazyUi {
         features::trail::follow(model, woken)
     }
 
-    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String {
-        language.choice_label(names, choice)
+    fn panel(&self, model: &Model, page: &Context) -> Html {
+        view::panel::content(model, page)
     }
 
-    fn laboratory(&self, model: &Model, page: &Context) -> Html {
-        view::laboratory(model, page)
-    }
-
-    fn question(&self, language: Language, origin: Origin) -> &'static str {
-        match origin {
-            Origin::Gallery(story) => language.story_question(story),
-            Origin::Link => language.word(Word::FromLink),
-            Origin::File => language.word(Word::FromFile),
-            Origin::Own => language.word(Word::OwnRun),
-        }
-    }
-
-    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String {
-        match answer {
-            Answer::Run(query) => language.question(lab, query),
-            Answer::Decided(_) => language.futures(FutureWord::WhenDecided).to_owned(),
-            Answer::Possible(query) => language.possible(&language.question(lab, query)),
-            // Its author has found words for it.
-            Answer::Written { .. } => String::new(),
-        }
-    }
-
-    fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
-        // A space-time diagram is a timeline itself.
-        let without_timeline = |_| Instead { course: Some(Html::default()), ..Instead::default() };
-        let (run, telling, language) = (&model.run, model.story.as_ref()?, page.language);
-        // Where the story has nothing to say, a lie matters more than what else is going on.
-        let about_lies = || {
-            let harm = language.main_harm_by_liars(&run.scene.checks, run.session.names());
-            let sentence = Some(harm.or_else(|| lie::view::remark(run, language))?);
-            let is_silent = telling.sentence(run, language).is_none();
-            is_silent.then(|| Instead { sentence, ..Instead::default() })
-        };
+    fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead> {
         view::story_futures::instead(model, telling, page)
-            .or_else(|| Diagram::of(run).map(without_timeline))
-            .or_else(about_lies)
     }
 
     fn shares(&self, model: &Model) -> Option<Html> {
@@ -285,39 +213,8 @@ impl LazyUi for WholeLazyUi {
         asked.query().map(|_| crate::futures::shares::in_nodes(asked, is_revealed, &model.run))
     }
 
-    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
-        let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
-        let Shown { run, interventions, .. } = *shown;
-        let mut details =
-            crate::stage::details::details(run, &page.of(Action::Interventions), is_asking);
-        let asks_later = |step: &Caption| {
-            let mut later = run.captions.iter().filter(|it| it.branch == step.branch);
-            later.any(|caption| caption.at >= step.at && caption.ask.is_some())
-        };
-        let hides_costs = shown.step.is_some_and(asks_later);
-        map::view::add_to(&mut details, run, interventions, &page.of(Action::Map), hides_costs);
-        details
-    }
-
-    fn diagram(&self, run: &Run, page: &Context) -> Option<Html> {
-        Some(Diagram::of(run)?.draw(&page.of(Action::Interventions)))
-    }
-
-    fn switches(&self, model: &Model, page: &Context) -> Option<Html> {
-        let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
-        let log = crate::labs::raft::log_switch(&model.run, &page.of(Action::from));
-        let log = log.filter(|_| !is_home && !model.run.scene.layout.is_map());
-        let map = map::view::switch(&model.run, &page.of(Action::Map));
-        Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
-    }
-
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
         view::paper::handout(model, telling, page)
-    }
-
-    fn tools(&self, model: &Model, page: &Context) -> Html {
-        let pencil = author::panel::pencil(&model.author, &page.of(Action::Author));
-        html! { <>{ pencil }{ view::paper::printer(page) }</> }
     }
 
     fn form(&self, model: &Model, page: &Context) -> Option<Form> {
@@ -339,26 +236,6 @@ impl LazyUi for WholeLazyUi {
         })
     }
 
-    fn what_if(&self, model: &Model, page: &Context) -> Html {
-        let Some(telling) = &model.story else { return Html::default() };
-        let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
-        let signs = view::signs(&model.run, view::lab_page(model), page.language);
-        let offer = view::story_futures::offer(model, telling, page);
-        let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
-        let row = crate::story::what_if::row(telling, &model.run, &own, &command, signs, offer);
-        let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
-        let of_tour = view::practice::way_back(model, page).or(of_tour);
-        let result = crate::find::view::progress::tour_result(
-            &model.find,
-            telling,
-            &model.run,
-            page.language,
-        );
-        let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
-        let write = write.unwrap_or_default();
-        html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }</> }
-    }
-
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {
         view::finder::finder(model, page)
     }
@@ -367,21 +244,8 @@ impl LazyUi for WholeLazyUi {
         view::doors::first_page(model, page)
     }
 
-    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
-        tour::view::claims(model.story.as_ref()?, &model.run, language, open)
-    }
-
     fn lanes(&self, model: &Model, page: &Context) -> Html {
         view::timeline_card::lanes(model, page)
-    }
-
-    fn lane_legend(&self, model: &Model, language: Language) -> Html {
-        crate::timeline::legend::legend(&model.run, language)
-    }
-
-    fn notice(&self, model: &Model, page: &Context) -> Html {
-        let said = model.notice.as_ref().filter(|_| !view::dialogs::speaks(model));
-        view::notice::bar(model, said, page)
     }
 
     fn right(&self, model: &Model, page: &Context) -> Option<Html> {

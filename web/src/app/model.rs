@@ -4,7 +4,7 @@
 //! [`update`](crate::app::update) and nowhere else.
 
 use lockstep_core::lab::{Session, Timed};
-use lockstep_core::scenario::gallery::{Story, Unknown, first};
+use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::{Cursor, Problem, Scenario};
 
 use crate::app::parts::lazy_ui;
@@ -30,6 +30,7 @@ use crate::quiz::Quiz;
 use crate::recording::Viewer;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
+use crate::run::stories;
 use crate::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
 use crate::saved::trail::Trail;
 use crate::saved::{Said, Saved};
@@ -285,7 +286,7 @@ impl Model {
     #[must_use]
     pub fn new(preferences: Preferences, window: Surroundings) -> Self {
         let story = Story::ALL[0];
-        let scenario = first();
+        let scenario = stories::first();
         let session = Session::open(&scenario.config, scenario.seed, scenario.choices.clone());
         Self {
             branches: Branches::of(&scenario),

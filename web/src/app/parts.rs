@@ -1,11 +1,12 @@
 //! Parts of the program that are loaded when they are needed.
 //!
-//! The first chunk plays the first run and draws it. The rest is in a few more files: the [lazy UI
-//! chunk](crate::app::lazy_ui) loads as soon as the page is drawn, and each lab loads when one of
-//! its runs is opened. A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
+//! The first chunk plays the first run and draws it. A link then loads the
+//! [viewer](crate::app::viewer) and its lab, and the [laboratory](crate::app::laboratory) if it
+//! tells no story. The [lazy UI](crate::app::lazy_ui) includes both chunks, and loads once a run is
+//! drawn. The classroom, the comparison of protocols and the view of recordings load on first use.
+//!
+//! A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
-//! The classroom chunk, with exercises, marking and practice, is such a part too, and so are
-//! the comparison of protocols and the view of recordings.
 //! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
@@ -23,20 +24,27 @@ use lockstep_core::lab::parts::{
 
 use crate::app::classroom::Classroom;
 use crate::app::comparing::Comparing;
+use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::recordings::Recordings;
+use crate::app::viewer::Viewer;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
 use crate::new_run;
 use crate::new_run::lab::LabForm;
 use crate::quiz;
 use crate::quiz::LabQuiz;
+use crate::run::stories::STORIES;
 use crate::run::truth;
 use crate::words::{LabWords, WORDS};
 
 /// A part that is loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
+    /// The code that opens a link and draws all of a story.
+    Viewer,
+    /// The laboratory's header, stage and timeline.
+    Laboratory,
     /// What everybody needs, but not at once.
     LazyUi,
     /// What judges the histories of all labs: needed when a client has seen something.
@@ -47,29 +55,52 @@ pub enum Part {
     Comparison,
     /// The view and updates of recordings.
     Recordings,
-    /// A lab besides Raft's.
+    /// A lab with its texts. Raft's has only those, because its code is in the first chunk.
     Lab(Lab),
 }
 
 /// What a loaded lab brings along.
-#[derive(Debug)]
 pub struct LabParts {
     /// Its protocol and its checks.
     pub core: &'static dyn LabPart,
     /// What it adds to the page.
     pub page: &'static dyn LabPage,
+    /// Its words and stories.
+    pub texts: &'static LabTexts,
 }
 
-/// The contents of the lazy UI chunk.
-pub struct LazyUiParts {
-    /// The lazy UI itself.
-    pub lazy_ui: &'static dyn LazyUi,
+/// The texts of a lab. They load with the lab, or with the lazy UI chunk if that comes first.
+pub struct LabTexts {
+    /// The lab.
+    pub lab: Lab,
+    /// Its words.
+    pub words: &'static dyn LabWords,
+    /// The [payloads](lockstep_core::scenario::gallery::payloads) of its stories.
+    pub stories: &'static [u8],
+}
+
+/// The contents of the viewer chunk.
+pub struct ViewerParts {
+    /// The viewer itself.
+    pub viewer: &'static dyn Viewer,
     /// The full test of what captions take for granted.
     pub confirms: truth::Confirms,
     /// The setups of the other labs: enough to read a link of theirs.
     pub setups: &'static [&'static dyn Setup],
-    /// What is said of each lab.
-    pub words: &'static [&'static dyn LabWords],
+    /// The words of Raft, whose checks, settings and bugs other labs have too.
+    pub raft_words: &'static dyn LabWords,
+}
+
+/// The contents of the lazy UI chunk.
+pub struct LazyUiParts {
+    /// The viewer, which it includes.
+    pub viewer: &'static ViewerParts,
+    /// The laboratory, which it includes.
+    pub laboratory: &'static dyn Laboratory,
+    /// The lazy UI itself.
+    pub lazy_ui: &'static dyn LazyUi,
+    /// The texts of all labs.
+    pub texts: &'static [&'static LabTexts],
     /// What is to be found in each lab.
     pub quizzes: &'static [&'static dyn LabQuiz],
     /// How a new run of each lab is set up.
@@ -84,17 +115,38 @@ static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
 static COMPARING: OnceLock<&'static dyn Comparing> = OnceLock::new();
 static RECORDINGS: OnceLock<&'static dyn Recordings> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
+static VIEWER: OnceLock<&'static dyn Viewer> = OnceLock::new();
+static LABORATORY: OnceLock<&'static dyn Laboratory> = OnceLock::new();
+
+/// Installs the viewer chunk once it has loaded.
+pub fn install_viewer(parts: &'static ViewerParts) {
+    parts.setups.iter().copied().for_each(install_setup);
+    truth::install(parts.confirms);
+    WORDS.put(Lab::Raft, parts.raft_words);
+    let _ = VIEWER.set(parts.viewer);
+}
+
+/// Installs the laboratory chunk once it has loaded.
+pub fn install_laboratory(laboratory: &'static dyn Laboratory) {
+    let _ = LABORATORY.set(laboratory);
+}
 
 /// Installs the lazy UI chunk once it has loaded.
 pub fn install_lazy_ui(parts: &'static LazyUiParts) {
-    parts.setups.iter().copied().for_each(install_setup);
+    install_viewer(parts.viewer);
+    install_laboratory(parts.laboratory);
+    parts.texts.iter().copied().for_each(install_texts);
     for lab in Lab::ALL {
-        WORDS.put(lab, parts.words[lab as usize]);
         quiz::LABS.put(lab, parts.quizzes[lab as usize]);
         new_run::lab::LABS.put(lab, parts.forms[lab as usize]);
     }
-    truth::install(parts.confirms);
     let _ = LAZY_UI.set(parts.lazy_ui);
+}
+
+/// Installs a lab's texts once they have loaded.
+pub fn install_texts(texts: &'static LabTexts) {
+    WORDS.put(texts.lab, texts.words);
+    STORIES.put(texts.lab, texts.stories);
 }
 
 /// The judges have come.
@@ -122,12 +174,29 @@ pub fn install_recordings(recordings: &'static dyn Recordings) {
 pub fn install(parts: &'static LabParts) {
     install_lab(parts.core);
     install_page(parts.page);
+    install_texts(parts.texts);
 }
 
 /// What a lab adds to the page has come.
 pub fn install_page(page: &'static dyn LabPage) {
     STAGES.put(page.lab(), page);
     PAGES.put(page.lab(), page);
+}
+
+/// Returns the viewer chunk, if it has loaded.
+#[must_use]
+pub fn viewer() -> Option<&'static dyn Viewer> {
+    #[cfg(not(target_family = "wasm"))]
+    VIEWER.get_or_init(|| &crate::app::viewer::WholeViewer);
+    VIEWER.get().copied()
+}
+
+/// Returns the laboratory chunk, if it has loaded.
+#[must_use]
+pub fn laboratory() -> Option<&'static dyn Laboratory> {
+    #[cfg(not(target_family = "wasm"))]
+    LABORATORY.get_or_init(|| &crate::app::laboratory::WholeLaboratory);
+    LABORATORY.get().copied()
 }
 
 /// Returns the lazy UI, if it has loaded.
@@ -166,13 +235,15 @@ pub fn recordings() -> Option<&'static dyn Recordings> {
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
+        Part::Viewer => viewer().is_some(),
+        Part::Laboratory => laboratory().is_some(),
         Part::LazyUi => lazy_ui().is_some(),
         Part::Classroom => classroom().is_some(),
         Part::Comparison => comparing().is_some(),
         Part::Recordings => recordings().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
-        Part::Lab(lab) => PAGES.has(lab),
+        Part::Lab(lab) => PAGES.has(lab) && STORIES.has(lab),
     }
 }
 

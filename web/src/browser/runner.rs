@@ -54,6 +54,8 @@ pub struct Runner {
     tuner: Option<WebWorker>,
     /// Another one for logs, which keeps the recording.
     reader: Option<WebWorker>,
+    /// The effects that wait for the lazy UI chunk, in order.
+    deferred: Vec<Effect>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -79,6 +81,7 @@ impl Runner {
             sampler: None,
             tuner: None,
             reader: None,
+            deferred: Vec::new(),
             measures,
             _listeners: listeners,
         }
@@ -118,16 +121,32 @@ impl Runner {
                     }
                 });
             }
-            effect => {
-                chores().expect("only the lazy UI asks for more").perform(self, effect);
+            Effect::ShowSentence => {
+                let story = document().and_then(|page| page.query_selector(".telling").ok()?);
+                if let Some(story) = story {
+                    story.set_scroll_top(0);
+                }
             }
+            effect => match chores() {
+                Some(chores) => chores.perform(self, effect),
+                None => self.deferred.push(effect),
+            },
         }
+    }
+
+    /// Carries out the effects that have waited for the lazy UI chunk, if it has loaded.
+    pub fn catch_up(&mut self) {
+        std::mem::take(&mut self.deferred).into_iter().for_each(|effect| self.run(effect));
     }
 
     /// Carries out what the first program never asks for.
     pub(crate) fn perform(&mut self, effect: Effect) {
         match effect {
-            Effect::NextFrame | Effect::LaterFrame(_) | Effect::Dress(..) | Effect::Fetch(_) => {}
+            Effect::NextFrame
+            | Effect::LaterFrame(_)
+            | Effect::Dress(..)
+            | Effect::Fetch(_)
+            | Effect::ShowSentence => {}
             Effect::ShareLink(fragment) => self.share(&fragment),
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
@@ -156,12 +175,6 @@ impl Runner {
             }
             Effect::Focus(id) => self.focus.push(id),
             Effect::ScrollTree(to) => self.scroll = Some(to),
-            Effect::ShowSentence => {
-                let story = document().and_then(|page| page.query_selector(".telling").ok()?);
-                if let Some(story) = story {
-                    story.set_scroll_top(0);
-                }
-            }
             Effect::Fullscreen(on) => fullscreen(on),
             Effect::DrawSeed => self.dispatch.emit(Action::NewRun(new_run::Action::Seed(drawn()))),
             Effect::DrawBug => self.dispatch.emit(Action::Quiz(quiz::Action::Drawn(drawn()))),

@@ -13,6 +13,7 @@ use crate::find::catalogue::{Both, Group, Shelf, Topic};
 use crate::find::query::{Query, Words};
 use crate::find::register::{NEAREST, SHELVES};
 use crate::find::words::FindWord;
+use crate::run::stories;
 use crate::words::Language;
 
 /// How many questions are offered where a search finds none.
@@ -105,7 +106,7 @@ impl Indexed {
                 Language::ALL.map(|said| [said.in_list(story), said.story(story)].join(" "));
             let question =
                 [&around.join(" "), &own.join(" "), &asked.join(" "), story.name()].join(" ");
-            let notes = story.scenario().captions.into_iter();
+            let notes = stories::scenario(story).captions.into_iter();
             let said: Vec<String> =
                 notes.flat_map(|note| [note.english, note.indonesian]).collect();
             Entry {

@@ -1,6 +1,6 @@
 //! The map: a run's nodes laid out by their places, in any lab, with the path and cost of a write.
 //!
-//! All of it is in the lazy UI chunk. The first chunk lays a run out as its lab does, and
+//! Its picture is in the viewer chunk. The first chunk lays a run out as its lab does, and
 //! `arrange` replaces that layout. The stage then draws servers, messages and faults as usual.
 //!
 //! - `land`, `projection`: the outline of the world, and the part of it that is shown;

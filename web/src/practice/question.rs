@@ -3,6 +3,7 @@
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::{Answer, Caption, Words};
 
+use crate::run::stories;
 use crate::words::{Language, say};
 
 /// A step of a story that asks a question.
@@ -15,7 +16,7 @@ pub(super) struct Question {
 
 /// Returns the steps on a story's first branch.
 pub(super) fn steps(story: Story) -> Vec<Caption> {
-    let mut steps = story.scenario().notes();
+    let mut steps = stories::scenario(story).notes();
     steps.retain(|step| step.branch == 0);
     steps
 }

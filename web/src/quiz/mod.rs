@@ -110,8 +110,9 @@ impl Quiz {
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let planted: Vec<AnyBug> = scenario.config.all_bugs().collect();
-        let can_be_named = planted.iter().all(|bug| Self::guessed(bug.lab()).contains(bug));
-        (scenario.quiz && can_be_named && !planted.is_empty()).then_some(Self {
+        // Only a quiz may ask for the candidates, which load with the lazy UI chunk.
+        let can_be_named = || planted.iter().all(|bug| Self::guessed(bug.lab()).contains(bug));
+        (scenario.quiz && can_be_named() && !planted.is_empty()).then_some(Self {
             planted,
             broken: None,
             picked: None,

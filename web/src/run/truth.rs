@@ -13,7 +13,7 @@ use crate::words::Language;
 /// A test of whether a run confirms the answer that a caption gives to a query.
 pub type Confirms = fn(&Session, &str, &str) -> bool;
 
-/// The full test, loaded with the lazy UI chunk. The first story needs only a text comparison.
+/// The full test, loaded with the viewer chunk. The first story needs only a text comparison.
 static CONFIRMS: OnceLock<Confirms> = OnceLock::new();
 
 /// Tests a caption's answer, allowing for units and for the changes since the run's release.

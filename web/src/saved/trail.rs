@@ -13,6 +13,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Branch, Scenario};
 
 use crate::run::Origin;
+use crate::run::stories;
 use crate::saved::link::Inside;
 
 /// How many last runs the browser keeps.
@@ -34,7 +35,7 @@ impl Place {
     #[must_use]
     pub fn of(scenario: &Scenario, origin: Origin) -> Self {
         let is_mere_story = match origin {
-            Origin::Gallery(story) => is_only_told(scenario, &story.scenario()),
+            Origin::Gallery(story) => is_only_told(scenario, &stories::scenario(story)),
             _ => false,
         };
         Self { origin, link: scenario.encode(), is_mere_story }
@@ -164,7 +165,7 @@ impl Last {
         let place = Place::of_text(text)?;
         let scenario = Scenario::decode(&place.link).ok()?;
         let scripted = match place.origin {
-            Origin::Gallery(story) => Inside::of(&story.scenario()).choices,
+            Origin::Gallery(story) => Inside::of(&stories::scenario(story)).choices,
             _ => 0,
         };
         Some(Self {

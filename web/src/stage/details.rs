@@ -1,4 +1,4 @@
-//! The parts of the stage that the lazy UI chunk draws: faults of links, partitions, liars, the log
+//! The parts of the stage that the viewer chunk draws: faults of links, partitions, liars, the log
 //! table and detailed labels.
 
 use std::rc::Rc;

@@ -28,7 +28,7 @@ use crate::words::number::{fraction, tenths};
 /// messages are then drawn as plain shapes.
 const MAX_LABELS_IN_LITTLE_ROOM: usize = 12;
 
-/// The parts of the stage that the lazy UI chunk draws. They are empty until it has loaded.
+/// The parts of the stage that the viewer chunk draws. They are empty until it has loaded.
 #[derive(Clone, Debug, Default)]
 pub struct Details {
     /// The line between the two sides of a partition.
@@ -49,7 +49,7 @@ pub struct Details {
 
 /// What is on the stage besides the cluster, and what only its lab can say of messages.
 pub(crate) struct Additions<'a> {
-    /// The parts that the lazy UI chunk draws.
+    /// The parts that the viewer chunk draws.
     pub(crate) details: Details,
     /// What lies below servers and messages.
     pub(crate) backdrop: Html,

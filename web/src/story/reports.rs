@@ -3,11 +3,13 @@
 use lockstep_core::scenario::Source;
 use lockstep_core::scenario::gallery::{Incident, Story};
 
+use crate::run::stories;
+
 thread_local! {
     /// Each outage with its report. The stories are decoded only once.
     static INCIDENTS: Vec<(Story, Source)> = {
         let stories = Incident::ALL.into_iter().map(Story::Happened);
-        stories.filter_map(|story| Some((story, story.scenario().source?))).collect()
+        stories.filter_map(|story| Some((story, stories::scenario(story).source?))).collect()
     };
 }
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use lockstep_core::lab::Choice;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Wording, Words};
 use lockstep_core::sim::process::NodeId;
@@ -11,6 +11,7 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
 use crate::interventions::update::parted;
 use crate::playback::update as playback;
+use crate::run::stories;
 use crate::run::{Origin, Run};
 use crate::story::pace::Pace;
 use crate::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict, Way};
@@ -130,7 +131,7 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
     let (told, branch) = match run.origin {
         // The gallery's stories are told on their first branch: on another one somebody has acted.
         Origin::Gallery(story) => (Some(story), 0),
-        _ => (told_in(&run.captions), run.session.current_branch()),
+        _ => (told_in(run.session.config().lab(), &run.captions), run.session.current_branch()),
     };
     *telling = Telling { story: told, branch, ..Telling::default() };
     if let Some(first) = telling.moment_of(run, 0).filter(|_| !has_cursor) {
@@ -140,8 +141,9 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
 
 /// The story of the gallery that says this, if there is one: a link does not tell where it comes
 /// from.
-fn told_in(captions: &[Caption]) -> Option<Story> {
-    Story::ALL.into_iter().find(|story| story.scenario().captions == captions)
+fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
+    let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+    of_lab.find(|story| stories::scenario(*story).captions == captions)
 }
 
 /// On another branch, what would have been had something else been done is played from where it

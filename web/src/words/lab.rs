@@ -1,4 +1,4 @@
-//! The lab-specific texts of the lazy UI chunk.
+//! The lab-specific texts, which load with their lab or with the lazy UI chunk.
 
 use lockstep_core::check::{Check, Failure, LaneState};
 use lockstep_core::lab::machine::{Ask, Own};
@@ -148,10 +148,28 @@ pub trait LabWords: Sync {
     }
 }
 
-/// The texts of each lab, loaded with the lazy UI chunk.
+/// The texts of the labs that have loaded.
 pub static WORDS: Table<dyn LabWords> = Table::new();
 
-/// Returns a lab's texts. Requires the lazy UI chunk.
+/// Returns a lab's texts. They are empty while neither the lab nor the lazy UI chunk has loaded: a
+/// link can name a bug or a setting of another lab than its own.
 pub(crate) fn words(lab: Lab) -> &'static dyn LabWords {
-    WORDS.of(lab)
+    WORDS.get(lab).unwrap_or(&NotLoaded)
+}
+
+/// The texts of a lab that has not loaded.
+struct NotLoaded;
+
+impl LabWords for NotLoaded {
+    fn check(&self, _: Language, _: Check) -> [&'static str; 2] {
+        [""; 2]
+    }
+
+    fn story(&self, _: Language, _: Story) -> [&'static str; 3] {
+        [""; 3]
+    }
+
+    fn query(&self, _: &Asked<'_>) -> [String; 2] {
+        Default::default()
+    }
 }

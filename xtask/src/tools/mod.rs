@@ -2,7 +2,7 @@
 //!
 //! Each function makes sure of one thing: it looks, says in a line what it found, and installs only
 //! where nothing fits. Versions are pinned, because the page is built from all of them: a
-//! wasm-bindgen of another version than the crate's is refused by Trunk, and another wasm-opt makes
+//! wasm-bindgen of another version than the crate's is refused by Trunk, and another Binaryen makes
 //! other bytes. [`programs`] are compiled here, and so is [`mod@trunk`] where it cannot be had
 //! ready-made; [`node`]'s packages come from npm's registry, and [`system`] packages from Debian's,
 //! all by their own clients.
@@ -14,12 +14,14 @@ mod conda;
 pub(crate) mod library;
 mod node;
 pub(crate) mod programs;
+mod python;
 mod system;
 pub(crate) mod trunk;
 
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
-pub(crate) use system::{chromium, present_chromium, protoc, python, valgrind};
+pub(crate) use python::python_linters;
+pub(crate) use system::{chromium, go, present_chromium, protoc, python, valgrind};
 
 use crate::shell::{cargo, cargo_home, command, find, output, run};
 use crate::version::Version;
@@ -43,10 +45,15 @@ pub(crate) fn for_wasm() -> Result<()> {
     programs::provide()
 }
 
-/// Everything that building the page needs, but for what comes [meanwhile](for_trunk).
-pub(crate) fn for_page() -> Result<()> {
+/// Installs what the development page needs, but for what comes [meanwhile](for_trunk).
+pub(crate) fn for_development() -> Result<()> {
     wasm_target()?;
-    node::packages()?;
+    node::packages()
+}
+
+/// Installs what the published page needs, but for what comes [meanwhile](for_trunk).
+pub(crate) fn for_page() -> Result<()> {
+    for_development()?;
     library::provide()
 }
 
@@ -54,6 +61,16 @@ pub(crate) fn for_page() -> Result<()> {
 pub(crate) fn for_trunk() -> Result<()> {
     trunk::provide()?;
     programs::provide()
+}
+
+/// Installs what plain `trunk serve` needs, and prints the line that puts it on the search path.
+pub(crate) fn for_plain_trunk() -> Result<()> {
+    for_development()?;
+    for_trunk()?;
+    let [trunk, programs] = [trunk::folder(&cargo_home()?), programs::folder(&cargo_home()?)];
+    println!("\nPlain `trunk serve` works after this command:\n");
+    println!("export PATH=\"{}:{}:$PATH\"", trunk.display(), programs.display());
+    Ok(())
 }
 
 /// What the formatting and clippy steps need, beside the target.
@@ -125,8 +142,6 @@ mod tests {
         let bindgen = version("Cargo.lock", "wasm-bindgen");
         assert_eq!(version(programs, "wasm-bindgen-cli-support"), bindgen);
         assert!(file("Trunk.toml").contains(&format!("wasm_bindgen = \"{bindgen}\"")));
-        assert!(file("package.json").contains("\"binaryen\": \"132.0.0\""));
-        assert!(file("Trunk.toml").contains("wasm_opt = \"version_132\""));
         // Both come from one repository, and from its minor version on they may differ.
         let Version(major, minor, _) = version("Cargo.lock", "wasm_split_helpers");
         let Version(by_major, by_minor, _) = version(programs, "wasm_split_cli_support");

@@ -1,4 +1,4 @@
-//! What comes from the system's own packages: a Chromium, Python, Valgrind, and the compiler of
+//! What comes from the system's own packages: a Chromium, Python, Go, Valgrind, and the compiler of
 //! protocol buffers.
 //!
 //! Where this program may install packages (as root, on Debian and its relatives), it does.
@@ -59,6 +59,26 @@ pub(crate) fn python() -> Result<()> {
         "install Python 3",
     );
     install(&["python3"], &format!("the tests run an example in Python: {help}"))
+}
+
+/// Installs Python's `venv` module, which Debian packages apart, unless it is present.
+pub(super) fn python_venv() -> Result<()> {
+    python()?;
+    if output(command("python3")?.args(["-c", "import ensurepip"])).is_some() {
+        return Ok(());
+    }
+    let help = "the linters of the Python examples need `sudo apt-get install python3-venv`";
+    install(&["python3-venv"], help)
+}
+
+/// Installs Go, which checks the example that prints a trace, unless it is present.
+pub(crate) fn go() -> Result<()> {
+    if is_there("go") {
+        return Ok(());
+    }
+    let help =
+        advice("run `brew install go`", "run `sudo apt-get install golang-go`", "install Go");
+    install(&["golang-go"], &format!("the step `examples` checks an example in Go: {help}"))
 }
 
 /// Valgrind, which counts instructions. There is none for every system, so whoever needs it does

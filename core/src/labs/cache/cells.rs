@@ -6,7 +6,7 @@
 //! one, and holds what it finds against `cells.bin`, which the page has. It writes it anew with
 //!
 //! ```text
-//! LOCKSTEP_REGENERATE=1 cargo test -p lockstep-tests cache_cells::
+//! LOCKSTEP_REGENERATE=1 cargo test --test all cache_cells::
 //! ```
 //!
 //! The tables of two variants differ in a few cells only, so an example is one for every variant in

@@ -51,38 +51,64 @@ impl ShortLink {
     /// a chat has put behind it, and parameters of others are ignored.
     #[must_use]
     pub fn read(link: &str) -> Option<Result<Self, Unknown>> {
-        let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
-        let fragment = fragment.trim().to_ascii_lowercase().replace("&amp;", "&");
-        let value = |key: &str| {
-            let value = fragment.split('&').find_map(|part| part.strip_prefix(key))?;
-            Some(value.trim_end_matches(|letter: char| letter.is_ascii_punctuation()))
-        };
-        let quoted = |text: &str| text.chars().take(LONGEST_QUOTE).collect();
-        let story = if let Some(name) = value("story=") {
-            let story = Story::ALL.into_iter().find(|story| story.name() == name);
-            story.ok_or_else(|| Unknown::Story(quoted(name)))
-        } else {
-            let number = value("tour=")?;
-            let story = TourPart::of_number(number).map(Story::of_tour);
-            story.ok_or_else(|| Unknown::Part(quoted(number)))
-        };
-        Some(story.and_then(|story| {
-            let Some(step) = value("step=") else { return Ok(Self::to(story)) };
-            let steps = steps(&story.scenario()).len();
+        Self::read_with(link, Story::scenario)
+    }
+
+    /// Reads a link as [`Self::read`] does, and gets the story's steps from `scenario_of`.
+    #[must_use]
+    pub fn read_with(
+        link: &str,
+        scenario_of: fn(Story) -> Scenario,
+    ) -> Option<Result<Self, Unknown>> {
+        Some(Self::story_in(link)?.and_then(|story| {
+            let Some(step) = value(link, "step=") else { return Ok(Self::to(story)) };
+            let steps = steps(&scenario_of(story)).len();
             match step.parse::<usize>() {
                 Ok(number) if (1..=steps).contains(&number) => Ok(Self { story, step: number - 1 }),
-                _ => Err(Unknown::Step { story, step: quoted(step), steps }),
+                _ => Err(Unknown::Step { story, step: quoted(&step), steps }),
             }
         }))
+    }
+
+    /// Finds the story that a link names, without loading it; `None` if it is no short link.
+    #[must_use]
+    pub fn story_in(link: &str) -> Option<Result<Story, Unknown>> {
+        Some(if let Some(name) = value(link, "story=") {
+            let story = Story::ALL.into_iter().find(|story| story.name() == name);
+            story.ok_or_else(|| Unknown::Story(quoted(&name)))
+        } else {
+            let number = value(link, "tour=")?;
+            let story = TourPart::of_number(&number).map(Story::of_tour);
+            story.ok_or_else(|| Unknown::Part(quoted(&number)))
+        })
     }
 
     /// The story, with its cursor at the step.
     #[must_use]
     pub fn scenario(self) -> Scenario {
-        let scenario = self.story.scenario();
+        self.scenario_with(Story::scenario)
+    }
+
+    /// Returns [`Self::scenario`], and gets the story from `scenario_of`.
+    #[must_use]
+    pub fn scenario_with(self, scenario_of: fn(Story) -> Scenario) -> Scenario {
+        let scenario = scenario_of(self.story);
         let cursor = steps(&scenario).get(self.step).map(|at| Cursor { branch: 0, at: *at });
         Scenario { cursor, ..scenario }
     }
+}
+
+/// Returns the value that follows `key` in a link's fragment, in lower case.
+fn value(link: &str, key: &str) -> Option<String> {
+    let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
+    let fragment = fragment.trim().to_ascii_lowercase().replace("&amp;", "&");
+    let value = fragment.split('&').find_map(|part| part.strip_prefix(key))?;
+    Some(value.trim_end_matches(|letter: char| letter.is_ascii_punctuation()).to_owned())
+}
+
+/// Shortens an unknown name for an error message.
+fn quoted(text: &str) -> String {
+    text.chars().take(LONGEST_QUOTE).collect()
 }
 
 /// The moments of the steps on a story's first branch.

@@ -14,6 +14,7 @@ use crate::exercise_editor;
 use crate::find::{self, Action, Request};
 use crate::geometry::Form;
 use crate::playback::update as playback;
+use crate::run::stories;
 use crate::run::{Origin, Surroundings};
 use crate::story;
 
@@ -89,7 +90,7 @@ fn open_preview(model: &mut Model) -> Vec<Effect> {
 /// A page of its own that tells the story: at its first question, where things have begun to
 /// happen and no answer is given away yet.
 fn preview(model: &Model, story: Story) -> Model {
-    let notes = story.scenario().notes();
+    let notes = stories::scenario(story).notes();
     let mut steps = notes.iter().filter(|note| note.branch == 0);
     let step = steps.position(|note| note.ask.is_some()).unwrap_or(0);
     // The pane is about as wide as a phone.

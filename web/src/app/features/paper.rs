@@ -9,6 +9,7 @@ use crate::app::features::author::from_its_beginning;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, say, short_link};
 use crate::futures::{self, Progress};
+use crate::run::stories;
 use crate::saved::trail::is_only_told;
 use crate::story::Telling;
 
@@ -59,12 +60,14 @@ pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
 /// The link that tells a story from its first step; `None` if no link can hold it.
 pub(crate) fn link_of_story(model: &Model, telling: &Telling) -> Option<String> {
     let scenario = linkable(model).ok()?;
-    let fragment = match telling.story.filter(|story| is_only_told(&scenario, &story.scenario())) {
-        Some(story) => ShortLink::to(story).to_string(),
-        None => {
-            let first = Cursor { branch: telling.branch, at: telling.moment_of(&model.run, 0)? };
-            Scenario { cursor: Some(first), digest: None, ..scenario }.encode()
-        }
-    };
+    let fragment =
+        match telling.story.filter(|story| is_only_told(&scenario, &stories::scenario(*story))) {
+            Some(story) => ShortLink::to(story).to_string(),
+            None => {
+                let first =
+                    Cursor { branch: telling.branch, at: telling.moment_of(&model.run, 0)? };
+                Scenario { cursor: Some(first), digest: None, ..scenario }.encode()
+            }
+        };
     Some(format!("{}#{fragment}", model.saved.address))
 }

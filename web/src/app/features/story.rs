@@ -22,9 +22,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// A node is touched: in a story that may be an answer.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
-    let telling = model.story.as_ref().filter(|_| !model.author.writes())?;
-    let answer = telling.answered_by(&model.run, node)?;
+    let answer = answer(model, node)?;
     Some(update(model, Action::Guess(answer)))
+}
+
+/// Returns the answer that touching a node gives to the story's question, if it gives one.
+pub(crate) fn answer(model: &Model, node: NodeId) -> Option<String> {
+    model.story.as_ref().filter(|_| !model.author.writes())?.answered_by(&model.run, node)
 }
 
 /// The run is shown to a room, or no longer.

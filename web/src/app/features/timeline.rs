@@ -17,11 +17,16 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// After every action: brings what the timeline shows. `true`: there is more to be brought.
-pub(crate) fn look(model: &mut Model) -> bool {
+/// Reads a slice of the run for the timeline, after every action. Returns `true` if there is more.
+pub(crate) fn keep_up(model: &mut Model) -> bool {
+    // A story does without the timeline, unless somebody pulls it up.
+    let is_drawn = model.story.as_ref().is_none_or(|telling| telling.is_tall);
     let is_compared = model.branches.compared.is_some();
     let cone = model.search.cone.as_deref();
-    timeline::update::look(&mut model.timeline, &model.run, is_compared, cone)
+    let goes_on =
+        is_drawn && timeline::update::look(&mut model.timeline, &model.run, is_compared, cone);
+    timeline::update::find(&mut model.timeline, &mut model.run);
+    goes_on
 }
 
 /// The part of time that the lanes show, and how large.

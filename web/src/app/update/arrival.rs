@@ -4,12 +4,12 @@ use crate::app::action::{Action, Open};
 use crate::app::classroom;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::parts::{Part, is_here, lazy_ui};
-use crate::app::update::{Before, update};
+use crate::app::parts::{Part, is_here, lazy_ui, viewer};
+use crate::app::update::{Before, settle_loaded, update};
 use crate::exercise;
 use crate::new_run;
 use crate::saved;
-use crate::story;
+use crate::story::Action::{Back, Next, RunTimers, To};
 use crate::timeline;
 
 /// Parts that were asked for, and what waits for them.
@@ -85,15 +85,13 @@ pub(crate) fn lacks(
     if let Some(part) = model.arrivals.opening() {
         return Some(part);
     }
-    if let Action::Play(_)
-    | Action::Story(
-        story::Action::Next | story::Action::Back | story::Action::To(_) | story::Action::RunTimers,
-    ) = action
-    {
-        return None;
-    }
     if !is_here(Part::LazyUi) {
-        return Some(Part::LazyUi);
+        return match (viewer().filter(|_| is_here(Part::Viewer)), action) {
+            (Some(viewer), _) => viewer.lacks(model, action, &is_here),
+            (None, Action::Open(Open::Visit(None, _))) => Some(Part::Viewer),
+            (None, Action::Play(_) | Action::Story(Next | Back | To(_) | RunTimers)) => None,
+            (None, _) => Some(Part::LazyUi),
+        };
     }
     if classroom::takes(action) && !is_here(Part::Classroom) {
         return Some(Part::Classroom);
@@ -120,21 +118,31 @@ pub(crate) fn arrived(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
     let waited = std::mem::take(&mut model.arrivals.waiting);
     let before = Before::of(model, None);
-    let mut effects =
-        lazy_ui().map(|lazy_ui| lazy_ui.settle(model, before, Vec::new())).unwrap_or_default();
+    let mut effects = settle_loaded(model, before, Vec::new());
     effects.extend(waited.into_iter().flat_map(|(_, action)| update(model, action)));
     // Whoever is here to stay will need it soon.
     if part == Part::LazyUi && !is_here(Part::Judge) {
         effects.extend(model.arrivals.ask(Part::Judge));
     }
+    effects.extend(in_background(model, is_here));
     effects
+}
+
+/// Fetches the lazy UI once no run waits for a part: before, it would take that part's bandwidth.
+fn in_background(model: &mut Model, is_here: impl Fn(Part) -> bool) -> Vec<Effect> {
+    // After a failure of its own files, it waits for the user's "Try again".
+    let has_failed = matches!(model.arrivals.missed, Some(Part::Viewer | Part::LazyUi));
+    if is_here(Part::LazyUi) || has_failed || model.arrivals.opening().is_some() {
+        return Vec::new();
+    }
+    model.arrivals.ask(Part::LazyUi)
 }
 
 /// A part could not be had. Who needs it asks again.
 pub(crate) fn missed(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
     model.arrivals.missed = Some(part);
-    Vec::new()
+    in_background(model, is_here)
 }
 
 /// A part is to be fetched, though nobody waits for it yet; or again.
@@ -157,6 +165,20 @@ mod tests {
         let nothing = |_| false;
         assert_eq!(lacks(&model, &Action::Play(Play::Start), nothing), None);
         assert_eq!(lacks(&model, &Action::Share, nothing), Some(Part::LazyUi));
+    }
+
+    #[test]
+    fn the_lazy_ui_is_fetched_only_after_the_parts_of_the_address() {
+        let (mut model, nothing) = (page(), |_| false);
+        let visit = Action::Open(Open::Visit(None, "story=split-vote".to_owned()));
+        assert_eq!(lacks(&model, &visit, nothing), Some(Part::Viewer));
+        wait(&mut model, visit, Part::Viewer);
+        assert_eq!(in_background(&mut model, nothing), []);
+        missed(&mut model, Part::Viewer);
+        assert_eq!(in_background(&mut model, nothing), []);
+        fetch(&mut model, Part::Viewer);
+        arrived(&mut model, Part::Viewer);
+        assert_eq!(in_background(&mut model, nothing), [Effect::Fetch(Part::LazyUi)]);
     }
 
     #[test]

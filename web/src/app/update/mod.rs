@@ -11,7 +11,7 @@ pub(crate) mod page;
 pub(crate) mod playing;
 #[cfg(test)]
 pub(crate) mod tests;
-mod visit;
+pub(crate) mod visit;
 pub(crate) mod window;
 
 pub use crate::app::update::arrival::Arrivals;
@@ -28,7 +28,7 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{self, is_here, lazy_ui};
+use crate::app::parts::{self, is_here, lazy_ui, viewer};
 use crate::app::recordings;
 use crate::app::speech::Pace;
 use crate::branches;
@@ -36,7 +36,7 @@ use crate::exercise_editor;
 use crate::inspect::Tab;
 use crate::metrics;
 use crate::playback::update as playback;
-use crate::run::{Play, Selection};
+use crate::run::{Play, Selection, stories};
 use crate::saved::link::Inside;
 use crate::saved::trail::is_only_told;
 use crate::story;
@@ -90,32 +90,33 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
         story::update::judge_guess(telling, &model.run);
     }
     // Whatever was done, the page looks for what it should now show.
-    if let Some(lazy_ui) = lazy_ui() {
-        effects = lazy_ui.settle(model, before, effects);
-    }
+    effects = settle_loaded(model, before, effects);
     playing::keep_going(model, &mut effects);
     effects
+}
+
+/// Settles the model with the most capable chunk that has loaded.
+fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect> {
+    match (lazy_ui(), viewer()) {
+        (Some(lazy_ui), _) => lazy_ui.settle(model, before, effects),
+        (None, Some(viewer)) => viewer.settle(model, before, effects),
+        (None, None) => effects,
+    }
 }
 
 /// After every action: each feature looks at the run as it is now. One that reads a long stretch of
 /// it reads a slice, and says whether there is more: then the next frame follows.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
     effects.extend(features::exercise::keep_up(model));
-    features::labs::follow_story(model);
-    features::map::keep_up(model);
+    arrange_picture(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
-    // A story does without the timeline, unless somebody pulls it up.
-    let is_drawn = model.story.as_ref().is_none_or(|telling| telling.is_tall);
-    goes_on |= is_drawn && features::timeline::look(model);
-    timeline::update::find(&mut model.timeline, &mut model.run);
+    goes_on |= features::timeline::keep_up(model);
     // The timeline may have read more since.
     goes_on |= features::search::find_cone(model);
     goes_on |= features::branches::keep_up(model);
     goes_on |= metrics::update::measure(&mut model.metrics, &model.run, model.branches.other());
-    if goes_on && !effects.contains(&Effect::NextFrame) {
-        effects.push(Effect::NextFrame);
-    }
+    ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(classroom::settle(model));
@@ -127,20 +128,37 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
     effects.extend(features::find::keep_up(model));
-    let steps = before.step.zip(Before::of(model, None).step);
-    if steps.is_some_and(|(before, now)| before != now) && !model.author.writes() {
-        effects.push(Effect::ShowSentence);
-    }
-    if before.branch != (model.run.session.seed(), model.run.scene.branch) {
-        model.speech.forget();
-    }
     if model.run.player.playing && !before.playing {
         // The menu would hide part of what the user wants to watch.
         model.interventions.node_menu = None;
     }
-    speak(model, before.frame_ms);
+    effects.extend(narrate(model, before));
     effects.extend(features::history::ask(model));
     effects
+}
+
+/// Chooses the picture for the story's step and the run's places.
+pub(crate) fn arrange_picture(model: &mut Model) {
+    features::labs::follow_story(model);
+    features::map::keep_up(model);
+}
+
+/// Asks for one more frame if work goes on.
+pub(crate) fn ask_for_frame(goes_on: bool, effects: &mut Vec<Effect>) {
+    if goes_on && !effects.iter().any(|effect| matches!(effect, Effect::NextFrame)) {
+        effects.push(Effect::NextFrame);
+    }
+}
+
+/// Updates the screen reader's text, and scrolls to the sentence of a story's new step.
+pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
+    let now = Before::of(model, None);
+    if before.branch != now.branch {
+        model.speech.forget();
+    }
+    speak(model, before.frame_ms);
+    let is_new_step = before.step.zip(now.step).is_some_and(|(before, now)| before != now);
+    (is_new_step && !model.author.writes()).then_some(Effect::ShowSentence)
 }
 
 /// Whether the page is looking for something in the run.
@@ -168,7 +186,10 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
             Vec::new()
         }
         Action::Page(Page::Window(change)) => window::changed(model, change),
-        action => lazy_ui().map(|lazy_ui| lazy_ui.act(model, action)).unwrap_or_default(),
+        action => match lazy_ui() {
+            Some(lazy_ui) => lazy_ui.act(model, action),
+            None => viewer().map(|viewer| viewer.act(model, action)).unwrap_or_default(),
+        },
     }
 }
 
@@ -311,7 +332,7 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
 pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
     let (telling, run) = (model.story.as_ref()?, &model.run);
     let story = telling.story.filter(|_| run.session.current_branch() == 0)?;
-    if !is_only_told(&model.scenario(), &story.scenario()) {
+    if !is_only_told(&model.scenario(), &stories::scenario(story)) {
         return None;
     }
     let step = telling.step(run)?;

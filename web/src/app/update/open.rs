@@ -28,7 +28,7 @@ use crate::playback::update as playback;
 use crate::quiz::Quiz;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
-use crate::run::{Origin, Play, Player, Replay};
+use crate::run::{Origin, Play, Player, Replay, stories};
 use crate::saved::trail::Place;
 use crate::story::{self, Telling};
 use crate::worker::{Answer, Errand};
@@ -56,12 +56,12 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
     match open {
         Open::Welcome => {
             let first = Story::ALL[0];
-            let effects = install(model, &first.scenario(), Origin::Gallery(first));
+            let effects = install(model, &stories::scenario(first), Origin::Gallery(first));
             model.author = Author::default();
             model.story = Some(story::update::welcome(&mut model.run));
             effects
         }
-        Open::Story(story) => install(model, &story.scenario(), Origin::Gallery(story)),
+        Open::Story(story) => install(model, &stories::scenario(story), Origin::Gallery(story)),
         Open::TodaysRules => {
             let scenario = model.scenario().by_rules(Rules::TODAY);
             install(model, &scenario, model.run.origin)
@@ -118,7 +118,7 @@ pub(super) fn show(
         Ok(scenario) => {
             let effects = install(model, &scenario, origin);
             features::saved::restore_view(model, &scenario);
-            if let Some(problem) = lazy_ui().and_then(|lazy_ui| lazy_ui.warning(&scenario)) {
+            if let Some(problem) = scenario.warnings().into_iter().next() {
                 let is_older = model.notice == Some(Notice::OlderRules);
                 model.notice = Some(Notice::Warning { problem, is_older });
             }
@@ -149,7 +149,7 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
             }
         });
     }
-    Some(match ShortLink::read(link)? {
+    Some(match ShortLink::read_with(link, stories::scenario)? {
         Ok(short) => tell(model, short),
         Err(unknown) => {
             let mut effects = match &unknown {
@@ -182,7 +182,7 @@ fn search(model: &mut Model, text: &str) -> Vec<Effect> {
 /// Tells a story of the gallery from one of its steps on.
 pub(crate) fn tell(model: &mut Model, short: ShortLink) -> Vec<Effect> {
     model.story = Some(Telling::default());
-    install(model, &short.scenario(), Origin::Gallery(short.story))
+    install(model, &short.scenario_with(stories::scenario), Origin::Gallery(short.story))
 }
 
 /// Handles a file that the web worker has read. Opens it unless something else was opened since or
@@ -223,7 +223,10 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.find.shown = None;
     model.film = Film::default();
     model.author = Author::default();
-    features::exercise_editor::restore(model, scenario);
+    // Without the lazy UI, neither this run nor the one before has a draft or an exercise.
+    if let Some(lazy_ui) = lazy_ui() {
+        lazy_ui.open_draft(model, scenario);
+    }
     model.branches = Branches::of(scenario);
     model.run.replay = match scenario.digest {
         Some(expected) => {
@@ -258,7 +261,9 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.lists_operations = model.tab == Tab::Clients;
     model.run.draw(model.story.is_some());
     features::story::begin(model, scenario.cursor.is_some());
-    features::exercise::open(model, scenario);
+    if let Some(lazy_ui) = lazy_ui() {
+        lazy_ui.open_exercise(model, scenario);
+    }
     playback::travel(&mut model.run);
     if was_asked { vec![Effect::StopFutures] } else { Vec::new() }
 }

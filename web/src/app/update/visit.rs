@@ -1,16 +1,18 @@
 //! The browser has gone to an entry of its history, or to an address: the page shows what is there.
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{ShortLink, Story};
 
 use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::Model;
-use crate::app::update::open::{decoded, of_short, open, show};
+use crate::app::parts::Part;
+use crate::app::update::open::{decoded, of_short, open, show, tell};
+use crate::exercise;
 use crate::find::{self, Shown};
-use crate::run::Origin;
+use crate::run::{Origin, stories};
 use crate::saved::trail::{Held, View};
 use crate::story::{Telling, begins_at_a_step, is_story};
 
@@ -75,16 +77,56 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
 /// Somebody was sent a link. If it tells a story it is shown as one, else in the laboratory.
 fn shared(model: &mut Model, link: &str) -> Vec<Effect> {
     let scenario = Scenario::decode(link);
-    let is_embedded = model.run.window.embed.is_some();
-    // Only the laboratory shows a comparison, metrics or a chosen layer.
-    let is_told = |run: &Scenario| {
-        let needs_laboratory = run.compare.is_some() || run.metrics || run.layer.is_some();
-        is_story(run) && !needs_laboratory && (!is_embedded || begins_at_a_step(run))
-    };
-    model.story = scenario.as_ref().is_ok_and(is_told).then(Telling::default);
+    model.story = scenario.as_ref().is_ok_and(|run| is_told(model, run)).then(Telling::default);
     let effects = show(model, scenario.clone(), Origin::Link);
     if let Ok(scenario) = &scenario {
         features::saved::receive(model, scenario);
     }
+    effects
+}
+
+/// Tells whether a shared run is shown as a story.
+fn is_told(model: &Model, run: &Scenario) -> bool {
+    // Only the laboratory shows a comparison, metrics or a chosen layer.
+    let needs_laboratory = run.compare.is_some() || run.metrics || run.layer.is_some();
+    let is_embedded = model.run.window.embed.is_some();
+    is_story(run) && !needs_laboratory && (!is_embedded || begins_at_a_step(run))
+}
+
+/// Returns the next part to load before [`open_early`] can open an address. That is the lazy UI if
+/// the viewer cannot open it at all.
+pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -> Option<Part> {
+    let missing = |part| (!is_here(part)).then_some(part);
+    if Shown::of_fragment(link).is_some() || exercise::list::name_in(link).is_some() {
+        return Some(Part::LazyUi);
+    }
+    match ShortLink::story_in(link) {
+        // The lazy UI explains a step that does not exist.
+        Some(Ok(story)) => missing(Part::Lab(story.section().lab())).or_else(|| {
+            ShortLink::read_with(link, stories::scenario)?.err().and(Some(Part::LazyUi))
+        }),
+        Some(Err(_)) => Some(Part::LazyUi),
+        None => match Scenario::decode(link) {
+            Ok(run) if is_only_played(&run) => missing(Part::Lab(run.config.lab()))
+                .or_else(|| missing(Part::Laboratory).filter(|_| !is_told(model, &run))),
+            _ => Some(Part::LazyUi),
+        },
+    }
+}
+
+/// Tells whether a run opens and plays without any feature of the lazy UI.
+fn is_only_played(run: &Scenario) -> bool {
+    let has_task = run.exercise.is_some() || run.quiz;
+    !has_task && run.compare.is_none() && !run.metrics && run.breakpoints.is_empty()
+}
+
+/// Opens an address that [`lacks`] nothing, before the lazy UI has loaded. No list or dialog can be
+/// open then, and the page has made no entry in the browser's history.
+pub(crate) fn open_early(model: &mut Model, link: &str) -> Vec<Effect> {
+    let effects = match ShortLink::read_with(link, stories::scenario) {
+        Some(Ok(short)) => tell(model, short),
+        _ => shared(model, link),
+    };
+    trail::visited(model, false);
     effects
 }

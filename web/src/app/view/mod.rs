@@ -29,12 +29,12 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::classroom;
 use crate::app::model::Model;
-use crate::app::parts::lazy_ui;
+use crate::app::parts::{self, lazy_ui, viewer};
 use crate::labs::{LabPage, page as page_of};
 use crate::run::Run;
 use crate::stage::space_time::Diagram;
 use crate::ui::Page;
-use crate::words::{Language, words};
+use crate::words::{Language, Word, words};
 
 /// What every component may need.
 pub type Context = Page<Action>;
@@ -72,17 +72,33 @@ pub fn page(model: &Model, page: &Context) -> Html {
         return handout.unwrap_or_else(|| story::page(model, telling, page));
     }
     // Whoever opens a link does not want to see another run first.
-    match lazy_ui().filter(|_| !model.arrivals.is_visited()) {
-        Some(lazy_ui) => lazy_ui.laboratory(model, page),
-        // It comes at once.
-        None => html! {
-            <div class="page">
-                <main class="layout">
-                    <h1 class="unseen">{ "Lockstep" }</h1>
-                    <section class="card stage-card">{ notice::shown(model, page) }</section>
-                </main>
-            </div>
-        },
+    match parts::laboratory().filter(|_| !model.arrivals.is_visited()) {
+        Some(laboratory) => laboratory.view(model, page),
+        None => opening(model, page),
+    }
+}
+
+/// Draws the page while the chunks for its address load. It goes on from the shell in index.html,
+/// whose bar shows the first of the stages: the shell, the first chunk, the viewer and the lab.
+fn opening(model: &Model, page: &Context) -> Html {
+    let stage = if viewer().is_some() { "3" } else { "2" };
+    html! {
+        <div class="page told unopened">
+            <header class="bar">
+                { header::logo() }
+                <div class="product"><h1>{ "Lockstep" }</h1></div>
+            </header>
+            <main class="telling">
+                if model.arrivals.missed.is_some() {
+                    { notice::shown(model, page) }
+                } else {
+                    <label class="progress" role="status">
+                        { page.word(Word::Loading) }
+                        <progress max="4" value={stage} />
+                    </label>
+                }
+            </main>
+        </div>
     }
 }
 
@@ -110,7 +126,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
                 { timeline_card::card(model, page) }
             </main>
             { spoken(model) }
-            { dialogs::open(model, page) }
+            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
         </div>
     }
 }

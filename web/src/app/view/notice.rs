@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Model, Notice, SAFE_LINK};
-use crate::app::parts::lazy_ui;
+use crate::app::parts::viewer;
 use crate::app::view::{Context, about, paper};
 use crate::quiz;
 use crate::quiz::QuizWord;
@@ -24,7 +24,7 @@ pub(crate) fn shown(model: &Model, page: &Context) -> Html {
             return awaited(page);
         }
         let nothing = || html! { <div class="notices" role="status" /> };
-        return lazy_ui().map_or_else(nothing, |lazy_ui| lazy_ui.notice(model, page));
+        return viewer().map_or_else(nothing, |viewer| viewer.notice(model, page));
     };
     html! {
         <div class="notices" role="alert">

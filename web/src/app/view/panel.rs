@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, lab_page};
 use crate::branches::{compare, figures};
 use crate::futures;
@@ -24,6 +25,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let current = shown_tab(model);
     let has_tab = Tab::ALL.contains(&current);
     let class = classes!("card", "panel", model.sheet_open.then_some("open"));
+    let loading = || html! { <p class="hint">{ page.word(Word::Loading) }</p> };
     html! {
         <aside {class} aria-label={page.word(Word::Panel)}>
             { handle(page, model.sheet_open) }
@@ -37,7 +39,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
                 aria-label={(!has_tab).then_some(page.language.tab(current))}
                 tabindex="0"
             >
-                { content(model, page) }
+                { lazy_ui().map_or_else(loading, |lazy_ui| lazy_ui.panel(model, page)) }
             </div>
         </aside>
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::parts::lazy_ui;
+use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::{Context, lab_page, notice};
 use crate::geometry::room::LEAST_SCALE;
 use crate::interventions::{self, lie};
@@ -78,7 +78,7 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
             <div class="pane">
                 { drawn(&model.shown(), page, [marked(model, page), menu], width) }
             </div>
-            { lazy_ui().and_then(|lazy_ui| lazy_ui.switches(model, page)).unwrap_or_default() }
+            { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
         </div>
     }
 }
@@ -107,12 +107,12 @@ fn drawn(
     [marks, menu]: [Html; 2],
     width: Option<String>,
 ) -> Html {
-    if let Some(diagram) = lazy_ui().and_then(|lazy_ui| lazy_ui.diagram(shown.run, page)) {
+    if let Some(diagram) = viewer().and_then(|viewer| viewer.diagram(shown.run, page)) {
         return diagram;
     }
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
-    let details = lazy_ui().map(|lazy_ui| lazy_ui.details(shown, page)).unwrap_or_default();
+    let details = viewer().map(|viewer| viewer.details(shown, page)).unwrap_or_default();
     let (backdrop, cast) = if shown.run.scene.layout.is_map() {
         (Html::default(), details.cast.clone())
     } else {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open, Page};
 use crate::app::lazy_ui::Form;
 use crate::app::model::{Model, Theme};
-use crate::app::parts::lazy_ui;
+use crate::app::parts::{lazy_ui, viewer};
 use crate::app::recordings;
 use crate::app::view::header::{language, logo};
 use crate::app::view::{Context, notice, stage_card};
@@ -46,16 +46,16 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         run.window.projector.then_some("large"),
     );
     let (names, language) = (run.session.names(), page.language);
-    let say = |choice: &Choice| Some(lazy_ui()?.choice(language, names, choice));
+    let say = |choice: &Choice| Some(viewer()?.choice(language, names, choice));
     let doors = || lazy_ui().map(|lazy_ui| lazy_ui.doors(model, page)).unwrap_or_default();
-    let claims = || lazy_ui()?.claims(model, language, &open);
+    let claims = || viewer()?.claims(model, language, &open);
     let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
     let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
-    let instead = lazy_ui().and_then(|lazy_ui| lazy_ui.instead(model, page)).unwrap_or_default();
+    let instead = viewer().and_then(|viewer| viewer.instead(model, page)).unwrap_or_default();
     let drawn = Drawn {
         lanes: telling.is_tall.then(lanes),
-        legend: lazy_ui().map(|lazy_ui| lazy_ui.lane_legend(model, language)).unwrap_or_default(),
+        legend: viewer().map(|viewer| viewer.lane_legend(model, language)).unwrap_or_default(),
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
     };
@@ -113,7 +113,7 @@ pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> Str
     }
     let origin = telling.story.map_or(model.run.origin, Origin::Gallery);
     let first = language.telling(TellWord::First);
-    lazy_ui().map_or(first, |lazy_ui| lazy_ui.question(language, origin)).to_owned()
+    viewer().map_or(first, |viewer| viewer.question(language, origin)).to_owned()
 }
 
 /// What is asked in a line of its own.
@@ -122,7 +122,7 @@ fn asked(run: &Run, telling: &Telling, language: Language) -> Option<String> {
         Question { words: Words::Written(words), .. } => Some(language.text(words).to_owned()),
         Question { words: Words::Usual, answer } => {
             let lab = run.session.config().lab();
-            lazy_ui().map(|lazy_ui| lazy_ui.asks(language, lab, answer))
+            viewer().map(|viewer| viewer.asks(language, lab, answer))
         }
         _ => None,
     }
@@ -164,7 +164,7 @@ fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
             { for answers }
             if is_free {
                 <div class="foot-row">
-                    { lazy_ui().map(|lazy_ui| lazy_ui.what_if(model, page)).unwrap_or_default() }
+                    { viewer().map(|viewer| viewer.what_if(model, page)).unwrap_or_default() }
                 </div>
             }
         </div>
@@ -239,7 +239,7 @@ pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> H
             <div class="page-tools">
                 { language(page) }
                 if has_tools {
-                    { lazy_ui().map(|lazy_ui| lazy_ui.tools(model, page)).unwrap_or_default() }
+                    { viewer().map(|viewer| viewer.tools(model, page)).unwrap_or_default() }
                 }
                 { tool(page.word(theme), paths::THEME, Page::OtherTheme) }
                 if is_shared {

@@ -13,6 +13,7 @@ use crate::find::view::{
 };
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
+use crate::run::stories;
 use crate::ui::Page;
 
 pub(super) fn hits(find: &Find, text: &str, page: &Page<Action>, picture: Option<Html>) -> Html {
@@ -99,7 +100,7 @@ fn marked(text: &str, query: &Query) -> Html {
 
 fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {
     let language = page.language;
-    let mut steps = story.scenario().notes();
+    let mut steps = stories::scenario(story).notes();
     steps.retain(|step| step.branch == 0);
     let guesses = steps.iter().filter(|step| step.ask.is_some()).count();
     let title = if is_rule(story) { "" } else { language.story(story) };

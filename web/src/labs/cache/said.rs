@@ -1,4 +1,4 @@
-//! The cache lab's texts in the lazy UI chunk.
+//! The cache lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::{Check, Evidence, Failure};
 use lockstep_core::lab::machine::Own;

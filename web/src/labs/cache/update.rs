@@ -14,6 +14,7 @@ use crate::labs::cache::seen::Seen;
 use crate::labs::{Changed, Labs, Request};
 use crate::run::Run;
 use crate::run::focus::Focus;
+use crate::run::stories;
 
 pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
     let lines = changed.run.session.config().cache().map_or(0, |cache| cache.lines);
@@ -54,7 +55,7 @@ fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let example = CellExample::of(variant(&cache.variant), cell)?;
     let story = Story::Cache(example.story);
     let cursor = Some(Cursor { branch: example.branch.into(), at: example.at });
-    let scenario = Scenario { cursor, ..story.scenario() };
+    let scenario = Scenario { cursor, ..stories::scenario(story) };
     let of_directory = matches!(cell, CellLandmark::Directory(..));
     let mark = Some(OwnLandmark::Cell(cell));
     let focus = Focus { line: example.line, second_table: of_directory, mark, ..Focus::default() };

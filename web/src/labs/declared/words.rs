@@ -17,7 +17,7 @@ use crate::labs::declared::{Dictionary, manifest};
 use crate::words::queries::Asked;
 use crate::words::{LabWords, Language, choose, say};
 
-/// The words, the form and the quiz of a declared lab. They are loaded with the lazy UI.
+/// The words, the form and the quiz of a declared lab. The words also load with the lab.
 #[derive(Debug)]
 pub struct DeclaredUi {
     /// The lab.

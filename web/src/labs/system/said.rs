@@ -1,4 +1,4 @@
-//! The whole-system lab's texts in the lazy UI chunk.
+//! The whole-system lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::machine::Own;

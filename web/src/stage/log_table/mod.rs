@@ -1,7 +1,7 @@
 //! Raft's logs as aligned rows, as in figures 6 to 8 of the paper: a row for each server, a column
 //! for each index, and the term in each entry.
 //!
-//! This module decides when the table is shown, and [`view`] draws it. Both are in the lazy UI
+//! This module decides when the table is shown, and [`view`] draws it. Both are in the viewer
 //! chunk: the first chunk lays a run out without the table, and [`arrange`] adds it afterwards.
 
 #[cfg(test)]

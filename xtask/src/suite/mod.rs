@@ -4,21 +4,61 @@
 //! whose ground is missing (browser tests without a page) is skipped. A step that says nothing on a
 //! machine of this kind is left out, and that is no failure.
 //!
-//! The steps share what they compile: clippy and rustdoc the same metadata, unit and doc tests one
-//! development build, the browser tests the released page and the released command line.
+//! The quick steps are the suite of a contributor. They share what they compile: Clippy and rustdoc
+//! the same metadata, and the Rust and browser tests one build of the core. The other steps need
+//! the published page, the released command line, or tools for other languages.
 //!
-//! They run one after the other. Only the command line is compiled ahead, in the background: that
+//! Steps run one after the other. Only the command line is compiled ahead, in the background: that
 //! keeps one core busy for minutes, and the steps before it often leave one idle.
 
-use crate::address::Address;
+mod browser;
+mod examples;
+
+pub(crate) use browser::pictures;
+
 use crate::estimate::{self, Records};
 use crate::page::Variant;
 use crate::shell::{cargo, command, find, seconds, target_folder, timed};
-use crate::{address, page, serve, shell, size, speed, tools};
+use crate::{development, page, shell, size, speed, tools};
 use anyhow::{Context, Result, bail};
 use std::hash::{BuildHasher, RandomState};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
+
+/// A request to run the suite.
+pub(crate) struct Plan {
+    pub(crate) scope: Scope,
+    /// The steps to run instead of those of the scope.
+    pub(crate) only: Vec<String>,
+    /// The files of browser tests to run instead of the steps of the scope.
+    pub(crate) browser_files: Vec<String>,
+    pub(crate) extent: Extent,
+}
+
+/// A set of steps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    Quick,
+    /// All steps but the quick ones.
+    Rest,
+    Full,
+}
+
+impl Scope {
+    fn steps(self) -> impl Iterator<Item = &'static Step> {
+        let parts = match self {
+            Self::Quick => [QUICK_STEPS, &[]],
+            Self::Rest => [&[], OTHER_STEPS],
+            Self::Full => [QUICK_STEPS, OTHER_STEPS],
+        };
+        parts.into_iter().flatten()
+    }
+
+    /// Lists the names of its steps, in their order.
+    pub(crate) fn names(self) -> Vec<&'static str> {
+        self.steps().map(|step| step.name).collect()
+    }
+}
 
 /// How much is tried of what could be tried for hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +66,7 @@ pub(crate) enum Extent {
     /// The sample of continuous integration. All seeds are fixed, so the same code always gets the
     /// same verdict.
     Sample,
-    /// Twenty times as many random runs. They and the property tests start from `seed`.
+    /// Long samples, such as twenty times as many random runs. These and the property tests start from `seed`.
     Whole { seed: u64 },
 }
 
@@ -39,6 +79,16 @@ impl Extent {
             (true, seed) => Ok(Self::Whole { seed: seed.unwrap_or_else(fresh) }),
             (false, None) => Ok(Self::Sample),
             (false, Some(_)) => bail!("--seed needs --all: without it, all seeds are fixed"),
+        }
+    }
+
+    /// Passes the extent to a test program.
+    fn tell(self, tests: &mut Command) {
+        if let Self::Whole { seed } = self {
+            // Tests that usually try a sample try all there is.
+            tests.env("LOCKSTEP_ALL", "1");
+            // Overrides the fixed seed in the configuration of each property test.
+            tests.env("PROPTEST_RNG_SEED", seed.to_string());
         }
     }
 
@@ -59,24 +109,35 @@ struct Step {
     minutes: u32,
     /// Steps whose results this one uses.
     needs: &'static [&'static str],
-    work: fn(Extent) -> Result<()>,
+    work: fn(&Plan) -> Result<()>,
 }
 
 #[rustfmt::skip] // A table: two lines a step.
-const STEPS: &[Step] = &[
+const QUICK_STEPS: &[Step] = &[
     Step { name: "format", needs: &[], work: |_| format(), minutes: 1,
            does: "looks whether `cargo fmt` would change anything" },
     Step { name: "lint", needs: &[], work: |_| lint(), minutes: 1,
            does: "checks the JavaScript, and the workflows of GitHub" },
-    Step { name: "clippy", needs: &[], work: |_| clippy(), minutes: 3,
+    Step { name: "clippy", needs: &[], work: |_| clippy(), minutes: 2,
            does: "checks all Rust code as it is compiled for this machine" },
-    Step { name: "clippy-wasm", needs: &[], work: |_| clippy_wasm(), minutes: 2,
+    Step { name: "clippy-wasm", needs: &[], work: |_| clippy_wasm(), minutes: 1,
            does: "checks it as it is compiled for the page" },
-    Step { name: "test", needs: &[], work: test, minutes: 9,
-           does: "compiles the core and its test programs, then runs them" },
-    Step { name: "doc", needs: &[], work: |_| doc(), minutes: 2,
+    Step { name: "doc", needs: &[], work: |_| doc(), minutes: 1,
            does: "makes the documentation, in which every link must lead somewhere" },
-    Step { name: "page", needs: &[], work: |_| build_page(), minutes: 8,
+    Step { name: "test", needs: &[], work: |plan| test(plan.extent), minutes: 6,
+           does: "compiles the core and its test programs, then runs them" },
+    Step { name: development::RECORD, needs: &[], work: |_| development::build(),
+           minutes: development::MINUTES, does: "builds the development page" },
+    Step { name: "dev-browser", needs: &[development::RECORD], minutes: 2,
+           work: |plan| browser::on_development_page(&plan.browser_files),
+           does: "tries each lab and feature in a real browser" },
+];
+
+#[rustfmt::skip] // A table, as above.
+const OTHER_STEPS: &[Step] = &[
+    Step { name: "examples", needs: &[], work: |_| examples::check(), minutes: 1,
+           does: "lints and type-checks the examples in Python and Go" },
+    Step { name: "page", needs: &[], work: |_| build_page(), minutes: page::MINUTES,
            does: "builds the page as it is published" },
     Step { name: "size", needs: &["page"], work: |_| weigh(), minutes: 1,
            does: "weighs the page as a browser would load it" },
@@ -84,14 +145,12 @@ const STEPS: &[Step] = &[
            does: "compiles the command line as it is released" },
     Step { name: "speed", needs: &["cli"], work: |_| speed::check(), minutes: 1,
            does: "counts the instructions that a step of each lab takes" },
-    Step { name: "random", needs: &["cli"], work: random_runs, minutes: 2,
+    Step { name: "random", needs: &["cli"], work: |plan| random_runs(plan.extent), minutes: 2,
            does: "runs all labs with random faults, and looks for every planted bug" },
-    Step { name: "browser", needs: &["page", "cli"], work: |_| browser(), minutes: 11,
-           does: "uses the page in a real browser" },
+    Step { name: "browser", needs: &["page", "cli"], minutes: 11,
+           work: |plan| browser::on_published_page(&plan.browser_files, plan.extent),
+           does: "runs the browser tests on the published page" },
 ];
-
-/// The folder of the web page in the browser tests' second server: no root, and not a flat one.
-const SUB_PATH: &str = "/teaching/sync/lockstep/";
 
 /// The arguments with which cargo builds the command line as it is released.
 const BUILD_COMMAND_LINE: &str = "build --release -p lockstep-core --features cli --bin lockstep";
@@ -105,14 +164,9 @@ enum Outcome {
     LeftOut(&'static str),
 }
 
-/// The names of all steps, in their order.
-pub(crate) fn names() -> Vec<&'static str> {
-    STEPS.iter().map(|step| step.name).collect()
-}
-
-/// Runs all steps, or those that are named and what they need.
-pub(crate) fn run(only: &[String], extent: Extent) -> Result<()> {
-    let chosen = choose(only)?;
+/// Runs the plan's steps, and those that they need.
+pub(crate) fn run(plan: &Plan) -> Result<()> {
+    let (chosen, extent) = (choose(plan)?, plan.extent);
     let records = Records::open()?;
     println!(
         "About {} min on this machine with {} cores; less where little has changed.",
@@ -132,7 +186,7 @@ pub(crate) fn run(only: &[String], extent: Extent) -> Result<()> {
         let outcome = match (lacking, step.obstacle()) {
             (Some(need), _) => Outcome::Skipped(need),
             (None, Some(obstacle)) => Outcome::LeftOut(obstacle),
-            (None, None) => match timed(step.name, || step.run(extent, &records)) {
+            (None, None) => match timed(step.name, || step.run(plan, &records)) {
                 Ok(()) => Outcome::Passed,
                 Err(error) => Outcome::Failed(error),
             },
@@ -186,12 +240,13 @@ impl Step {
     }
 
     /// Says what it does and for how long, does it, and notes how long it took.
-    fn run(&self, extent: Extent, records: &Records) -> Result<()> {
+    fn run(&self, plan: &Plan, records: &Records) -> Result<()> {
         println!("{}: about {} min", self.does, estimate::minutes(self.expected(records)));
         let begun = Instant::now();
-        (self.work)(extent)?;
-        // What takes longer than usual says nothing of the next time.
-        if extent == Extent::Sample { records.note(self.name, begun.elapsed()) } else { Ok(()) }
+        (self.work)(plan)?;
+        // More or less work than usual says nothing of the next time.
+        let is_usual = plan.extent == Extent::Sample && plan.browser_files.is_empty();
+        if is_usual { records.note(self.name, begun.elapsed()) } else { Ok(()) }
     }
 }
 
@@ -199,9 +254,15 @@ impl Step {
 /// half an hour, that something has to be installed by hand.
 fn install_for(steps: &[&Step]) -> Result<()> {
     let chosen = |name: &str| steps.iter().any(|step| step.name == name);
-    if chosen("browser") {
+    if chosen("browser") || chosen("dev-browser") {
         tools::chromium()?;
+    }
+    if chosen("browser") {
         tools::other_browsers()?;
+    }
+    if chosen("examples") {
+        tools::go()?;
+        tools::python_linters()?;
     }
     if chosen("test") {
         tools::python()?;
@@ -212,6 +273,9 @@ fn install_for(steps: &[&Step]) -> Result<()> {
     if chosen("lint") {
         tools::for_lint()?;
     }
+    if chosen(development::RECORD) {
+        tools::for_development()?;
+    }
     if chosen("page") {
         tools::for_page()?;
     }
@@ -219,13 +283,23 @@ fn install_for(steps: &[&Step]) -> Result<()> {
 }
 
 /// The steps to run, in their own order, with those that they need.
-fn choose(only: &[String]) -> Result<Vec<&'static Step>> {
-    if let Some(unknown) = only.iter().find(|name| !names().contains(&name.as_str())) {
-        bail!("there is no step `{unknown}`; the steps are {}", names().join(", "));
+fn choose(plan: &Plan) -> Result<Vec<&'static Step>> {
+    let known = Scope::Full.names();
+    let mut asked: Vec<&str> = plan.only.iter().map(String::as_str).collect();
+    if let Some(unknown) = asked.iter().find(|name| !known.contains(name)) {
+        bail!("there is no step `{unknown}`; the steps are {}", known.join(", "));
     }
-    let asked = |name: &str| only.is_empty() || only.iter().any(|asked| asked == name);
-    let needed = |name: &str| STEPS.iter().any(|s| asked(s.name) && s.needs.contains(&name));
-    Ok(STEPS.iter().filter(|step| asked(step.name) || needed(step.name)).collect())
+    // A misspelt file is refused before anything is built.
+    browser::files(&plan.browser_files)?;
+    if !plan.browser_files.is_empty() && !asked.contains(&"browser") {
+        asked.push(if plan.scope == Scope::Quick { "dev-browser" } else { "browser" });
+    }
+    if asked.is_empty() {
+        asked = plan.scope.names();
+    }
+    let is_asked = |step: &Step| asked.contains(&step.name);
+    let is_needed = |name| Scope::Full.steps().any(|it| is_asked(it) && it.needs.contains(&name));
+    Ok(Scope::Full.steps().filter(|step| is_asked(step) || is_needed(step.name)).collect())
 }
 
 impl Outcome {
@@ -282,13 +356,9 @@ fn clippy_wasm() -> Result<()> {
 }
 
 fn test(extent: Extent) -> Result<()> {
-    let mut test = cargo(&["test", "--workspace", "--all-features", "--no-fail-fast"])?;
-    if let Extent::Whole { seed } = extent {
-        // Tests that usually try a sample try all there is.
-        test.env("LOCKSTEP_ALL", "1");
-        // Overrides the fixed seed in the configuration of each property test.
-        test.env("PROPTEST_RNG_SEED", seed.to_string());
-    }
+    // No packages and no features are selected, so plain `cargo test NAME` reuses this build.
+    let mut test = cargo(&["test", "--no-fail-fast"])?;
+    extent.tell(&mut test);
     shell::run(&mut test)
 }
 
@@ -338,56 +408,6 @@ fn is_finding(line: &str) -> bool {
     says(r#""type":"conviction""#) || says(r#""type":"bug""#) && says(r#""check":null"#)
 }
 
-/// Takes the pictures of the README.
-pub(crate) fn pictures() -> Result<()> {
-    shell::run(in_browser()?.arg("tests/browser/pictures.mjs"))
-}
-
-fn browser() -> Result<()> {
-    // What the README would say if the page were published where the tests find it.
-    let address = Address { repository: String::new(), page: SUB_PATH.to_owned() };
-    let invitation = address::invitation(&address, &address::links()?);
-    shell::run(in_browser()?.env("LOCKSTEP_INVITATION", invitation).args(browser_tests()?))
-}
-
-/// Node, with all that scripts have to know which use the page in a browser.
-fn in_browser() -> Result<Command> {
-    let browser = tools::present_chromium().context("there is no Chromium")?;
-    let page = page::folder()?;
-    let at_root = serve::in_background(&page, "/")?;
-    let below = serve::in_background(&page, SUB_PATH)?;
-    let node = find("node").context("node is not on PATH")?;
-    // Much of a test is waiting: as many files run at once as there are cores. Node runs all of
-    // them, so that one failure does not hide another.
-    let mut tests = command(node)?;
-    tests
-        .args(["--test", "--test-reporter=spec"])
-        .arg(format!("--test-concurrency={}", estimate::cores()))
-        .env("LOCKSTEP_URL", &at_root)
-        .env("LOCKSTEP_SUB_PATH_URL", &below)
-        .env("LOCKSTEP_CHROMIUM", &browser)
-        .envs(tools::drivers()?)
-        .env("LOCKSTEP_CLI", target_folder()?.join("release/lockstep"));
-    Ok(tests)
-}
-
-/// The files that hold browser tests, one by one: Node 20 knows no patterns.
-fn browser_tests() -> Result<Vec<String>> {
-    let folder = shell::root().join("tests/browser");
-    let mut tests = Vec::new();
-    for entry in std::fs::read_dir(&folder).with_context(|| format!("{}", folder.display()))? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".test.mjs") {
-            tests.push(format!("tests/browser/{name}"));
-        }
-    }
-    if tests.is_empty() {
-        bail!("there are no browser tests in {}", folder.display());
-    }
-    tests.sort();
-    Ok(tests)
-}
-
 fn cargo_runs(arguments: &str) -> Result<()> {
     let arguments: Vec<&str> = arguments.split(' ').collect();
     shell::run(&mut cargo(&arguments)?)
@@ -397,27 +417,45 @@ fn cargo_runs(arguments: &str) -> Result<()> {
 mod tests {
     use super::*;
 
-    fn chosen(only: &[&str]) -> Vec<&'static str> {
-        let only: Vec<String> = only.iter().map(ToString::to_string).collect();
-        choose(&only).unwrap().iter().map(|step| step.name).collect()
+    fn plan(scope: Scope, only: &[&str], browser_files: &[&str]) -> Plan {
+        let owned = |names: &[&str]| names.iter().map(ToString::to_string).collect();
+        let (only, browser_files) = (owned(only), owned(browser_files));
+        Plan { scope, only, browser_files, extent: Extent::Sample }
+    }
+
+    fn chosen(scope: Scope, only: &[&str], browser_files: &[&str]) -> Vec<&'static str> {
+        choose(&plan(scope, only, browser_files)).unwrap().iter().map(|step| step.name).collect()
     }
 
     #[test]
-    fn without_a_choice_all_steps_run() {
-        assert_eq!(chosen(&[]), names());
+    fn the_quick_steps_and_the_rest_are_all_steps_once() {
+        let [quick, rest, full] =
+            [Scope::Quick, Scope::Rest, Scope::Full].map(|scope| chosen(scope, &[], &[]));
+        assert!(!quick.contains(&"page") && !quick.contains(&"cli"), "{quick:?}");
+        assert_eq!([quick, rest].concat(), full);
     }
 
     #[test]
     fn a_chosen_step_brings_what_it_needs_in_order() {
-        assert_eq!(chosen(&["browser", "format"]), ["format", "page", "cli", "browser"]);
-        assert!(choose(&["brwoser".to_string()]).is_err());
+        let steps = chosen(Scope::Quick, &["browser", "format"], &[]);
+        assert_eq!(steps, ["format", "page", "cli", "browser"]);
+        assert!(choose(&plan(Scope::Quick, &["brwoser"], &[])).is_err());
+    }
+
+    #[test]
+    fn a_browser_file_brings_only_its_page() {
+        assert_eq!(chosen(Scope::Quick, &[], &["quiz"]), ["dev-page", "dev-browser"]);
+        assert_eq!(chosen(Scope::Full, &[], &["quiz"]), ["page", "cli", "browser"]);
+        assert_eq!(chosen(Scope::Quick, &["browser"], &["quiz"]), ["page", "cli", "browser"]);
+        assert!(choose(&plan(Scope::Quick, &[], &["quizz"])).is_err());
     }
 
     #[test]
     fn every_need_is_a_step_that_runs_earlier() {
-        for (at, step) in STEPS.iter().enumerate() {
+        let names = Scope::Full.names();
+        for (at, step) in Scope::Full.steps().enumerate() {
             for need in step.needs {
-                assert!(STEPS[..at].iter().any(|earlier| earlier.name == *need), "{need}");
+                assert!(names[..at].contains(need), "{need}");
             }
         }
     }
@@ -432,9 +470,9 @@ mod tests {
 
     #[test]
     fn the_command_line_is_built_early_only_beside_an_earlier_step() {
-        let early = |only: &str| builds_early(&choose(&[only.to_owned()]).unwrap());
-        assert!(builds_early(&choose(&[]).unwrap()) && early("browser"));
-        assert!(!early("cli") && !early("speed") && !early("size"));
+        let early = |only| builds_early(&choose(&plan(Scope::Full, only, &[])).unwrap());
+        assert!(early(&[]) && early(&["browser"]));
+        assert!(!early(&["cli"]) && !early(&["speed"]) && !early(&["size"]));
     }
 
     #[test]

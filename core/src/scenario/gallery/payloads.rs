@@ -1,0 +1,95 @@
+//! The stories as link payloads: all of them in `stories.bin`, or those of one lab.
+//!
+//! [`Story::scenario`] refers to the whole file. The page downloads a lab's stories with that lab,
+//! so it copies them out at compile time with [`of_lab`], and reads them with [`scenario`].
+
+use super::Story;
+use crate::lab::Lab;
+use crate::scenario::Scenario;
+
+/// The payloads in the order of [`Story::ALL`], each preceded by its length as a little-endian
+/// `u16`.
+pub(super) const ALL: &[u8] = include_bytes!("stories.bin");
+
+/// The size of the length before each payload.
+const LENGTH_BYTES: usize = size_of::<u16>();
+
+/// Returns the size of the array that [`of_lab`] fills.
+#[must_use]
+pub const fn size_bytes(lab: Lab) -> usize {
+    copy(lab, None)
+}
+
+/// Copies the payloads of a lab's stories, in the format of `stories.bin`.
+///
+/// # Panics
+/// If `BYTES` is less than the lab's [`size_bytes`].
+#[must_use]
+pub const fn of_lab<const BYTES: usize>(lab: Lab) -> [u8; BYTES] {
+    let mut payloads = [0; BYTES];
+    copy(lab, Some(&mut payloads));
+    payloads
+}
+
+/// Decodes a story from the payloads [of its lab](of_lab).
+///
+/// # Panics
+/// If the story is missing or invalid there.
+#[must_use]
+pub fn scenario(story: Story, payloads: &[u8]) -> Scenario {
+    let lab = story.section().lab();
+    let mut stories = Story::ALL.iter().filter(|other| other.section().lab() == lab);
+    decode(payloads, stories.position(|other| *other == story))
+}
+
+/// Decodes the payload at `place`.
+pub(super) fn decode(mut payloads: &[u8], place: Option<usize>) -> Scenario {
+    let mut entries = std::iter::from_fn(|| {
+        let entry;
+        (entry, payloads) = split_entry(payloads)?;
+        Some(&entry[LENGTH_BYTES..])
+    });
+    let payload = place.and_then(|place| entries.nth(place));
+    Scenario::of_payload(payload.expect("every story is there")).expect("and is right")
+}
+
+/// Splits off the first payload together with its length.
+const fn split_entry(payloads: &[u8]) -> Option<(&[u8], &[u8])> {
+    let Some(length) = payloads.first_chunk() else { return None };
+    payloads.split_at_checked(LENGTH_BYTES + u16::from_le_bytes(*length) as usize)
+}
+
+/// Counts the bytes of a lab's entries, and copies them to `target` if there is one.
+const fn copy(lab: Lab, mut target: Option<&mut [u8]>) -> usize {
+    let (mut stories, mut payloads, mut size_bytes) = (Story::ALL.as_slice(), ALL, 0);
+    while let (Some((story, later)), Some((entry, rest))) =
+        (stories.split_first(), split_entry(payloads))
+    {
+        if story.section().lab() as usize == lab as usize {
+            if let Some(target) = &mut target {
+                let free = target.split_at_mut(size_bytes).1;
+                free.split_at_mut(entry.len()).0.copy_from_slice(entry);
+            }
+            size_bytes += entry.len();
+        }
+        (stories, payloads) = (later, rest);
+    }
+    size_bytes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_story_is_among_the_payloads_of_its_lab_and_no_other() {
+        assert_eq!(Lab::ALL.map(size_bytes).iter().sum::<usize>(), ALL.len());
+        for lab in Lab::ALL {
+            let mut payloads = vec![0; size_bytes(lab)];
+            copy(lab, Some(&mut payloads));
+            for story in Story::ALL.into_iter().filter(|story| story.section().lab() == lab) {
+                assert_eq!(scenario(story, &payloads), story.scenario(), "{story:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+// A link is drawn and can be played with the viewer and its own lab. The lazy UI follows in the background.
+
+import assert from "node:assert/strict";
+import { readFile, readdir } from "node:fs/promises";
+import { test } from "node:test";
+import { assertAccessible, commandLine, hold, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { STORY_FOLDERS } from "./story-folders.mjs";
+
+// A service worker would answer past the routes that hold files back.
+const visitor = { fresh: true, serviceWorkers: "block" };
+const LAZY_UI = /_split_lazy_ui/;
+const DEADLOCK = "core/src/labs/locks/stories/lock-opposite-order.json";
+
+const sentence = (page) => page.locator(".sentence").innerText();
+
+async function goOn(page) {
+  const before = await sentence(page);
+  await page.locator(".next").click();
+  await waitFor(page, (text) => document.querySelector(".sentence").innerText !== text, before);
+}
+
+for (const [kind, fragment] of [
+  ["short", async () => "#story=lock-opposite-order"],
+  ["full", () => commandLine("link", DEADLOCK)],
+]) {
+  test(`a ${kind} link shows progress, and plays before anything else is requested`, () =>
+    withPage({ ...visitor, reducedMotion: "reduce" }, async (page) => {
+      const requested = [];
+      page.on("request", (request) => requested.push(request.url()));
+      const stages = [];
+      for (const file of [/_bg\.wasm/, /_split_viewer/, /_split_locks/]) stages.push(await hold(page, file));
+      await hold(page, LAZY_UI);
+      await page.goto(site.url + (await fragment()), { waitUntil: "commit" });
+      for (const [nth, release] of stages.entries()) {
+        await page.locator(`progress[value="${nth + 1}"]`).waitFor();
+        await shoot(page, `link-stage-${nth + 1}`);
+        assert.deepEqual(requested.filter((file) => /_split_(lazy_ui|laboratory|judge|raft_texts|cache)/.test(file)), []);
+        if (nth > 0) await assertAccessible(page);
+        release();
+      }
+      await page.locator(".lock-table").waitFor();
+      await goOn(page);
+      assert.equal(await page.evaluate(() => "lockstep" in globalThis), false);
+    }));
+}
+
+test("a tap before the lazy UI has loaded is carried out when it is there", () =>
+  withPage(visitor, async (page) => {
+    const release = await hold(page, LAZY_UI);
+    await page.goto(`${site.url}#story=first-election&step=3`);
+    await page.locator(".server.leader").click();
+    await page.getByText("Loading").waitFor();
+    release();
+    await page.locator(".foot").getByRole("button", { name: "Crash" }).waitFor();
+  }));
+
+test("a question is answered by a tap before the lazy UI has loaded", () =>
+  withPage({ ...visitor, reducedMotion: "reduce" }, async (page) => {
+    await hold(page, LAZY_UI);
+    await page.goto(`${site.url}#story=first-election`);
+    await page.locator(".server").last().click();
+    await page.locator(".sentence", { hasText: "n5 timed out first" }).waitFor();
+    assert.equal(await page.getByText("Loading").count(), 0);
+  }));
+
+test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
+  const link = await withPage({}, async (page) => {
+    await open(page);
+    await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "bugs": ["vote_twice"] }'));
+    await waitFor(page, () => globalThis.lockstep.state().origin === "file");
+    return page.evaluate(() => globalThis.lockstep.link());
+  });
+  await withPage(visitor, async (page) => {
+    const release = await hold(page, LAZY_UI);
+    await page.goto(link);
+    await page.getByRole("button", { name: "Play" }).click();
+    await page.locator(".server.leader").waitFor({ timeout: 60_000 });
+    await page.getByRole("button", { name: "Pause" }).click();
+    await shoot(page, "link-shared-run");
+    await page.getByRole("tabpanel").getByText("Loading").waitFor();
+    release();
+    await started(page);
+    await page.getByRole("tabpanel").getByText("Loading").waitFor({ state: "detached" });
+    assert.ok((await state(page)).time_us > 0);
+  });
+});
+
+test("a link whose lab does not load says so, and opens when it is asked for again", () =>
+  withPage(visitor, async (page, complaints) => {
+    await page.route(/_split_locks/, (route) => route.abort());
+    await page.goto(`${site.url}#story=lock-opposite-order`);
+    await started(page);
+    await page.waitForLoadState("networkidle");
+    const again = page.getByRole("button", { name: "Try again" });
+    await again.waitFor();
+    await page.unroute(/_split_locks/);
+    await again.click();
+    await page.locator(".lock-table").waitFor();
+    complaints.length = 0;
+  }));
+
+// Lists the short links of a folder's stories: to the second step of each, or under `--all` to every step. A question about
+// futures needs the lazy UI, so those steps are left out.
+async function linksIn(folder) {
+  const links = [];
+  for (const file of await readdir(folder)) {
+    const { captions = [] } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
+    const isTried = (caption, step) => (process.env.LOCKSTEP_ALL || step === 1) && !caption.decided && !caption.possible;
+    const name = file.replace(".json", "");
+    for (const [step, caption] of captions.entries()) if (isTried(caption, step)) links.push(`#story=${name}&step=${step + 1}`);
+  }
+  return links;
+}
+
+// Returns the text of a story's sentence, question and picture.
+const told = () => [".strip", ".picture"].map((part) => document.querySelector(part)?.textContent).join("\n");
+
+for (const folder of STORY_FOLDERS) {
+  test(`the viewer tells each story as the whole page does: ${folder.pathname.split("/").at(-3)}`, async () => {
+    const window = { ...visitor, reducedMotion: "reduce" };
+    const expected = await withPage(window, async (page) => {
+      await open(page, { told: true });
+      const texts = new Map();
+      for (const link of await linksIn(folder)) {
+        await page.evaluate((link) => globalThis.lockstep.open(link), link);
+        await waitFor(page, () => !globalThis.lockstep.state().travelling);
+        texts.set(link, await page.evaluate(told));
+      }
+      return texts;
+    });
+    assert.ok(expected.size > 0);
+    await withPage(window, async (page) => {
+      await hold(page, LAZY_UI);
+      for (const [link, text] of expected) {
+        await page.goto(site.url + link);
+        const isAlike = waitFor(page, `(${told})() === ${JSON.stringify(text)}`);
+        await isAlike.catch(async () => assert.equal(await page.evaluate(told), text, link));
+      }
+    });
+  });
+}

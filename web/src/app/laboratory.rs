@@ -1,0 +1,42 @@
+//! The laboratory chunk: the header, stage and timeline of a run that is not told as a story.
+//!
+//! With it and the [viewer](super::viewer), a shared run can be played and scrubbed. The side
+//! panel's pages, the menus and the dialogs come with the [lazy UI](super::lazy_ui).
+
+use yew::Html;
+
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::view::Context;
+use crate::app::{features, view};
+use crate::timeline;
+
+/// The interface through which the first chunk and the viewer call the laboratory chunk.
+pub trait Laboratory: Sync {
+    /// Applies a gesture on the timeline.
+    fn act(&self, model: &mut Model, action: timeline::Action) -> Vec<Effect>;
+
+    /// Reads a slice of the run for the timeline. Returns `true` if there is more to read.
+    fn settle(&self, model: &mut Model) -> bool;
+
+    /// Draws the whole page.
+    fn view(&self, model: &Model, page: &Context) -> Html;
+}
+
+/// The implementation of the laboratory chunk.
+#[derive(Debug)]
+pub struct WholeLaboratory;
+
+impl Laboratory for WholeLaboratory {
+    fn act(&self, model: &mut Model, action: timeline::Action) -> Vec<Effect> {
+        features::timeline::update(model, action)
+    }
+
+    fn settle(&self, model: &mut Model) -> bool {
+        features::timeline::keep_up(model)
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Html {
+        view::laboratory(model, page)
+    }
+}

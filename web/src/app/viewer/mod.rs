@@ -1,0 +1,240 @@
+//! The viewer chunk: opens the link in the page's address, and draws all of a story.
+//!
+//! A link waits only for this chunk and for its lab, and for the [laboratory](super::laboratory) if
+//! it tells no story. The [lazy UI](super::lazy_ui) follows in the background. Until it has loaded,
+//! the viewer takes the actions that go through a story, and the others wait.
+
+use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{Answer, Caption};
+use yew::prelude::*;
+
+use crate::app::action::{Action, Open};
+use crate::app::effect::Effect;
+use crate::app::lazy_ui::Instead;
+use crate::app::model::Model;
+use crate::app::parts::{Part, laboratory, lazy_ui};
+use crate::app::update::{self, Before, visit};
+use crate::app::view::Context;
+use crate::app::{features, view};
+use crate::author;
+use crate::futures::words::FutureWord;
+use crate::interventions::lie;
+use crate::labs::Shown;
+use crate::map;
+use crate::run::{Origin, Run};
+use crate::stage::space_time::Diagram;
+use crate::stage::view::Details;
+use crate::story::{self, Telling};
+use crate::tour;
+use crate::words::{Language, Word};
+
+/// The interface through which the first chunk calls the viewer chunk.
+pub trait Viewer: Sync {
+    /// Returns the part that an action has to wait for while the lazy UI has not loaded.
+    fn lacks(&self, model: &Model, action: &Action, is_here: &dyn Fn(Part) -> bool)
+    -> Option<Part>;
+
+    /// Applies an action that [lacks](Self::lacks) nothing, in place of the lazy UI.
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
+
+    /// Updates the picture after an action, in place of the lazy UI.
+    fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect>;
+
+    /// Labels an intervention on a story's timeline.
+    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String;
+
+    /// Returns the question that a story is about, or says where another run comes from.
+    fn question(&self, language: Language, origin: Origin) -> &'static str;
+
+    /// Words a step's question from the answer that it asks for.
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
+
+    /// Draws the parts of a story's page that futures, a space-time diagram or a lie replace.
+    fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
+
+    /// Draws the stage's faults, log table, map and detailed labels.
+    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
+
+    /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
+    fn diagram(&self, run: &Run, page: &Context) -> Option<Html>;
+
+    /// Draws the buttons that show and hide the log table and the map, where there are any.
+    fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws the buttons that edit and print a story.
+    fn tools(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the row below a story's picture: hints, and the actions for the selection.
+    fn what_if(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the claims that replace the picture at the end of the tour.
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
+
+    /// Draws the legend of a story's folded timeline.
+    fn lane_legend(&self, model: &Model, language: Language) -> Html;
+
+    /// Draws the page's notice.
+    fn notice(&self, model: &Model, page: &Context) -> Html;
+}
+
+/// The implementation of the viewer chunk.
+#[derive(Debug)]
+pub struct WholeViewer;
+
+/// Tells whether an action of a story only moves through it or answers its question.
+const fn is_reading(action: &story::Action) -> bool {
+    !matches!(action, story::Action::Tell(_) | story::Action::Taller(_) | story::Action::CutOff(_))
+}
+
+impl Viewer for WholeViewer {
+    fn lacks(
+        &self,
+        model: &Model,
+        action: &Action,
+        is_here: &dyn Fn(Part) -> bool,
+    ) -> Option<Part> {
+        let asks_futures = |telling: &Telling| telling.asks_futures(&model.run);
+        let is_taken = match action {
+            Action::Open(Open::Visit(None, link)) => return visit::lacks(model, link, is_here),
+            // Only the lazy UI can compute the answer.
+            _ if model.story.as_ref().is_some_and(asks_futures) => false,
+            Action::Play(_) | Action::Light(_) => true,
+            Action::Story(action) => is_reading(action),
+            Action::Touch(node) => features::story::answer(model, *node).is_some(),
+            Action::Timeline(_) => is_here(Part::Laboratory),
+            _ => false,
+        };
+        (!is_taken).then_some(Part::LazyUi)
+    }
+
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Open(Open::Visit(None, link)) => visit::open_early(model, &link),
+            Action::Touch(node) => features::story::touch(model, node).unwrap_or_default(),
+            Action::Light(message) => {
+                model.run.focus.lit = message;
+                Vec::new()
+            }
+            Action::Timeline(action) => {
+                laboratory().map(|laboratory| laboratory.act(model, action)).unwrap_or_default()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn settle(&self, model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+        update::arrange_picture(model);
+        let goes_on = laboratory().is_some_and(|laboratory| laboratory.settle(model));
+        update::ask_for_frame(goes_on, &mut effects);
+        effects.extend(update::narrate(model, before));
+        effects
+    }
+
+    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String {
+        language.choice_label(names, choice)
+    }
+
+    fn question(&self, language: Language, origin: Origin) -> &'static str {
+        match origin {
+            Origin::Gallery(story) => language.story_question(story),
+            Origin::Link => language.word(Word::FromLink),
+            Origin::File => language.word(Word::FromFile),
+            Origin::Own => language.word(Word::OwnRun),
+        }
+    }
+
+    fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String {
+        match answer {
+            Answer::Run(query) => language.question(lab, query),
+            Answer::Decided(_) => language.futures(FutureWord::WhenDecided).to_owned(),
+            Answer::Possible(query) => language.possible(&language.question(lab, query)),
+            // Its author has found words for it.
+            Answer::Written { .. } => String::new(),
+        }
+    }
+
+    fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
+        // A space-time diagram is a timeline itself.
+        let without_timeline = |_| Instead { course: Some(Html::default()), ..Instead::default() };
+        let (run, telling, language) = (&model.run, model.story.as_ref()?, page.language);
+        // Where the story has nothing to say, a lie matters more than what else is going on.
+        let about_lies = || {
+            let harm = language.main_harm_by_liars(&run.scene.checks, run.session.names());
+            let sentence = Some(harm.or_else(|| lie::view::remark(run, language))?);
+            let is_silent = telling.sentence(run, language).is_none();
+            is_silent.then(|| Instead { sentence, ..Instead::default() })
+        };
+        lazy_ui()
+            .and_then(|lazy_ui| lazy_ui.futures(model, telling, page))
+            .or_else(|| Diagram::of(run).map(without_timeline))
+            .or_else(about_lies)
+    }
+
+    fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
+        let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+        let Shown { run, interventions, .. } = *shown;
+        let mut details =
+            crate::stage::details::details(run, &page.of(Action::Interventions), is_asking);
+        let asks_later = |step: &Caption| {
+            let mut later = run.captions.iter().filter(|it| it.branch == step.branch);
+            later.any(|caption| caption.at >= step.at && caption.ask.is_some())
+        };
+        let hides_costs = shown.step.is_some_and(asks_later);
+        map::view::add_to(&mut details, run, interventions, &page.of(Action::Map), hides_costs);
+        details
+    }
+
+    fn diagram(&self, run: &Run, page: &Context) -> Option<Html> {
+        Some(Diagram::of(run)?.draw(&page.of(Action::Interventions)))
+    }
+
+    fn switches(&self, model: &Model, page: &Context) -> Option<Html> {
+        let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
+        let log = crate::labs::raft::log_switch(&model.run, &page.of(Action::from));
+        let log = log.filter(|_| !is_home && !model.run.scene.layout.is_map());
+        let map = map::view::switch(&model.run, &page.of(Action::Map));
+        Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
+    }
+
+    fn tools(&self, model: &Model, page: &Context) -> Html {
+        let pencil = author::panel::pencil(&model.author, &page.of(Action::Author));
+        html! { <>{ pencil }{ view::paper::printer(page) }</> }
+    }
+
+    fn what_if(&self, model: &Model, page: &Context) -> Html {
+        let Some(telling) = &model.story else { return Html::default() };
+        let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
+        let signs = view::signs(&model.run, view::lab_page(model), page.language);
+        let offer = view::story_futures::offer(model, telling, page);
+        let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
+        let row = story::what_if::row(telling, &model.run, &own, &command, signs, offer);
+        let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
+        let of_tour = view::practice::way_back(model, page).or(of_tour);
+        let result = crate::find::view::progress::tour_result(
+            &model.find,
+            telling,
+            &model.run,
+            page.language,
+        );
+        let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
+        let write = write.unwrap_or_default();
+        html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }</> }
+    }
+
+    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
+        tour::view::claims(model.story.as_ref()?, &model.run, language, open)
+    }
+
+    fn lane_legend(&self, model: &Model, language: Language) -> Html {
+        crate::timeline::legend::legend(&model.run, language)
+    }
+
+    fn notice(&self, model: &Model, page: &Context) -> Html {
+        let said = model.notice.as_ref().filter(|_| !view::dialogs::speaks(model));
+        view::notice::bar(model, said, page)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,66 @@
+//! Builds and serves the development page.
+//!
+//! It is the whole product, and its runs have the digests of the published [page]. It leaves out
+//! all that only makes the download smaller: LTO, chunks, wasm-opt and a standard library of its
+//! own. This is Trunk's default build, so plain `trunk serve` makes it too.
+
+use crate::estimate::{self, Records};
+use crate::page::{self, Variant};
+use crate::shell::{run, target_folder, timed};
+use crate::{serve, tools};
+use anyhow::Result;
+use std::net::{Ipv4Addr, TcpStream};
+use std::path::PathBuf;
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// The name under which the time of the last build is recorded, and that of its step in the suite.
+pub(crate) const RECORD: &str = "dev-page";
+/// How long the first build takes on two cores.
+pub(crate) const MINUTES: u32 = 3;
+
+/// The Cargo profile that index.html names for this build.
+const PROFILE: &str = "page-dev";
+/// How often the server's port is tried while Trunk finishes the first build.
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+/// Installs the tools, serves the page, and rebuilds it whenever one of its files is saved.
+pub(crate) fn serve(variant: Variant, first_port: u16) -> Result<()> {
+    let records = Records::open()?;
+    let minutes = estimate::minutes(records.expect(RECORD, MINUTES));
+    println!("Building the development page takes about {minutes} min on this machine.");
+    timed("tools for the page", tools::for_development)?;
+    let begun = Instant::now();
+    timed("compiling", || page::compile_programs(PROFILE, variant, &[]))?;
+    records.note(RECORD, begun.elapsed())?;
+
+    let port = serve::free_port(first_port)?;
+    let mut trunk = page::trunk("serve", variant)?;
+    // Not the tests' folder, so that they can run meanwhile.
+    trunk.arg("--dist").arg(target_folder()?.join("served-page"));
+    thread::spawn(move || announce(port));
+    run(trunk.args(["--port", &port.to_string()]))
+}
+
+/// Prints the page's address as soon as Trunk serves it.
+fn announce(port: u16) {
+    while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
+        thread::sleep(POLL_INTERVAL);
+    }
+    serve::announce(port);
+    println!(
+        "Save a file, and the page is rebuilt and reloaded. This development build is much larger\n\
+         and slower than the published page, which `cargo xtask serve --release` gives."
+    );
+}
+
+/// Builds the page once into [`folder`]. The tools of [`tools::for_development`] must be present.
+pub(crate) fn build() -> Result<()> {
+    page::compile_programs(PROFILE, Variant::default(), &[])?;
+    run(page::trunk("build", Variant::default())?.arg("--dist").arg(folder()?))
+}
+
+/// Returns the folder of the page that the tests use. It is not `dist/`, which gets published.
+pub(crate) fn folder() -> Result<PathBuf> {
+    Ok(target_folder()?.join("tested-page"))
+}
