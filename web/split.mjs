@@ -16,8 +16,8 @@ import { fromStreams, toStreams } from "./streams.js";
 const PROGRAM = "lockstep-web";
 
 // A part is often needed by two others and small. Dozens of requests keep a slow phone busy, so all that are smaller than
-// this come in one file.
-const PACKED_BYTES = 20_000;
+// this come in one file. Every link waits for that file, so the limit is low.
+const PACKED_BYTES = 8_000;
 
 const staged = process.env.TRUNK_STAGING_DIR;
 const run = (program, ...options) =>

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, commandLine, hold, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
 // A service worker would answer past the routes that hold files back.
@@ -66,7 +67,7 @@ test("a question is answered by a tap before the lazy UI has loaded", () =>
 test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
   const link = await withPage({}, async (page) => {
     await open(page);
-    await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "bugs": ["vote_twice"] }'));
+    await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "config": { "bugs": ["vote_twice"] } }'));
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");
     return page.evaluate(() => globalThis.lockstep.link());
   });
@@ -104,7 +105,8 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
 async function linksIn(folder) {
   const links = [];
   for (const file of await readdir(folder)) {
-    const { captions = [] } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
+    const { choices } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
+    const captions = choices.flatMap((choice) => choice.say ?? []);
     const isTried = (caption, step) => (process.env.LOCKSTEP_ALL || step === 1) && !caption.decided && !caption.possible;
     const name = file.replace(".json", "");
     for (const [step, caption] of captions.entries()) if (isTried(caption, step)) links.push(`#story=${name}&step=${step + 1}`);
@@ -112,8 +114,11 @@ async function linksIn(folder) {
   return links;
 }
 
-// Returns the text of a story's sentence, question and picture.
-const told = () => [".strip", ".picture"].map((part) => document.querySelector(part)?.textContent).join("\n");
+// Returns the text of a story's sentence, question and picture. With `expected`, returns it only once it is that text.
+function told(expected) {
+  const text = [".strip", ".picture"].map((part) => document.querySelector(part)?.textContent).join("\n");
+  return expected === undefined || text === expected ? text : null;
+}
 
 for (const folder of STORY_FOLDERS) {
   test(`the viewer tells each story as the whole page does: ${folder.pathname.split("/").at(-3)}`, async () => {
@@ -124,6 +129,7 @@ for (const folder of STORY_FOLDERS) {
       for (const link of await linksIn(folder)) {
         await page.evaluate((link) => globalThis.lockstep.open(link), link);
         await waitFor(page, () => !globalThis.lockstep.state().travelling);
+        await settled(page);
         texts.set(link, await page.evaluate(told));
       }
       return texts;
@@ -133,8 +139,8 @@ for (const folder of STORY_FOLDERS) {
       await hold(page, LAZY_UI);
       for (const [link, text] of expected) {
         await page.goto(site.url + link);
-        const isAlike = waitFor(page, `(${told})() === ${JSON.stringify(text)}`);
-        await isAlike.catch(async () => assert.equal(await page.evaluate(told), text, link));
+        // After a timeout, the assertion shows the difference.
+        await waitFor(page, told, text).catch(async () => assert.equal(await page.evaluate(told), text, link));
       }
     });
   });

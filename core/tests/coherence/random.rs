@@ -5,8 +5,8 @@ use lockstep_core::check::coherence::{Memory, MemoryAction, MemoryAnswer, Shape}
 use lockstep_core::check::linearizability::{Model, Operation};
 
 use super::naive::{has_order, has_order_without};
-use super::rng::Rng;
 use super::{is_coherent, violation};
+use crate::rng::Rng;
 
 /// What is drawn.
 #[derive(Clone, Copy)]

@@ -3,7 +3,8 @@
 use lockstep_core::labs::cache::checks::exhaustive::{Channels, Violation, explore};
 use lockstep_core::labs::cache::protocol::bug::Bug;
 
-use super::{PLENTY, cache_bugs, model, with_swap};
+use super::{PLENTY, model, with_swap};
+use crate::cache_bugs;
 
 /// What is found of a bug.
 fn found(bug: Bug, exclusive: bool) -> Option<(Violation, usize)> {

@@ -12,10 +12,13 @@ use crate::table::Table;
 /// The [payloads](payloads::of_lab) of each lab's stories.
 pub static STORIES: Table<[u8]> = Table::new();
 
-/// Returns a story's scenario. Requires the story's lab or the lazy UI chunk.
+/// Returns a story's scenario. Any but the first requires the story's lab or the lazy UI chunk.
 pub(crate) fn scenario(story: Story) -> Scenario {
     if cfg!(development) {
         story.scenario_of_file()
+    } else if story == Story::ALL[0] {
+        // The page starts with this story, and leaves it for a link of any lab.
+        gallery::first()
     } else if cfg!(target_family = "wasm") {
         payloads::scenario(story, STORIES.of(story.section().lab()))
     } else {

@@ -7,6 +7,7 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui, viewer};
 use crate::app::update::{Before, settle_loaded, update};
 use crate::exercise;
+use crate::interventions::Action::{Drop, Press};
 use crate::new_run;
 use crate::saved;
 use crate::story::Action::{Back, Next, RunTimers, To};
@@ -27,7 +28,10 @@ impl Arrivals {
     /// Whether somebody waits for something that is on its way.
     #[must_use]
     pub fn is_awaited(&self) -> bool {
-        self.waiting.iter().any(|(part, _)| self.asked.contains(part))
+        // Every tap on the stage is also a press and a release, which alone ask for nothing.
+        let is_request =
+            |action: &Action| !matches!(action, Action::Interventions(Press(_) | Drop));
+        self.waiting.iter().any(|(part, action)| self.asked.contains(part) && is_request(action))
     }
 
     /// Whether the run that the page's address names is still on its way.

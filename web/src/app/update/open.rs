@@ -119,7 +119,7 @@ pub(super) fn show(
             let effects = install(model, &scenario, origin);
             features::saved::restore_view(model, &scenario);
             if let Some(problem) = scenario.warnings().into_iter().next() {
-                let is_older = model.notice == Some(Notice::OlderRules);
+                let is_older = matches!(model.notice, Some(Notice::OlderRules));
                 model.notice = Some(Notice::Warning { problem, is_older });
             }
             effects

@@ -92,7 +92,7 @@ fn opening(model: &Model, page: &Context) -> Html {
                 if model.arrivals.missed.is_some() {
                     { notice::shown(model, page) }
                 } else {
-                    <label class="progress" role="status">
+                    <label class="progress">
                         { page.word(Word::Loading) }
                         <progress max="4" value={stage} />
                     </label>

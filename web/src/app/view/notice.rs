@@ -81,7 +81,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                         <span class="narrow-only">{ paper::print_button(model, page) }</span>
                         { about::film(page) }
                     }
-                    if *notice == Notice::Broken {
+                    if let Notice::Broken = notice {
                         <button
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Quiz(quiz::Action::Show))}
