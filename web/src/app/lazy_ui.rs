@@ -1,7 +1,7 @@
 //! The lazy UI chunk: everything that opening and playing a run does not need.
 //!
-//! It has all other user actions, the side panel, menus, dialogs and editors, the catalogue with the
-//! texts of all labs, and the page's API. It loads in the background once a run is drawn (see
+//! It has all other user actions, the side panel, menus, dialogs and editors, the catalogue with
+//! the texts of all labs, and the page's API. It loads in the background once a run is drawn (see
 //! [`parts`](crate::app::parts)). [`LazyUi`] is the earlier chunks' whole interface to it. Until it
 //! has loaded, its areas of the page stay empty and requests to it wait.
 

@@ -36,7 +36,7 @@ fn told(link: &str) -> Model {
 fn a_link_to_a_story_waits_only_for_its_lab() {
     let model = page();
     for story in Story::ALL {
-        let short = ShortLink { story, step: 1 }.to_string();
+        let short = format!("{}&step=1", ShortLink::to(story));
         let lab = Part::Lab(story.section().lab());
         assert_eq!(awaited(&model, &visit(&short)), [lab], "{short}");
         assert_eq!(awaited(&model, &visit(&story.scenario().encode())), [lab], "{short}");
