@@ -32,16 +32,22 @@ pub fn detected(seed: u64, demand: Demand, drawn: &Drawn) -> Option<String> {
     Some(format!("seed {seed}, {demand:?}: {}\n#{link}", violation.check.name()))
 }
 
+/// Returns `runs` under `cargo xtask test --all`, and a quarter of them otherwise. The suite's step
+/// `random` looks for false alarms in many more runs.
+fn sample(runs: u64) -> u64 {
+    if std::env::var_os("LOCKSTEP_ALL").is_some() { runs } else { runs / 4 }
+}
+
 /// The numbers and thresholds with which a lab's fault injection is tested.
 #[derive(Clone, Copy, Debug)]
 pub struct Suite {
     /// The lab.
     pub lab: Lab,
-    /// The number of runs without a bug.
+    /// The number of runs without a bug, under `--all`.
     pub sound_runs: u64,
     /// The test of whether a run exercised the protocol, and the percentage that must be exceeded.
     pub eventful: (fn(&Drawn) -> bool, u64),
-    /// The number of runs with `--wild`.
+    /// The number of runs with `--wild`, under `--all`.
     pub wild_runs: u64,
     /// The percentage of wild runs with a broken assumption that must be exceeded.
     pub void_percent: Option<u64>,
@@ -93,14 +99,14 @@ impl Suite {
 
     /// Asserts that no check fails without a bug, and that enough runs are eventful.
     pub fn assert_sound(&self) {
-        let ((is_eventful, percent), runs) = (self.eventful, self.sound_runs);
+        let ((is_eventful, percent), runs) = (self.eventful, sample(self.sound_runs));
         let eventful = self.count_sound(runs, false, is_eventful);
         assert!(eventful > runs * percent / 100, "{:?}: {eventful} of {runs} eventful", self.lab);
     }
 
     /// Asserts that no check fails when assumptions are broken either.
     pub fn assert_sound_when_wild(&self) {
-        let (checks, runs) = (self.lab.part().checks(), self.wild_runs);
+        let (checks, runs) = (self.lab.part().checks(), sample(self.wild_runs));
         let void = self.count_sound(runs, true, |drawn| {
             checks.iter().any(|check| drawn.run.monitor.verdict(*check).assumption().is_some())
         });

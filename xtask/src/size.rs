@@ -26,9 +26,9 @@ use std::path::{Path, PathBuf};
 /// The budget for a first visit, with gzip.
 const BUDGET_BYTES: usize = 300_000;
 /// The budget for a link to a story, with gzip.
-const STORY_BUDGET_BYTES: usize = 900_000;
+const STORY_BUDGET_BYTES: usize = 962_000;
 /// The budget for a link to a run in the laboratory, with gzip.
-const RUN_BUDGET_BYTES: usize = 1_000_000;
+const RUN_BUDGET_BYTES: usize = 1_088_000;
 /// The target for opening a lab, with Brotli. The lock lab does not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
