@@ -86,6 +86,12 @@ test("a shared run plays in the laboratory before the lazy UI has loaded, and go
   });
 });
 
+test("a link to a quiz opens once the lazy UI has loaded", () =>
+  withPage(visitor, async (page) => {
+    await page.goto(`${site.url}#tour=9`);
+    await page.getByText("Can you find the planted bug?").first().waitFor();
+  }));
+
 test("a link whose lab does not load says so, and opens when it is asked for again", () =>
   withPage(visitor, async (page, complaints) => {
     await page.route(/_split_locks/, (route) => route.abort());
@@ -100,12 +106,13 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
     complaints.length = 0;
   }));
 
-// Lists the short links of a folder's stories: to the second step of each, or under `--all` to every step. A question about
-// futures needs the lazy UI, so those steps are left out.
+// Lists the short links of a folder's stories: to the second step of each, or under `--all` to every step. Quizzes and
+// questions about futures need the lazy UI, so they are left out.
 async function linksIn(folder) {
   const links = [];
   for (const file of await readdir(folder)) {
-    const { choices } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
+    const { choices, quiz } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
+    if (quiz) continue;
     const captions = choices.flatMap((choice) => choice.say ?? []);
     const isTried = (caption, step) => (process.env.LOCKSTEP_ALL || step === 1) && !caption.decided && !caption.possible;
     const name = file.replace(".json", "");

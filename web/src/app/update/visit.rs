@@ -101,9 +101,10 @@ pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -
         return Some(Part::LazyUi);
     }
     match ShortLink::story_in(link) {
-        // The lazy UI explains a step that does not exist.
         Some(Ok(story)) => missing(Part::Lab(story.section().lab())).or_else(|| {
-            ShortLink::read_with(link, stories::scenario)?.err().and(Some(Part::LazyUi))
+            // The lazy UI explains a step that does not exist.
+            let has_step = ShortLink::read_with(link, stories::scenario)?.is_ok();
+            (!has_step || !is_only_played(&stories::scenario(story))).then_some(Part::LazyUi)
         }),
         Some(Err(_)) => Some(Part::LazyUi),
         None => match Scenario::decode(link) {

@@ -32,10 +32,15 @@ fn told(link: &str) -> Model {
     model
 }
 
+/// Returns the part of the tour that asks for a planted bug.
+fn quiz() -> Story {
+    ShortLink::story_in("tour=9").unwrap().unwrap()
+}
+
 #[test]
 fn a_link_to_a_story_waits_only_for_its_lab() {
     let model = page();
-    for story in Story::ALL {
+    for story in Story::ALL.into_iter().filter(|story| *story != quiz()) {
         let short = format!("{}&step=1", ShortLink::to(story));
         let lab = Part::Lab(story.section().lab());
         assert_eq!(awaited(&model, &visit(&short)), [lab], "{short}");
@@ -51,7 +56,7 @@ fn a_shared_run_also_waits_for_the_laboratory() {
 }
 
 #[test]
-fn lists_exercises_and_bad_links_wait_for_the_lazy_ui() {
+fn lists_exercises_quizzes_and_bad_links_wait_for_the_lazy_ui() {
     let exercise = BuiltIn::named("two-leaders").unwrap().scenario().encode();
     let with_metrics = Scenario { metrics: true, ..Scenario::default() }.encode();
     for link in [
@@ -62,6 +67,8 @@ fn lists_exercises_and_bad_links_wait_for_the_lazy_ui() {
         "story=no-such-story",
         "story=split-vote&step=99",
         "damaged",
+        &ShortLink::to(quiz()).to_string(),
+        &quiz().scenario().encode(),
         &exercise,
         &with_metrics,
     ] {
