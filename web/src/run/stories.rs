@@ -1,6 +1,6 @@
 //! The gallery's stories, which the published page loads lab by lab.
 //!
-//! The page calls [`scenario`] instead of [`Story::scenario`]: that refers to the stories of all
+//! The page calls `scenario` instead of [`Story::scenario`]: that refers to the stories of all
 //! labs, and so would put them into the calling chunk. The development build parses the story files
 //! instead, so that an edited file shows without regenerating anything.
 

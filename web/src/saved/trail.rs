@@ -19,6 +19,10 @@ use crate::saved::link::Inside;
 /// How many last runs the browser keeps.
 pub const MAX_LAST: usize = 12;
 
+/// In the development build, the first character of an entry's state if its run is an unchanged
+/// story. See [`with_edited_story`].
+const FOLLOWS_FILE: &str = "*";
+
 /// A run at a moment, as the browser holds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
@@ -131,16 +135,33 @@ impl Held {
     #[must_use]
     pub fn text(&self) -> Option<String> {
         let (_, name) = View::NAMES.iter().find(|(view, _)| Some(*view) == self.view)?;
-        Some(format!("{} {name}", self.place.text()))
+        let prefix = if cfg!(development) && self.place.is_mere_story { FOLLOWS_FILE } else { "" };
+        Some(format!("{prefix}{} {name}", self.place.text()))
     }
 
     /// Reads such a state.
     #[must_use]
     pub fn of_text(text: &str) -> Option<Self> {
+        let text = text.strip_prefix(FOLLOWS_FILE).unwrap_or(text);
         let (place, last) = text.rsplit_once(' ')?;
         let view = View::NAMES.iter().find(|(_, name)| *name == last).map(|(view, _)| *view);
         Some(Self { place: Place::of_text(if view.is_some() { place } else { text })?, view })
     }
+}
+
+/// Replaces the unchanged story in an entry's state by the story's current file, at the same moment.
+/// Returns `None` for any other state.
+///
+/// The state holds the whole run, so a reload after an edit would otherwise show the old story.
+#[must_use]
+pub fn with_edited_story(state: &str) -> Option<String> {
+    let Held { place, view } = Held::of_text(state.strip_prefix(FOLLOWS_FILE)?)?;
+    let Origin::Gallery(story) = place.origin else { return None };
+    let edited = stories::scenario(story);
+    let cursor = Scenario::decode(&place.link).ok()?.cursor;
+    let cursor = cursor.filter(|cursor| cursor.branch <= edited.branches.len());
+    Held { place: Place::of(&Scenario { cursor, digest: None, ..edited }, place.origin), view }
+        .text()
 }
 
 /// One of the last runs.
@@ -259,4 +280,31 @@ pub enum Entry {
     IsNew,
     /// Nothing: the browser has left the entry already.
     IsGone,
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::scenario::Cursor;
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::sim::Moment;
+
+    use super::*;
+
+    #[test]
+    fn a_reload_shows_an_edited_story_at_the_same_moment_and_keeps_a_changed_run() {
+        let story = Story::LeaderCrash;
+        let cursor = Some(Cursor { branch: 0, at: Moment::after(1_442_000) });
+        let mut before_edit = Scenario { cursor, ..story.scenario() };
+        before_edit.captions.pop();
+        let place = Place::of(&before_edit, Origin::Gallery(story));
+        let changed = Held { place, view: Some(View::Story) }.text().unwrap();
+        assert_eq!(with_edited_story(&changed), None);
+
+        let unchanged = format!("{FOLLOWS_FILE}{changed}");
+        assert_eq!(Held::of_text(&unchanged), Held::of_text(&changed));
+        let reloaded = Held::of_text(&with_edited_story(&unchanged).unwrap()).unwrap();
+        let run = Scenario::decode(&reloaded.place.link).unwrap();
+        assert_eq!((run.captions, run.cursor), (story.scenario().captions, cursor));
+        assert_eq!(reloaded.view, Some(View::Story));
+    }
 }
