@@ -286,7 +286,7 @@ pub enum Entry {
 mod tests {
     use lockstep_core::scenario::Cursor;
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::sim::Moment;
+    use lockstep_core::sim::time::Moment;
 
     use super::*;
 
