@@ -46,7 +46,7 @@ pub(crate) struct Release {
 }
 
 /// All releases, the oldest first.
-pub(crate) static RELEASES: [Release; 3] = [
+pub(crate) static RELEASES: [Release; 4] = [
     Release {
         engine: 1,
         labs: 3,
@@ -143,6 +143,24 @@ pub(crate) static RELEASES: [Release; 3] = [
             // The check also counts an incarnation that was sent and never written.
             (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
         ],
+    },
+    Release {
+        engine: 3,
+        labs: 10,
+        assumptions: 43,
+        protocols: &[
+            (First::RAFT, 28, 36),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 32),
+            (First::DETECTOR, 21, 25),
+            (First::SHOP, 10, 11),
+            (Lab::Paxos.first(), 8, 11),
+            (Lab::Commit.first(), 9, 11),
+            (Lab::Pbft.first(), 6, 12),
+        ],
+        changed: &[],
     },
 ];
 

@@ -149,8 +149,8 @@ impl Held {
     }
 }
 
-/// Replaces the unchanged story in an entry's state by the story's current file, at the same moment.
-/// Returns `None` for any other state.
+/// Replaces the unchanged story in an entry's state by the story's current file, at the same
+/// moment. Returns `None` for any other state.
 ///
 /// The state holds the whole run, so a reload after an edit would otherwise show the old story.
 #[must_use]

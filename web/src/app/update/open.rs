@@ -246,7 +246,8 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.watch = Watch::default();
     let one_way = model.interventions.one_way;
     model.interventions = Interventions { one_way, ..Interventions::default() };
-    let is_older = scenario.config.rules < Rules::TODAY;
+    // An exercise keeps its engine on purpose, so that a protocol fix does not change its task.
+    let is_older = scenario.config.rules < Rules::TODAY && scenario.exercise.is_none();
     model.notice = is_older.then_some(Notice::OlderRules);
     model.speech.forget();
     model.search = model.search.of_another(&model.run.session, &scenario.breakpoints);
