@@ -206,3 +206,48 @@ fn a_configuration_that_cannot_run_is_refused_with_its_place() {
         assert!(problem.contains(place), "{problem}");
     }
 }
+
+/// Counts the requests that are answered in 20 s, and the ballots, with a client that keeps asking.
+fn served_and_ballots(head: &str, config: &str, choices: &str) -> (usize, u64) {
+    let session = played(&format!(
+        r#"{{lockstep: 1, lab: "paxos", {head} until: "20s", choices: [{choices}],
+            config: {{log: true, load: {{every: "300ms"}}, {config}}}}}"#
+    ));
+    let is_answer = |event: &&Event| matches!(event.what, What::Noted(Note::Completed { .. }));
+    let ballots = session.answer("ballots").parse().expect("a number");
+    (events(&session).iter().filter(is_answer).count(), ballots)
+}
+
+const FAR_THIRD: &str =
+    r#"places: {n1: "jakarta", n2: "singapore", n3: "sao_paulo", c1: "jakarta"}"#;
+
+#[test]
+fn a_near_majority_serves_most_requests_beside_a_far_server() {
+    for seed in 1..=20 {
+        let (served, ballots) = served_and_ballots(&format!("seed: {seed},"), FAR_THIRD, "");
+        assert!(served >= 50 && ballots <= 12, "seed {seed}: {served} in {ballots} ballots");
+    }
+}
+
+#[test]
+fn in_runs_of_engine_3_a_far_server_preempts_forever() {
+    let (served, ballots) = served_and_ballots("engine: 3,", FAR_THIRD, "");
+    assert!(served <= 5 && ballots > 80, "{served} in {ballots} ballots");
+}
+
+#[test]
+fn a_server_with_slow_links_or_a_slow_disk_ends_up_following() {
+    let links = |by| {
+        let link =
+            |peer| format!(r#"{{at: 0, network: {{delay: [{by}, {by}]}}, on: ["n3", "{peer}"]}}"#);
+        ["n1", "n2"].map(link).join(", ")
+    };
+    let disk = |sync| format!(r#"{{at: 0, disk: "n3", sync: {sync}}}"#);
+    for choices in [links("'400ms'"), links("'1s'"), disk("'400ms'"), disk("'1s'")] {
+        for seed in 1..=10 {
+            let choices = format!(r#"{choices}, {{at: 0, timeout: "n3"}}"#);
+            let (served, ballots) = served_and_ballots(&format!("seed: {seed},"), "", &choices);
+            assert!(served >= 40 && ballots <= 30, "{seed}, {choices}: {served} in {ballots}");
+        }
+    }
+}

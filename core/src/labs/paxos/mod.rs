@@ -65,6 +65,8 @@ declare! {
         FirstVoteAdopted = Named::new("first_vote_adopted"),
         /// Votes for the same value are added up across ballots.
         VotesCountedByValue = Named::new("votes_counted_by_value"),
+        /// After a restart, a server counts its learned slots as applied, but has an empty store.
+        StoreNotRebuilt = Named::new("store_not_rebuilt"),
     }
     /// A check.
     Check: Property {
@@ -84,6 +86,8 @@ declare! {
         AppliedInOrder = Property::always("applied_in_order"),
         /// Once faults stop, proposers finish, and one leader serves the clients.
         Progress = Property::within("progress"),
+        /// Each server's store results from applying the chosen commands up to its last slot.
+        StoresAgree = Property::always("stores_agree"),
     }
     /// A timer.
     Timer: TimerRole {
@@ -149,6 +153,7 @@ stories! {
         "paxos-bug-promise-forgotten",
         "paxos-bug-first-vote-adopted",
         "paxos-bug-votes-counted-by-value",
+        "paxos-bug-store-not-rebuilt",
     ],
 }
 

@@ -6,7 +6,12 @@ use crate::lab::declared::Config;
 /// Switches the log on for the bugs that need it, and at times for others that show with it.
 pub(super) fn configure(bug: u16, is_decoy: bool, config: &mut Config) {
     let has_log = match Bug::numbered(bug) {
-        Some(Bug::GapsLeft | Bug::AnsweredBeyondGap | Bug::PrefixIgnoresBallot) => true,
+        Some(
+            Bug::GapsLeft
+            | Bug::AnsweredBeyondGap
+            | Bug::PrefixIgnoresBallot
+            | Bug::StoreNotRebuilt,
+        ) => true,
         Some(Bug::EmptyDiskVotes | Bug::BallotReused | Bug::PromiseForgotten) => is_decoy,
         _ => false,
     };

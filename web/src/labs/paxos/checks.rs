@@ -47,6 +47,10 @@ pub(super) const CHECKS: &[Entry] = &[
         "Once faults stop, proposers finish, and one leader serves the clients.",
         "Setelah gangguan berhenti, proposer selesai, dan satu leader melayani klien.",
     ),
+    entry("stores_agree", "Stores agree", "Store sama").about(
+        "Each server's store results from the chosen commands that it has applied.",
+        "Store tiap server sesuai dengan perintah terpilih yang sudah diterapkannya.",
+    ),
     // Bugs.
     entry("vote_keeps_promise", "A vote does not raise the promise", "Suara tidak menaikkan janji")
         .about(
@@ -147,4 +151,10 @@ pub(super) const CHECKS: &[Entry] = &[
         "Suara dari ballot yang berbeda tidak membuat nilai terpilih. Dari MIT 6.5840.",
     )
     .area(BALLOTS),
+    entry("store_not_rebuilt", "A restart empties the store", "Store kosong setelah restart")
+        .about(
+            "The server still counts its slots as applied. Clients notice only once it leads.",
+            "Server tetap menganggap slotnya sudah diterapkan. Klien baru tahu saat ia memimpin.",
+        )
+        .area(LOG),
 ];

@@ -281,10 +281,17 @@ impl Checks {
     fn read_applied(&mut self, id: NodeId, server: &Server) {
         let applied = server.learner.applied();
         let checked = std::mem::replace(&mut self.watches[id.index()].applied, applied);
+        let mut has_written = false;
         for slot in checked + 1..=applied {
             let value = server.learner.get(slot);
+            has_written |= value.is_some_and(oracle::is_write);
             let is_chosen = value.is_some_and(|value| self.ledger.is_chosen(slot, value));
             self.require(is_chosen, Check::LearnedWasChosen, id);
+        }
+        // Only a leader answers, so a follower's wrong store shows nowhere else.
+        if has_written {
+            let is_wrong = self.oracle.contradicts(applied, &server.learner.store);
+            self.require(!is_wrong, Check::StoresAgree, id);
         }
     }
 }
@@ -366,12 +373,16 @@ impl Checker<Server> for Checks {
             Check::ProposedInOrder,
             Check::LearnedWasChosen,
             Check::AppliedInOrder,
+            Check::StoresAgree,
         ];
         self.violations
             .retain(|(check, _)| self.liars.is_empty() || !needs_all_votes.contains(check));
         for (check, nodes) in self.violations.drain(..) {
-            let is_excused =
-                is_forked && matches!(check, Check::OneValueChosen | Check::AppliedInOrder);
+            let is_excused = is_forked
+                && matches!(
+                    check,
+                    Check::OneValueChosen | Check::AppliedInOrder | Check::StoresAgree
+                );
             let broken = is_excused.then_some(Assumption::QuorumsDisjoint);
             report.fail_unless(broken, check, nodes.iter().collect());
         }

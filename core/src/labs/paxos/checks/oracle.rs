@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::Ledger;
-use crate::labs::paxos::protocol::{Command, Letter, Slot};
+use crate::labs::paxos::protocol::{Command, Letter, Request, Slot};
 use crate::raft::store::{Answer, Operation, Store};
+use crate::sim::digest::Digest;
 use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
 use crate::sim::shared_map::SharedMap;
 
 /// The values that were asked for, and the results of those that are chosen.
@@ -21,6 +23,26 @@ pub struct Oracle {
     pub store: Store,
     /// The number of slots before the first in which nothing is chosen.
     pub prefix: Slot,
+    /// The digest of the store after each of those slots.
+    digests: SharedList<u64>,
+}
+
+/// Tells whether a command can change the store.
+pub(super) fn is_write(command: &Command) -> bool {
+    matches!(command, Command::Request(it) if !matches!(it.operation, Operation::Get(_)))
+}
+
+/// Computes the digest of a store's content.
+fn digest_of(store: &Store) -> u64 {
+    let mut digest = Digest::new();
+    for (key, value) in store.iter() {
+        // These texts have a few bytes, for which `Digest::text` takes twice as long.
+        for text in [key, value] {
+            text.bytes().for_each(|byte| digest.word(byte.into()));
+            digest.word(u64::MAX);
+        }
+    }
+    digest.value()
 }
 
 impl Oracle {
@@ -52,15 +74,30 @@ impl Oracle {
     pub(super) fn advance(&mut self, ledger: &Ledger) {
         while let Some(chosen) = ledger.chosen(self.prefix + 1).first() {
             self.prefix += 1;
-            let Command::Request(request) = &chosen.value else { continue };
-            let last = self.last_applied.entry(request.client).or_default();
-            if request.number > *last
-                && let Some((_, answer)) = self.requests.get_mut(&(request.client, request.number))
-            {
-                *last = request.number;
-                *answer = Some(self.store.carry_out(&request.operation));
+            if let Command::Request(request) = &chosen.value {
+                self.execute(request);
             }
+            let unchanged = self.digests.last().copied().filter(|_| !is_write(&chosen.value));
+            self.digests.push(unchanged.unwrap_or_else(|| digest_of(&self.store)));
         }
+    }
+
+    /// Carries out a request, unless it has been chosen before.
+    fn execute(&mut self, request: &Request) {
+        let last = self.last_applied.entry(request.client).or_default();
+        if request.number > *last
+            && let Some((_, answer)) = self.requests.get_mut(&(request.client, request.number))
+        {
+            *last = request.number;
+            *answer = Some(self.store.carry_out(&request.operation));
+        }
+    }
+
+    /// Tells whether `store` differs from the right one after `slot`. Beyond the prefix there is no
+    /// right one.
+    pub(super) fn contradicts(&self, slot: Slot, store: &Store) -> bool {
+        let index = slot.checked_sub(1).and_then(|index| usize::try_from(index).ok());
+        index.and_then(|index| self.digests.get(index)).is_some_and(|it| *it != digest_of(store))
     }
 
     /// Returns the right answer to a request, if it and all slots before it are chosen.

@@ -19,7 +19,7 @@ pub struct Learner {
     log: SharedList<Command>,
     /// The values beyond the first gap.
     ahead: BTreeMap<Slot, Command>,
-    store: Store,
+    pub(in crate::labs::paxos) store: Store,
     pub(super) sessions: Sessions<Answer>,
 }
 

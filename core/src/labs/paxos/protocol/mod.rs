@@ -4,7 +4,8 @@
 //! slot 1 (single decree). With a log they choose a command for each slot (Multi-Paxos).
 //!
 //! Read [`synod`] first: it has the rules that make Paxos safe. `acceptor`, `proposer` and
-//! `learner` add messages, timers and the disk, and `leader` adds what only Multi-Paxos needs.
+//! `learner` add messages, timers and the disk, and `leader` and `patience` add what only
+//! Multi-Paxos needs.
 
 mod acceptor;
 mod command;
@@ -12,6 +13,8 @@ mod disk;
 mod leader;
 mod learner;
 mod message;
+mod old;
+mod patience;
 mod proposer;
 pub mod synod;
 
@@ -25,6 +28,7 @@ pub use proposer::Role;
 
 use super::{Bug, Setting, Timer};
 use crate::raft::exchange::Exchange;
+use crate::raft::store::Store;
 use crate::sim::node_set::NodeSet;
 use crate::sim::planted::Planted;
 use crate::sim::process::{Kernel, NodeId, Process};
@@ -165,6 +169,9 @@ impl Process for Server {
                 self.hear_of(ballot, context);
             }
             Message::Accepted { ballot, slot } => self.on_accepted(from, ballot, slot, context),
+            Message::Nack { promised } if Some(promised) < self.highest => {
+                self.on_late_answer(context);
+            }
             Message::Nack { promised } => self.hear_of(promised, context),
             Message::Chosen { first, values } => self.on_chosen(from, first, &values, context),
             Message::Heartbeat { ballot, prefix } => self.on_heartbeat(ballot, prefix, context),
@@ -180,6 +187,7 @@ impl Process for Server {
 
     fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
         match timer {
+            Timer::Election if self.waits_for_disk(context) => self.wait_for_turn(context),
             Timer::Election => self.begin_ballot(context),
             Timer::Heartbeat => self.send_heartbeat(context),
         }
@@ -230,6 +238,9 @@ impl Process for Server {
         let mut server =
             Self { has_backoff, window, bugs, disk: disk.clone(), ..Self::of(id, cluster) };
         disk.journal.iter().for_each(|record| server.replay(record));
+        if bugs.has(Bug::StoreNotRebuilt) {
+            server.learner.store = Store::default();
+        }
         // A server promises each of its own ballots, so its next one must be higher (section 2.5).
         if !bugs.has(Bug::BallotReused) {
             server.highest = server.promised;

@@ -107,7 +107,10 @@ impl Server {
         let Role::Preparing(candidacy) = &mut self.role else { return };
         // A promise for an earlier ballot does not report the votes that were cast since.
         let is_current = ballot == candidacy.ballot || self.bugs.has(Bug::OldPromiseCounts);
-        if !is_current || candidacy.promises.iter().any(|(acceptor, ..)| *acceptor == from) {
+        if !is_current {
+            return self.on_late_answer(context);
+        }
+        if candidacy.promises.iter().any(|(acceptor, ..)| *acceptor == from) {
             return;
         }
         candidacy.promises.push((from, votes, context.event()));
@@ -244,6 +247,11 @@ impl Server {
 
     /// Restarts the timer for the next ballot, if the server has a reason to begin one.
     pub(super) fn wait_for_turn(&self, context: &mut Context<'_>) {
+        self.wait_for(1, context);
+    }
+
+    /// Does the same with a wait of so many ballot timeouts, plus the backoff.
+    pub(super) fn wait_for(&self, timeouts: u64, context: &mut Context<'_>) {
         if !self.may_vote() || !self.cluster.has_log && self.wants.is_none() {
             return context.cancel_timer(Timer::Election);
         }
@@ -253,6 +261,6 @@ impl Server {
         } else {
             0
         };
-        context.set_timer(Timer::Election, timeout_us + backoff_us);
+        context.set_timer(Timer::Election, timeouts * timeout_us + backoff_us);
     }
 }
