@@ -1,11 +1,13 @@
 //! The PBFT lab against results from outside, and the rules that no check covers.
 
-use lockstep_core::lab::faults::{Demand, draw_with_liars};
+use lockstep_core::lab::faults::{Demand, draw, draw_with_liars};
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, Lab, Note, Session, What};
 use lockstep_core::labs::pbft::picture::{Board, Stage, Tag};
+use lockstep_core::labs::pbft::protocol::{Journal, Replica, records_from, records_written};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::Process;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -214,4 +216,106 @@ fn the_picture_shows_each_seat_and_both_copies_of_a_twin() {
     let twin = board.replicas[0].twin.as_ref().expect("n1 is split");
     assert_eq!(letters(&twin.rounds[0].prepares), "B--B");
     assert_eq!(board.clients.iter().map(|it| it.matching).collect::<Vec<_>>(), [3, 0]);
+}
+
+/// Plays a run in which `crashed` goes down for a moment, at `at_ms`, while view 1 begins with one
+/// carried-over request. n1 stays down, so every vote is needed.
+fn crash_while_entering(head: &str, crashed: &str, at_ms: u64) -> Session {
+    let file = format!(
+        r#"{{lockstep: 1, lab: "pbft", {head} until: "4s",
+            config: {{request_timeout: "60s", view_timeout: "1s",
+                network: {{delay: ["10ms", "10ms"]}}, disk: {{sync: ["20ms", "20ms"]}}}},
+            choices: [{{at: "10ms", client: "c1", put: ["x", "1"]}}, {{at: "55ms", crash: "n1"}},
+                {{at: "95ms", partition: [["n2"], ["n3"], ["n4"]]}}, {{at: "1150ms", heal: "all"}},
+                {{at: "{at_ms}ms", crash: "{crashed}"}},
+                {{at: "{}ms", restart: "{crashed}"}}]}}"#,
+        at_ms + 5
+    );
+    let scenario = Scenario::from_json(&file).expect("the file is valid");
+    let mut session = scenario.open();
+    session.go(Goal::Moment(scenario.end()));
+    session
+}
+
+#[test]
+fn a_replica_that_crashes_while_it_enters_a_view_goes_on_in_it() {
+    for crashed in ["n2", "n3"] {
+        for at_ms in (1_175..1_300).step_by(10) {
+            let session = crash_while_entering("", crashed, at_ms);
+            assert_eq!(session.answer("view n4"), "1", "{crashed} at {at_ms}");
+            assert!(last_answered_us(&session) < 1_700_000, "{crashed} at {at_ms}");
+            assert_eq!(unmet(&session), [""; 0]);
+        }
+    }
+    assert!(last_answered_us(&crash_while_entering("", "n3", 1_245)) < 1_450_000);
+    assert_eq!(crash_while_entering("engine: 3,", "n3", 1_245).answer("view n4"), "2");
+}
+
+#[test]
+fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
+    let mut shortened = 0;
+    for seed in 0..150 {
+        let trial = draw(seed, Demand { lab: Lab::Pbft, ..Demand::default() }).trial;
+        let mut run = trial.config.begin(seed, false);
+        let mut wholes = vec![Journal::default(); trial.config.servers.into()];
+        while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
+            for (node, whole) in run.world.nodes().iter().zip(&mut wholes) {
+                let disk = node.disk.synced().party().and_then(|kept| kept.get::<Journal>());
+                let Some(disk) = disk.filter(|_| node.disk.destroyed() == 0) else { continue };
+                let before = whole.len();
+                records_from(disk, before).for_each(|record| whole.push(record.clone()));
+                if whole.len() > before && disk.len() < whole.len() {
+                    let replica: &Replica = node.process.own().expect("it is a replica");
+                    let [short, long] = [disk, whole].map(|it| replica.recover(it).snapshot());
+                    assert_eq!(short, long, "seed {seed}");
+                    shortened += 1;
+                }
+            }
+        }
+    }
+    assert!(shortened > 100, "only {shortened} journals were shortened");
+}
+
+#[test]
+fn journals_stay_short_in_a_long_run() {
+    let file = r#"{lockstep: 1, lab: "pbft", config: {clients: 3, load: {every: "20ms"}}}"#;
+    let mut run = Scenario::from_json(file).expect("the file is valid").config.begin(1, false);
+    while run.step(&[], Goal::Moment(Moment::after(20_000_000))).is_some() {}
+    for replica in run.world.nodes().iter().filter_map(|node| node.process.own::<Replica>()) {
+        let journal = replica.durable();
+        assert!(records_written(&journal) > 2_000 && journal.len() < 128, "{}", journal.len());
+    }
+}
+
+#[test]
+fn a_primary_that_censors_one_client_is_replaced_although_it_serves_another() {
+    let censor = r#"{at: 0, tamper: "n1", edit: "censor", towards: ["c2"]}"#;
+    let config = r#"clients: 2, load: {every: "20ms"}, request_timeout: "60s""#;
+    let early = run(config, censor, 400);
+    assert_eq!(answers(&early, ["primary", "answered c2"]), ["n1", "no"]);
+    assert!(early.answer("log_length").parse::<u64>().is_ok_and(|length| length >= 4));
+    let session = run(config, censor, 9_000);
+    assert_eq!((session.answer("primary"), unmet(&session)), ("n2".to_owned(), vec![]));
+    let broken = run(&format!(r#"{config}, bugs: ["any_request_resets_timer"]"#), censor, 9_000);
+    assert_eq!(unmet(&broken), ["requests_served fails"]);
+}
+
+#[test]
+fn a_replayed_request_gets_a_second_number_but_takes_effect_once() {
+    let choices = r#"{at: 0, client: "c1", add: ["x", 1]},
+        {at: "99ms", tamper: "n1", edit: "replay", towards: ["n2", "n3", "n4"]},
+        {at: "100ms", client: "c1", add: ["x", 10]}"#;
+    let session = run("", choices, 2_000);
+    assert_eq!(answers(&session, ["number 1", "number 2", "value x"]), ["A", "A", "11"]);
+    assert_eq!(unmet(&session), [""; 0]);
+}
+
+#[test]
+fn a_new_view_with_replayed_view_changes_is_refused() {
+    let story = Story::ALL.into_iter().find(|it| it.name() == "pbft-bug-old-view-changes-count");
+    let mut scenario = story.expect("the story exists").scenario();
+    scenario.config.declared_mut().expect("the lab is declared").bugs.clear();
+    let mut session = scenario.open();
+    session.go(Goal::Moment(scenario.end()));
+    assert_eq!(answers(&session, ["state n4", "check new_view_right"]), ["changing_view", "holds"]);
 }

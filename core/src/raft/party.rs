@@ -77,6 +77,11 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Alters a message that the party sends as a liar; as [`Process::tamper`].
     fn tamper(&self, _edit: Edit, _message: &mut Message<S>) {}
 
+    /// Returns the client whose request a message carries; as [`Process::requester`].
+    fn requester(&self, _message: &Message<S>) -> Option<NodeId> {
+        None
+    }
+
     /// Plants or removes a bug. Bugs are numbered like settings.
     fn plant(&mut self, _bug: u16, _planted: bool) {}
 

@@ -38,12 +38,23 @@ pub enum Edit {
     WrongResult,
     /// A certificate has an invalid signature.
     DamagedCertificate,
+    /// An old statement, with its valid signatures, stands in for the current one.
+    Replay,
+    /// The liar ignores the requests of the named clients, whoever passes them on. It alters no
+    /// message.
+    Censor,
 }
 
 impl Edit {
     /// Every edit.
-    pub const ALL: [Self; 4] =
-        [Self::OtherRequest, Self::OffByOne, Self::WrongResult, Self::DamagedCertificate];
+    pub const ALL: [Self; 6] = [
+        Self::OtherRequest,
+        Self::OffByOne,
+        Self::WrongResult,
+        Self::DamagedCertificate,
+        Self::Replay,
+        Self::Censor,
+    ];
 
     /// The value that a liar makes up for a key of the store.
     pub(crate) const FALSE_VALUE: &str = "lie";
@@ -56,6 +67,8 @@ impl Edit {
             Self::OffByOne => "off_by_one",
             Self::WrongResult => "wrong_result",
             Self::DamagedCertificate => "damaged_certificate",
+            Self::Replay => "replay",
+            Self::Censor => "censor",
         }
     }
 }
@@ -76,7 +89,7 @@ pub struct Twin<P> {
 pub struct Tampering {
     /// The edit.
     pub edit: Edit,
-    /// The receivers.
+    /// The receivers; for [`Edit::Censor`], the clients.
     pub towards: NodeSet,
 }
 
@@ -178,7 +191,7 @@ impl<P: Process> World<P> {
     }
 
     /// Delivers a message to the second copy of a liar, if the sender is on its side. Returns
-    /// whether the first copy gets the message.
+    /// whether the first copy gets the message. Neither gets a request that the liar censors.
     #[cold]
     pub(super) fn deliver_to_twin(
         &mut self,
@@ -186,6 +199,11 @@ impl<P: Process> World<P> {
         message: &P::Message,
         event: EventId,
     ) -> bool {
+        if let Some(Tampering { edit: Edit::Censor, towards }) = self.node(to).tampering()
+            && self.node(to).process.requester(message).is_some_and(|it| towards.contains(it))
+        {
+            return false;
+        }
         let Some([first, second]) = self.node(to).twin().map(|twin| twin.sides) else {
             return true;
         };

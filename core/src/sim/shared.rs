@@ -116,6 +116,14 @@ impl<T: Clone> SharedList<T> {
         self.length == 0
     }
 
+    /// Tells whether `other` is an unchanged clone of this list, in constant time.
+    #[inline]
+    #[must_use]
+    pub fn is_clone_of(&self, other: &Self) -> bool {
+        let top = |list: &Self| list.top.as_ref().map(Rc::as_ptr);
+        self.length == other.length && top(self) == top(other)
+    }
+
     /// Returns the item at index `place`, if there is one.
     #[inline]
     #[must_use]

@@ -101,9 +101,16 @@ impl Language {
 
     /// Says how a server alters its messages, and to whom.
     pub(crate) fn tamper(self, liar: NodeName, edit: Edit, towards: &[NodeName]) -> String {
+        let censors = edit == Edit::Censor;
         let (edit, receivers) = (self.edit(edit), self.list(towards));
         if towards.is_empty() {
             say!(self, "{liar} alters no messages.", "{liar} tidak mengubah pesan apa pun.")
+        } else if censors {
+            say!(
+                self,
+                "{liar} ignores the requests of {receivers}.",
+                "{liar} mengabaikan permintaan dari {receivers}.",
+            )
         } else {
             say!(
                 self,
@@ -128,6 +135,8 @@ impl Language {
             Edit::OffByOne => choose!(self, "number off by one", "nomor selisih satu"),
             Edit::WrongResult => choose!(self, "wrong result", "hasil salah"),
             Edit::DamagedCertificate => choose!(self, "damaged certificate", "sertifikat rusak"),
+            Edit::Replay => choose!(self, "old statement", "pernyataan lama"),
+            Edit::Censor => choose!(self, "censored client", "klien disensor"),
         }
     }
 }

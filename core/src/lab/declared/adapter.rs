@@ -21,7 +21,7 @@ use crate::raft::participant::Timer;
 use crate::raft::party::Party as _;
 use crate::registry::messages::OwnMessageView;
 use crate::sim::liar::Edit;
-use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::process::{NodeId, Process, TimerKind};
 
 /// The runtime part of the lab whose protocol is `P`.
 #[derive(Debug)]
@@ -92,6 +92,11 @@ impl<P: Protocol> ProtocolAdapter for P {
             Protocol::tamper(self, edit, &mut own);
             *message = Self::wrap(own);
         }
+    }
+
+    fn client_of(&self, message: &Message<Machine>) -> Option<NodeId> {
+        let Message::Parcel(Payload::Declared(packet)) = message else { return None };
+        <P as Process>::requester(self, packet.get::<P>()?)
     }
 
     fn feature(&self, setting: u16) -> Option<u64> {

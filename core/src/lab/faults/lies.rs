@@ -118,9 +118,14 @@ impl Nemesis {
         sides
     }
 
-    /// Applies one of the lab's `edits` to what a server sends to all its peers, or to some.
+    /// Applies one of the lab's `edits` to what a server sends to all its peers, or to some. A
+    /// censor picks one client instead.
     fn tamper(&mut self, run: &mut Run, node: NodeId, edits: &[Edit]) {
         let edit = self.rng.pick(edits);
+        if edit == Edit::Censor {
+            let client = self.rng.small(self.profile.config.names().servers, self.nodes() - 1);
+            return self.act(run, Choice::Tamper { node, edit, towards: vec![NodeId(client)] });
+        }
         let is_to_all = self.rng.once_in(3);
         let peers = NodeSet::first(self.nodes()).without(node).iter();
         let towards: Vec<NodeId> = peers.filter(|_| is_to_all || self.rng.once_in(2)).collect();

@@ -55,6 +55,11 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     /// See [`Process::tamper`].
     fn edit(&self, _edit: Edit, _message: &mut Message<Machine>) {}
 
+    /// See [`Process::requester`].
+    fn client_of(&self, _message: &Message<Machine>) -> Option<NodeId> {
+        None
+    }
+
     /// Returns the value of one of its settings, which are numbered from 0.
     fn feature(&self, setting: u16) -> Option<u64>;
 
@@ -176,6 +181,10 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
 
     fn tamper(&self, edit: Edit, message: &mut Message<Machine>) {
         self.edit(edit, message);
+    }
+
+    fn requester(&self, message: &Message<Machine>) -> Option<NodeId> {
+        self.client_of(message)
     }
 
     fn begun(&self) -> u64 {

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use super::protocol::{Command, Message, Replica, Request, Signed, ViewChange};
+use super::replays::replay;
 use crate::lab::declared::Edit;
 use crate::raft::store::{Answer, Operation};
 
@@ -14,6 +15,9 @@ pub(super) fn apply(liar: &Replica, edit: Edit, message: &mut Message) {
         Edit::OffByOne => add_one(liar, message),
         Edit::WrongResult => falsify_result(message),
         Edit::DamagedCertificate => damage_certificate(liar, message),
+        Edit::Replay => replay(liar, message).unwrap_or_default(),
+        // A censor never sees the client's requests, and is honest about the rest.
+        Edit::Censor => {}
     }
 }
 

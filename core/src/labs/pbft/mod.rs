@@ -8,6 +8,7 @@ pub mod picture;
 pub mod protocol;
 mod queries;
 mod quiz;
+mod replays;
 mod replica;
 mod view;
 
@@ -61,6 +62,10 @@ declare! {
         DecisionsNotForwarded = Named::new("decisions_not_forwarded"),
         /// A client accepts the first reply.
         FirstReplyBelieved = Named::new("first_reply_believed"),
+        /// A backup accepts a new view that rests on view changes for an earlier one.
+        OldViewChangesCount = Named::new("old_view_changes_count"),
+        /// Any executed request restarts the view timer, not only the oldest that is awaited.
+        AnyRequestResetsTimer = Named::new("any_request_resets_timer"),
     }
     /// A check. Each judges only the replicas that have never lied or lost their disk.
     Check: Property {
@@ -147,6 +152,8 @@ stories! {
         "pbft-bug-view-timeout-never-grows",
         "pbft-bug-decisions-not-forwarded",
         "pbft-bug-first-reply-believed",
+        "pbft-bug-old-view-changes-count",
+        "pbft-bug-any-request-resets-timer",
     ],
 }
 

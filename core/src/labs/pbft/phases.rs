@@ -47,7 +47,7 @@ impl Phases {
             Record::Decided(vote) => (MessageKind::Reply, (vote.view, vote.number)),
             Record::Left(view_change) => (MessageKind::ViewChange, (view_change.view, 0)),
             Record::Entered(new_view) => (MessageKind::NewView, (new_view.view, 0)),
-            Record::Stable(_) => return,
+            Record::Stable(_) | Record::Snapshot(_) => return,
         };
         let reached = &mut self.reached[usize::from(kind)];
         if place <= *reached {

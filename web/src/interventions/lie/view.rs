@@ -48,7 +48,7 @@ fn side_switches(
             sides
         });
         let label = say!(language, "{name} talks to", "{name} bicara dengan");
-        switches(label, Some(COPIES[copy]), peers(names, liar, &sides[copy], &change))
+        switches(label, Some(COPIES[copy]), peers(names, (liar, NodeId(0)), &sides[copy], &change))
     };
     html! { <>{ row(0) }{ row(1) }</> }
 }
@@ -60,8 +60,9 @@ fn edit_switches(page: &Page<Action>, names: Names, liar: &LiarView, edits: &[Ed
     let tamper = move |edit, towards| Action::Lie(Choice::Tamper { node, edit, towards });
     let option = |edit: &Edit| {
         let receivers = match current {
-            None => others(names, node).collect(),
             Some(current) if current == *edit => Vec::new(),
+            _ if *edit == Edit::Censor => vec![NodeId(names.servers)],
+            None | Some(Edit::Censor) => others(names, node).collect(),
             Some(_) => towards.clone(),
         };
         let onclick = page.on(tamper(*edit, receivers));
@@ -70,22 +71,31 @@ fn edit_switches(page: &Page<Action>, names: Names, liar: &LiarView, edits: &[Ed
     let label = say!(language, "Altered messages", "Pesan yang diubah");
     let receivers = current.map(|edit| {
         let change = page.dispatch.reform(move |towards| tamper(edit, towards));
-        let label = say!(language, "Sent to", "Dikirim ke");
-        switches(label, None, peers(names, node, &towards, &change))
+        let (label, first) = match edit {
+            Edit::Censor => (say!(language, "Ignored", "Diabaikan"), NodeId(names.servers)),
+            _ => (say!(language, "Sent to", "Dikirim ke"), NodeId(0)),
+        };
+        switches(label, None, peers(names, (node, first), &towards, &change))
     });
     let options = switches(label, None, edits.iter().map(option).collect());
     html! { <>{ options }{ receivers.unwrap_or_default() }</> }
 }
 
-/// Draws a switch for each of a liar's peers. `change` gets the peers that are then on.
-fn peers(names: Names, liar: NodeId, on: &[NodeId], change: &Callback<Vec<NodeId>>) -> Html {
+/// Draws a switch for each of a liar's peers from `first` on. `change` gets the peers that are
+/// then on.
+fn peers(
+    names: Names,
+    (liar, first): (NodeId, NodeId),
+    on: &[NodeId],
+    change: &Callback<Vec<NodeId>>,
+) -> Html {
     let peer = |peer: NodeId| {
         let toggled = others(names, liar).filter(|other| on.contains(other) != (*other == peer));
         let toggled: Vec<NodeId> = toggled.collect();
         let onclick = change.reform(move |_| toggled.clone());
         switch(&names.name(peer).to_string(), on.contains(&peer), onclick)
     };
-    others(names, liar).map(peer).collect()
+    others(names, liar).filter(|other| *other >= first).map(peer).collect()
 }
 
 fn others(names: Names, liar: NodeId) -> impl Iterator<Item = NodeId> {

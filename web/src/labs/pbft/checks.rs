@@ -169,4 +169,20 @@ pub(super) const CHECKS: &[Entry] = &[
              sama.",
     )
     .area(REPLIES),
+    entry("old_view_changes_count", "Old view changes count", "View-change lama ikut dihitung")
+        .about(
+            "A lying primary can replay them, and so drop what was decided since.",
+            "Primary yang berbohong bisa memutarnya ulang, dan membuang keputusan sesudahnya.",
+        )
+        .area(VIEWS),
+    entry(
+        "any_request_resets_timer",
+        "Any request restarts the view timer",
+        "Permintaan apa pun mengulang timer view",
+    )
+    .about(
+        "A primary can then censor one client, as long as it serves another.",
+        "Primary lalu bisa menyensor satu klien, asalkan klien lain dilayani.",
+    )
+    .area(TIMERS),
 ];

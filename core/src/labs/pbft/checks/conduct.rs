@@ -1,5 +1,6 @@
 //! The rules that each record of an honest replica's journal must keep.
 
+use super::inbox::forget;
 use super::{Inbox, Oracle};
 use crate::labs::pbft::Check;
 use crate::labs::pbft::protocol::{
@@ -12,15 +13,15 @@ use crate::sim::shared_map::SharedMap;
 /// The obligations that follow from a replica's records so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Past {
-    /// The number of records.
+    /// The number of records, including those that a snapshot has replaced.
     pub(super) records: usize,
     pub(super) view: View,
     pub(super) is_changing: bool,
     new_view: Option<Signed<NewView>>,
-    stable: Number,
-    /// The last assignment that it has accepted for each number.
+    pub(super) stable: Number,
+    /// The last assignment that it has accepted for each number above its stable checkpoint.
     accepted: SharedMap<Number, Vote>,
-    /// Its last prepared certificate for each number.
+    /// Its last prepared certificate for each of those numbers.
     prepared: SharedMap<Number, Signed<Vote>>,
 }
 
@@ -52,8 +53,12 @@ impl Past {
         match record {
             Record::Accepted(vote) => drop(self.accepted.insert(vote.number, vote.clone())),
             Record::Prepared(it) => drop(self.prepared.insert(it.number, it.clone())),
-            Record::Decided(_) => {}
-            Record::Stable(stable) => self.stable = stable.number(),
+            Record::Decided(_) | Record::Snapshot(_) => {}
+            Record::Stable(stable) => {
+                self.stable = stable.number();
+                forget(&mut self.accepted, |number| number <= self.stable);
+                forget(&mut self.prepared, |number| number <= self.stable);
+            }
             Record::Left(view_change) => (self.view, self.is_changing) = (view_change.view, true),
             Record::Entered(new_view) => {
                 (self.view, self.is_changing) = (new_view.view, false);
@@ -83,6 +88,8 @@ impl Conduct<'_> {
             Record::Left(it) if !self.may_leave(it.view) => (false, Check::ViewTimer),
             Record::Left(view_change) => (self.is_complete(view_change), Check::NewViewRight),
             Record::Entered(new_view) => (self.may_enter(new_view), Check::NewViewRight),
+            // A snapshot may replace only records that were on disk, and those have been read.
+            Record::Snapshot(_) => (false, Check::CertificateReal),
         };
         (!holds).then_some(check)
     }

@@ -22,9 +22,11 @@ pub(super) struct Tally {
     pub(super) prepared: NodeSet,
 }
 
-/// The delivered messages. A crash erases nothing here.
+/// The delivered messages. A crash erases nothing here, but checkpoints do.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Inbox {
+    /// The number up to which votes and checkpoints are forgotten.
+    pub(super) floor: Number,
     votes: SharedMap<(Number, View), Vec<Tally>>,
     /// The senders of each checkpoint, by receiver.
     checkpoints: SharedMap<Checkpoint, [NodeSet; MAX_REPLICAS]>,
@@ -42,7 +44,24 @@ impl Tally {
     }
 }
 
+/// Removes the lowest keys of `map`, as long as they are old.
+pub(super) fn forget<K: Copy + Ord, V: Clone>(
+    map: &mut SharedMap<K, V>,
+    is_old: impl Fn(K) -> bool,
+) {
+    while let Some(key) = map.first().map(|(key, _)| *key).filter(|key| is_old(*key)) {
+        map.remove(&key);
+    }
+}
+
 impl Inbox {
+    /// Forgets the votes and checkpoints up to `floor`.
+    pub(super) fn forget_up_to(&mut self, floor: Number) {
+        self.floor = floor;
+        forget(&mut self.votes, |(number, _)| number <= floor);
+        forget(&mut self.checkpoints, |checkpoint| checkpoint.number <= floor);
+    }
+
     /// Records a message, other than a vote, that reaches replica `to`.
     pub(super) fn add(&mut self, from: NodeId, to: NodeId, message: &Message) {
         match message {

@@ -14,7 +14,10 @@ pub use oracle::Oracle;
 
 use super::phases::Phases;
 use super::picture::Tag;
-use super::protocol::{Cluster, Message, Number, Phase, Record, Replica, Reply, View, Vote};
+use super::protocol::{
+    Cluster, Journal, Message, Number, Phase, Record, Replica, Reply, View, Vote, records_from,
+    records_written,
+};
 use super::{Check, Timer, cluster};
 use crate::lab::declared::{Assumption, Checker, Config, Names, Observed, ObservedNode, Report};
 use crate::raft::session::Seen;
@@ -32,8 +35,10 @@ use progress::Wait;
 struct Watch {
     /// The records that it has written and not lost.
     past: Past,
-    /// The number of its records that are on disk.
-    synced: usize,
+    /// The records that are on its disk.
+    synced: Past,
+    /// Its journal and its disk when they were last read. Most steps change neither.
+    read: [Journal; 2],
     /// The number after which its store was last compared with the oracle's.
     compared: Number,
     /// Its last executed number.
@@ -80,6 +85,15 @@ enum Scope {
     Cluster,
 }
 
+/// Tells whether `journal` differs from the `last` one that was read, which it then replaces.
+fn has_changed(last: &mut Journal, journal: &Journal) -> bool {
+    let has_changed = !last.is_clone_of(journal);
+    if has_changed {
+        last.clone_from(journal);
+    }
+    has_changed
+}
+
 impl Checks {
     /// Returns the primary of the highest view that an honest replica has entered.
     #[must_use]
@@ -106,6 +120,10 @@ impl Checks {
 
     /// Records a vote that arrives. An honest replica has it on disk before it sends it.
     fn read_vote(&mut self, from: NodeId, to: NodeId, (phase, vote): (Phase, &Vote)) {
+        // Every honest replica has a later checkpoint, and ignores the vote.
+        if vote.number <= self.inbox.floor {
+            return;
+        }
         let is_primary = from == self.cluster.primary(vote.view);
         let tally = self.inbox.tally(vote);
         tally.hear(from, to, phase);
@@ -136,8 +154,11 @@ impl Checks {
     /// Enters the votes and decisions that have just reached a replica's disk.
     fn read_synced(&mut self, node: &ObservedNode<'_, Replica>) {
         let (Some(journal), id) = (node.disk(), node.id) else { return };
-        let first = std::mem::replace(&mut self.watches[id.index()].synced, journal.len());
-        for record in journal.iter_from(first) {
+        if !has_changed(&mut self.watches[id.index()].read[1], journal) {
+            return;
+        }
+        for record in records_from(journal, self.watches[id.index()].synced.records) {
+            self.watches[id.index()].synced.add(record);
             match record {
                 Record::Accepted(vote) => {
                     let tally = self.inbox.tally(vote);
@@ -156,21 +177,32 @@ impl Checks {
                     let is_genuine = self.oracle.tag(&commits.command) != Tag::Forged;
                     self.require(is_genuine, (Check::Agreement, Scope::Cluster), id);
                 }
-                Record::Stable(_) | Record::Left(_) | Record::Entered(_) => {}
+                Record::Stable(_) => self.forget_votes(),
+                Record::Left(_) | Record::Entered(_) | Record::Snapshot(_) => {}
             }
+        }
+    }
+
+    /// Forgets the votes that the checkpoints on all honest replicas' disks cover.
+    fn forget_votes(&mut self) {
+        let honest = self.cluster.replicas().minus(self.faulty).iter();
+        if let Some(floor) = honest.map(|id| self.watches[id.index()].synced.stable).min() {
+            self.inbox.forget_up_to(floor);
         }
     }
 
     /// Checks the records that a replica has just written.
     fn read_written(&mut self, id: NodeId, replica: &Replica, now_us: u64) {
         let (cluster, inbox, oracle) = (&self.cluster, &self.inbox, &self.oracle);
-        let Watch { past, timer, .. } = &mut self.watches[id.index()];
-        // A crash has discarded the records that were not on disk.
-        if replica.journal.len() < past.records {
-            *past = Past::default();
-            replica.journal.iter().for_each(|record| past.add(record));
+        let Watch { past, synced, read, timer, .. } = &mut self.watches[id.index()];
+        if !has_changed(&mut read[0], &replica.journal) {
+            return;
         }
-        for record in replica.journal.iter_from(past.records) {
+        // A crash has discarded the records that were not on disk.
+        if records_written(&replica.journal) < past.records {
+            past.clone_from(synced);
+        }
+        for record in records_from(&replica.journal, past.records) {
             let (arrival, had_timer) = (self.arrival, timer.is_some());
             let conduct = Conduct { id, cluster, past, inbox, oracle, arrival, had_timer };
             let node = NodeSet::of(id);

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use super::{Bug, Command, Context, NewView, Number, Replica, Signed, Stable, ViewChange, Vote};
+use super::{
+    Bug, Command, Context, NewView, Number, Replica, Signed, Snapshot, Stable, ViewChange, Vote,
+};
 use crate::sim::event::EventId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::planted::Planted;
@@ -46,6 +48,8 @@ pub enum Record {
     Left(Signed<ViewChange>),
     /// The replica has entered a view.
     Entered(Signed<NewView>),
+    /// The result of all earlier records, which it replaces. It is only ever the first record.
+    Snapshot(Rc<Snapshot>),
 }
 
 /// The content of a disk: the records, oldest first.
@@ -56,6 +60,12 @@ impl Seats {
     #[must_use]
     pub fn of(&self, author: NodeId) -> Option<&Command> {
         self.0.iter().find(|(seated, ..)| *seated == author).map(|(_, command, _)| command)
+    }
+
+    /// Returns the votes of `authors`, as a replay of the journal would seat them.
+    pub(super) fn replayed(&self, authors: NodeSet) -> Self {
+        let kept = self.0.iter().filter(|(author, ..)| authors.contains(*author));
+        Self(kept.map(|(author, command, _)| (*author, command.clone(), None)).collect())
     }
 
     /// Seats a vote. Only a replica's first counts, so neither a copy nor a twin adds another.
@@ -91,7 +101,11 @@ impl Replica {
     /// a replica contradict itself.
     pub(super) fn write(&mut self, record: Record, context: &mut Context<'_>) {
         self.apply(&record, Some(context.event()));
+        let is_checkpoint = matches!(record, Record::Stable(_));
         self.journal.push(record);
+        if is_checkpoint {
+            self.plan_snapshot();
+        }
         context.persist(self.journal.clone());
     }
 
@@ -137,6 +151,7 @@ impl Replica {
                     (slot.accepted, slot.prepares, slot.commits) = Default::default();
                 }
             }
+            Record::Snapshot(snapshot) => self.restore(snapshot),
         }
     }
 

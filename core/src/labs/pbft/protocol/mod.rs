@@ -3,15 +3,18 @@
 //!
 //! Read `ordering` first: it has the three phases. `view_change` replaces a faulty primary, `state`
 //! executes requests and takes checkpoints, `catch_up` makes up for lost messages, and `log` for
-//! crashes. This module has no code for lying: a liar runs it too.
+//! crashes; `snapshot` keeps its journal short.
+//! This module has no code for lying: a liar runs it too.
 
 mod catch_up;
 mod client;
 mod cluster;
 mod log;
 mod message;
+mod old;
 mod ordering;
 mod signed;
+mod snapshot;
 mod state;
 mod statement;
 mod view_change;
@@ -25,6 +28,7 @@ pub use cluster::Cluster;
 pub use log::{Journal, Record, Seats, Slot};
 pub use message::{Event, Message, Phase};
 pub use signed::Signed;
+pub use snapshot::{Snapshot, records_from, records_written};
 pub use state::{Stable, State};
 pub use statement::{
     Checkpoint, Command, NewView, Number, Reply, Request, Status, View, ViewChange, Vote,
@@ -67,6 +71,8 @@ pub struct Replica {
     checkpoints: Vec<(Checkpoint, State)>,
 
     // A crash loses these fields.
+    /// The snapshot that shortens the journal once the records that it replaces are on disk.
+    next_snapshot: Option<Rc<Snapshot>>,
     /// The requests that it has received and not executed, oldest first: one for each client.
     pub(super) pending: Vec<Signed<Request>>,
     /// The votes for a view that has not begun here, or above the window.
@@ -101,6 +107,7 @@ impl Replica {
             state: State::default(),
             stable: Rc::new(Stable::initial()),
             checkpoints: Vec::new(),
+            next_snapshot: None,
             pending: Vec::new(),
             early: Vec::new(),
             checkpoint_votes: Vec::new(),
@@ -189,7 +196,8 @@ impl Replica {
     fn on_progress(&mut self, context: &mut Context<'_>) {
         // Only the oldest request restarts the view timer, or a primary could starve one client by
         // serving the others.
-        if self.is_backup() && self.pending.first().is_some_and(|it| self.state.covers(it)) {
+        let is_served = self.pending.first().is_some_and(|it| self.state.covers(it));
+        if self.is_backup() && (is_served || self.bugs.has(Bug::AnyRequestResetsTimer)) {
             self.stop(Timer::View, context);
         }
         self.pending.retain(|request| !self.state.covers(request));
@@ -206,6 +214,7 @@ impl Process for Replica {
 
     fn start(&mut self, context: &mut Context<'_>) {
         if self.has_crashed {
+            self.resume_view(context);
             self.resend(context);
             self.conclude(context);
         }
@@ -239,6 +248,10 @@ impl Process for Replica {
         self.conclude(context);
     }
 
+    fn synced(&mut self, disk: &Journal, _: &mut Context<'_>) {
+        self.shorten_journal(disk);
+    }
+
     fn plant(&mut self, bug: u16, planted: bool) {
         if let Some(bug) = Bug::numbered(bug) {
             self.bugs.set(bug, planted);
@@ -253,6 +266,11 @@ impl Process for Replica {
             let last = prepared.map(|(number, _)| number).max().unwrap_or(0);
             self.reads_from = (value == 1).then(|| self.reads_from.unwrap_or(last));
         }
+    }
+
+    fn requester(&self, message: &Message) -> Option<NodeId> {
+        let (Message::Request(request) | Message::FastRead(request)) = message else { return None };
+        Some(request.client)
     }
 
     fn durable(&self) -> Journal {

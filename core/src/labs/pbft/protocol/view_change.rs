@@ -1,5 +1,6 @@
 //! View changes, which replace a primary that makes no progress (sections 4.4 and 4.5.2).
 
+use super::old::OldRule;
 use super::{
     Bug, Checkpoint, Command, Context, Event, Message, NewView, Number, Record, Replica, Signed,
     Timer, View, ViewChange, Vote,
@@ -31,6 +32,7 @@ impl Replica {
             self.wanting(self.view).len() >= self.quorum() || self.bugs.has(Bug::ViewTimerEarly)
         } else {
             // A backup suspects the primary only while it waits for a request (section 4.4).
+            // Unlike in section 4.5.2, this holds for the start of a view too.
             self.is_backup() && !self.pending.is_empty()
         }
     }
@@ -126,10 +128,12 @@ impl Replica {
         }
         // The primary may lie, so a backup repeats its computation (section 4.4).
         let authors: NodeSet = view_changes.iter().map(|it| it.author).collect();
+        // A view change for an earlier view says nothing of what its author has prepared since.
+        let is_fresh = |it: &ViewChange| it.view == view || self.bugs.has(Bug::OldViewChangesCount);
         let follows = || {
             let (own_stable, own_commands) = self.carry_over(view_changes);
             authors.len() >= self.quorum()
-                && view_changes.iter().all(|it| it.view == view && self.is_valid(it))
+                && view_changes.iter().all(|it| is_fresh(it) && self.is_valid(it))
                 && (own_stable, &own_commands) == (stable, commands)
         };
         let primary = self.cluster.primary(view);
@@ -143,16 +147,36 @@ impl Replica {
     /// Enters a view, and orders the carried-over numbers again, even those that it has executed:
     /// other replicas may need its votes (section 4.4).
     fn enter_view(&mut self, new_view: &Signed<NewView>, context: &mut Context<'_>) {
-        let NewView { view, stable, ref commands, .. } = **new_view;
-        // A timer that has run since a quorum asked for this view goes on (section 4.5.2).
+        let NewView { view, ref commands, .. } = **new_view;
+        // A timer that has run since a quorum asked for this view goes on (section 4.5.2), if the
+        // replica waits for a request.
         if view != self.view {
             self.stop(Timer::View, context);
         }
         self.stop(Timer::Resend, context);
         context.note(|| Event::Entered(view, commands.len() as u64));
+        // Unlike in section 4.4, the view's checkpoint is not adopted here: `catch_up` brings it.
         self.write(Record::Entered(new_view.clone()), context);
+        self.accept_carried(new_view, context);
+    }
+
+    /// Goes on entering its view after a restart. The crash may have come between two of the
+    /// writes, and no pre-prepare repeats a carried-over command (section 4.4).
+    pub(super) fn resume_view(&mut self, context: &mut Context<'_>) {
+        if let Some(new_view) = self.new_view.clone()
+            && !self.is_changing()
+            && !context.rules().has(OldRule::ViewHalfEntered)
+        {
+            self.accept_carried(&new_view, context);
+        }
+    }
+
+    /// Accepts the carried-over commands above its stable checkpoint that it has not accepted yet.
+    fn accept_carried(&mut self, new_view: &NewView, context: &mut Context<'_>) {
+        let NewView { view, stable, ref commands, .. } = *new_view;
         for (number, command) in (stable + 1..).zip(commands) {
-            if number > self.stable.number() {
+            let is_open = self.log.get(&number).is_none_or(|slot| slot.accepted.is_none());
+            if is_open && number > self.stable.number() {
                 self.accept(Vote { view, number, command: command.clone() }, context);
             }
         }
