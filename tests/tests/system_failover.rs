@@ -1,12 +1,16 @@
-//! The whole system goes on without any one machine, and keeps or reports what caches have written.
+//! The whole system goes on without any one machine or link, and keeps or reports what caches have
+//! written.
+
+use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
-use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
+use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
 use lockstep_core::labs::system::tour::TourPart;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, SystemStory};
+use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -243,5 +247,85 @@ fn the_tour_is_true_whichever_machine_stops() {
         assert_eq!(failure("holder cup")[1..], ["w2"; 4], "{machine}");
         assert_eq!(failure("sales c1")[3..], ["1", "1"], "{machine}");
         assert_eq!(failure("shipped c1")[3..], ["1", "1"], "{machine}");
+    }
+}
+
+/// Returns the choice that cuts the link between two nodes.
+fn cut(at_ms: u64, (from, to): (&str, &str), one_way: bool) -> String {
+    format!("{{ at: '{at_ms}ms', cut: ['{from}', '{to}'], one_way: {one_way} }}")
+}
+
+#[test]
+fn every_order_is_shipped_in_time_whichever_link_is_cut() {
+    let nodes = ["n1", "n2", "n3", "w1", "w2", "c1", "store", "post"];
+    let pairs = nodes.into_iter().flat_map(|from| nodes.map(|to| (from, to)));
+    for (from, to) in pairs.filter(|(from, to)| from != to) {
+        // Each pair is cut both ways, and one way.
+        for seed in 1..=3 {
+            let mut choices = vec![price(500, "n1", 99), order(1_000, "book")];
+            choices.push(cut(2_000, (from, to), from > to));
+            choices.extend(ITEMS.map(|(item, _)| order(2_010, item)));
+            choices.push(price(4_000, "n3", 7));
+            choices.extend(ITEMS.map(|(item, _)| order(4_500, item)));
+            let session = sound(&format!("seed: {seed},"), &choices, 2_010 + DEADLINE_MS);
+            let shipped = session.view(0).system().expect("the system").shop.shipped;
+            let outcome = (shipped, verdict(&session, "shipped_in_time"));
+            assert_eq!(outcome, (7, Verdict::Holds), "seed {seed}: {from} and {to}");
+        }
+    }
+}
+
+#[test]
+fn a_detour_moves_to_another_machine_when_its_relay_stops_or_loses_a_leg() {
+    for fault in
+        [act(2_000, "crash", "n1"), act(2_000, "pause", "n1"), cut(2_000, ("n1", "c1"), true)]
+    {
+        let choices = [cut(500, ("c1", "store"), false), fault, order(2_010, "pen")];
+        let session = sound("", &choices, 2_010 + DEADLINE_MS);
+        let via = |event: Event| match event.what {
+            What::Connected { peer: NodeId(6), via, .. } if event.node == NodeId(5) => via,
+            _ => None,
+        };
+        let relays: Vec<_> =
+            session.events(0, session.steps()).into_iter().filter_map(via).collect();
+        assert_eq!(relays, [NodeId(0), NodeId(1)], "{choices:?}");
+        assert_eq!(session.answer("shipped c1"), "1", "{choices:?}");
+    }
+}
+
+#[test]
+fn a_detour_takes_the_delays_of_both_legs_until_the_link_heals() {
+    let heal = "{ at: '3s', heal: 'all' }".to_owned();
+    let head = "config: { network: { delay: ['10ms', '10ms'] } },";
+    let session = sound(head, &[cut(500, ("n1", "store"), false), heal], 4_000);
+    let delays_us = |from_ms: u64, to_ms: u64| {
+        let delay_us = |event: Event| match event.what {
+            What::Delivered { id, sent_us, .. } if (id.from, id.to) == (NodeId(0), NodeId(6)) => {
+                (from_ms..to_ms).contains(&(sent_us / 1_000)).then(|| event.time_us - sent_us)
+            }
+            _ => None,
+        };
+        session.events(0, session.steps()).into_iter().filter_map(delay_us).collect::<BTreeSet<_>>()
+    };
+    assert_eq!(delays_us(500, 1_500), BTreeSet::new());
+    assert_eq!(delays_us(1_600, 3_000), BTreeSet::from([20_000]));
+    assert_eq!(delays_us(3_020, 4_000), BTreeSet::from([10_000]));
+}
+
+#[test]
+fn a_stranded_order_makes_the_deadline_void_although_an_earlier_one_was_shipped() {
+    let to_store = ["n1", "n2", "n3", "store"].map(|node| cut(2_000, ("c1", node), false));
+    for (head, faults, reason) in [
+        ("", to_store.to_vec(), Assumption::NoRoute),
+        ("", vec![act(2_000, "crash", "n3"), cut(2_000, ("n1", "n2"), false)], Assumption::NoRoute),
+        ("config: { machines: 2 },", vec![cut(2_000, ("n1", "n2"), false)], Assumption::NoRoute),
+        ("engine: 3,", vec![cut(2_000, ("n1", "store"), false)], Assumption::NoRoute),
+        ("", vec![act(2_000, "crash", "store")], Assumption::TooManyFaults),
+    ] {
+        let choices = [vec![order(1_000, "book")], faults, vec![order(3_000, "book")]].concat();
+        let session = sound(head, &choices, 9_000);
+        let shipped = session.view(0).system().expect("the system").shop.shipped;
+        let outcome = (shipped, verdict(&session, "shipped_in_time").assumption());
+        assert_eq!(outcome, (1, Some(reason)), "{head} {choices:?}");
     }
 }

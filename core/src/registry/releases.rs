@@ -14,6 +14,7 @@ use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::detectors::checks::DetectorCheck;
 use crate::labs::locks::checks::LockCheck;
+use crate::labs::system::checks::ShopCheck;
 use crate::sim::numbers::place;
 
 /// A way in which a check can differ from the same check in a release.
@@ -160,7 +161,11 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Lab::Commit.first(), 9, 11),
             (Lab::Pbft.first(), 6, 12),
         ],
-        changed: &[],
+        changed: &[
+            // It applies while a link has a detour, and is void once an exempt order is late.
+            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+            (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
+        ],
     },
 ];
 

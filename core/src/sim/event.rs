@@ -150,6 +150,8 @@ pub enum What<P: Process> {
         peer: NodeId,
         /// The connection's number among those between the two nodes, counted from 1.
         epoch: u32,
+        /// The node that forwards it, on a [detour](super::detour).
+        via: Option<NodeId>,
     },
     /// The node detected that its connection with a peer is broken.
     Disconnected {

@@ -15,7 +15,7 @@
 //! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
 //! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
 //! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]).
-//! Nodes can be far apart ([`place`], [`geography`]).
+//! Nodes can be far apart ([`place`], [`geography`]), and connections can take a [`detour`].
 //!
 //! The [`history`] is a tree of branches in which any moment can be reached. A [`reader`]
 //! regenerates the events of any range of steps, [`density`] indexes step counts over time, and
@@ -28,6 +28,7 @@ pub mod clock;
 pub mod compare;
 pub mod connection;
 pub mod density;
+pub mod detour;
 pub mod digest;
 pub mod disk;
 pub mod event;

@@ -5,6 +5,7 @@
 //! notified in a step of its own. None of this code runs on the datagram transport.
 
 use super::connection::{Connection, Ending, Journey, Phase, Signal, SignalKind};
+use super::detour::DETOUR_AFTER_US;
 use super::event::{EventId, LossReason, What};
 use super::handling::{CONNECT, DISCONNECT, QUEUE, UNANSWERED};
 use super::network::{MessageId, Transport};
@@ -54,7 +55,10 @@ impl<P: Process> World<P> {
         causes: &[EventId],
     ) {
         let place = self.link_place(from, to);
-        let (count, journey) = self.links[place].accept_on_stream(from == to);
+        let (count, mut journey) = self.links[place].accept_on_stream(from == to);
+        if let relay @ Some(_) = self.connections[Connection::place(from, to)].relay {
+            journey = self.links[place].journey_over(&self.route(from, relay, to));
+        }
         let id = MessageId { from, to, count, copy: 0 };
         let (sent_us, alone_us) = (self.now_us, self.now_us.saturating_add(journey.delay_us));
         let connection = &mut self.connections[Connection::place(from, to)];
@@ -194,26 +198,28 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Begins a handshake for every broken connection whose nodes are running and whose links are
-    /// up.
+    /// Begins a handshake for every broken connection whose nodes are running and have a route.
     pub(super) fn reconnect(&mut self, event: EventId) {
         for place in 0..self.connections.len() {
+            self.review_detour(place, event);
             self.dial(place, event);
         }
     }
 
-    /// Begins a handshake if the connection is broken, both nodes are running and both links are
-    /// up.
+    /// Begins a handshake if the connection is broken, both nodes are running, and both links are
+    /// up or there is a detour.
     pub(super) fn dial(&mut self, place: usize, event: EventId) {
         let connection = &self.connections[place];
         let (lower, higher) = connection.nodes();
-        let (there, back) = (self.link(lower, higher), self.link(higher, lower));
         let run = [lower, higher].into_iter().all(|node| self.node(node).runs());
-        if connection.phase() != Phase::Broken || !run || !there.up || !back.up {
+        if connection.phase() != Phase::Broken || !run || !self.has_route(lower, higher) {
             return;
         }
-        let (there, back) = (there.settings, back.settings);
+        let relay = self.relay_for(lower, higher).filter(|_| !self.is_linked(lower, higher));
+        let (there, back) = (self.route(lower, relay, higher), self.route(higher, relay, lower));
+        self.connections[place].relay = relay;
         let Journey { delay_us, given_up } = self.connections[place].dial(&there, &back);
+        let delay_us = delay_us + relay.map_or(0, |_| DETOUR_AFTER_US);
         if !given_up {
             self.hasten(lower, higher, self.now_us.saturating_add(delay_us));
         }
@@ -245,7 +251,7 @@ impl<P: Process> World<P> {
                 self.dial(place, event);
             }
             SignalKind::Answered => {
-                let link = self.link(node, peer).settings;
+                let link = self.route(node, self.connections[place].relay, peer);
                 let after_us = self.connections[place].establish(&link, self.now_us);
                 self.connect(node, peer, cause, Some(after_us));
             }
@@ -256,9 +262,10 @@ impl<P: Process> World<P> {
     /// Notifies `node` that it is connected to `peer`. If `after_us` is given, `peer` is not
     /// connected yet and is notified after that delay.
     fn connect(&mut self, node: NodeId, peer: NodeId, cause: EventId, after_us: Option<u64>) {
-        let epoch = self.connections[Connection::place(node, peer)].tell_connected(node);
+        let connection = &mut self.connections[Connection::place(node, peer)];
+        let (epoch, via) = (connection.tell_connected(node), connection.relay);
         self.record(CONNECT, node, u64::from(epoch) << 8 | u64::from(peer.0));
-        let event = self.emit(node, &[cause], || What::Connected { peer, epoch });
+        let event = self.emit(node, &[cause], || What::Connected { peer, epoch, via });
         if let Some(after_us) = after_us {
             self.hasten(peer, node, self.now_us.saturating_add(after_us));
             let kind = SignalKind::Acknowledged;

@@ -25,7 +25,7 @@ pub(crate) fn streams(change: impl Fn(&mut LinkSettings)) -> Bench {
 /// What each node was told of its connections, and when: with whom, and whether it has one.
 pub(crate) fn told(bench: &Bench, node: NodeId) -> Vec<(u64, (NodeId, bool, u32))> {
     bench.times(|event| match event.what {
-        What::Connected { peer, epoch } if event.node == node => Some((peer, true, epoch)),
+        What::Connected { peer, epoch, .. } if event.node == node => Some((peer, true, epoch)),
         What::Disconnected { peer, epoch } if event.node == node => Some((peer, false, epoch)),
         _ => None,
     })

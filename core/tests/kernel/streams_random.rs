@@ -48,7 +48,7 @@ impl Record {
     fn take(&mut self, event: &Event<Ping>) {
         let node = event.node;
         match &event.what {
-            What::Connected { peer, epoch } => {
+            What::Connected { peer, epoch, .. } => {
                 assert_eq!(self.belief(node, *peer), None, "{event:?}: it was told of the end");
                 self.believes.insert((node, *peer), Some(*epoch));
             }

@@ -461,6 +461,11 @@ impl Language {
                 "Tuned timeouts can expire while the leader is healthy or holds a lease.",
                 "Timeout adaptif bisa habis saat leader masih sehat atau memegang lease.",
             ),
+            Assumption::NoRoute => choose!(
+                self,
+                "Two nodes could not reach each other, not even through a machine.",
+                "Dua node tidak bisa saling menjangkau, bahkan lewat mesin lain.",
+            ),
             Assumption::OffRing => choose!(
                 self,
                 "Only brokers that were off the ring knew about the message.",

@@ -73,6 +73,14 @@ impl Language {
     fn connection(self, names: Names, event: &Event) -> Option<String> {
         let node = names.name(event.node);
         Some(match &event.what {
+            What::Connected { peer, via: Some(via), .. } => {
+                let (peer, via) = (names.name(*peer), names.name(*via));
+                say!(
+                    self,
+                    "{node} reconnects to {peer} through {via}.",
+                    "{node} kembali tersambung dengan {peer} lewat {via}.",
+                )
+            }
             What::Connected { peer, .. } => {
                 let peer = names.name(*peer);
                 say!(

@@ -248,7 +248,7 @@ impl LabConfig {
         let nodes = servers.map(|server| part.housed(self, self.server(server))).chain(parties);
         let geography = self.places.geography(self.names());
         let world = World::with_geography(nodes.collect(), surroundings, geography, narrates);
-        Run::new(world, LabMonitor::new(self))
+        Run::new(world.with_relays(part.relays(self)), LabMonitor::new(self))
     }
 
     /// Returns the number of clusters that the servers are divided into.

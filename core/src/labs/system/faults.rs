@@ -41,7 +41,8 @@ const CRASH_SHOP: u8 = ORDER + 3;
 const CRASH_POST: u8 = ORDER + 4;
 /// The store crashes, and comes back.
 const CRASH_STORE: u8 = ORDER + 5;
-/// A machine crashes, pauses or is cut off, for long enough that the others go on without it.
+/// A machine crashes, pauses or is cut off, for long enough that the others go on without it;
+/// or it loses one link.
 const STOP_MACHINE: u8 = ORDER + 6;
 
 /// The branches of the shop that are counted. Those of a layer are counted in its own lab.
@@ -355,7 +356,7 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
     }
 }
 
-/// Stops one machine in one of three ways, unless that leaves no majority.
+/// Stops one machine in one of three ways or cuts one of its links, unless that leaves no majority.
 fn stop_machine(nemesis: &mut Nemesis, run: &mut LabRun, machines: u8) {
     let store = NodeId(nemesis.nodes() - 2);
     let works = |node: &NodeId| run.world.node(*node).runs() && run.world.link(*node, store).up;
@@ -364,11 +365,17 @@ fn stop_machine(nemesis: &mut Nemesis, run: &mut LabRun, machines: u8) {
         return;
     }
     let machine = nemesis.rng.pick(&working);
-    let others = (0..nemesis.nodes()).map(NodeId).filter(|node| *node != machine).collect();
-    let (fault, end) = match nemesis.rng.place(3) {
+    let others: Vec<NodeId> =
+        (0..nemesis.nodes()).map(NodeId).filter(|node| *node != machine).collect();
+    let (fault, end) = match nemesis.rng.place(4) {
         0 => (Choice::Crash(machine), Choice::Restart(machine)),
         1 => (Choice::Pause(machine), Choice::Resume(machine)),
-        _ => (Choice::Partition(vec![vec![machine], others]), Choice::HealAll),
+        2 => (Choice::Partition(vec![vec![machine], others]), Choice::HealAll),
+        _ => {
+            let (from, to, both_ways) =
+                (machine, nemesis.rng.pick(&others), nemesis.rng.once_in(2));
+            (Choice::Cut { from, to, both_ways }, Choice::Heal { from, to, both_ways })
+        }
     };
     let stopped_us = nemesis.rng.between(100, 12_000) * MILLISECOND_US;
     nemesis.act(run, fault);

@@ -24,8 +24,10 @@ use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, Names, Node};
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::checks::ShopCheck;
+use crate::labs::system::protocol::old::OldRule;
 use crate::raft::host::Host;
 use crate::raft::server::Server;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// This lab's part.
@@ -152,6 +154,11 @@ impl Part for SystemPart {
 
     fn parties(&self, config: &LabConfig) -> Vec<Party> {
         (config.servers..config.names().count()).map(|node| party(config, NodeId(node))).collect()
+    }
+
+    /// Lets the machines forward, so that no layer needs rules of its own for one cut link.
+    fn relays(&self, config: &LabConfig) -> NodeSet {
+        NodeSet::first(if config.rules.has(OldRule::NoDetours) { 0 } else { config.servers })
     }
 
     fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {

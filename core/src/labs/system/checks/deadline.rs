@@ -5,8 +5,10 @@
 //! whichever is later. The promise needs the default settings, and rests while
 //!
 //! - more than a minority of the machines is stopped, or any other node;
-//! - a machine is only partly cut off;
+//! - two of the remaining nodes have no route, not even a [detour](crate::sim::detour);
 //! - a client runs another kind of script, which may hold a lock for as long as it likes.
+//!
+//! An order that misses its deadline meanwhile makes the check void, with that reason.
 
 use super::{ShopCheck, ShopMonitor};
 use crate::check::{Assumption, Now};
@@ -18,7 +20,7 @@ use crate::labs::locks::protocol::script::{Errand, Script, Step};
 use crate::labs::system::protocol::order::OrderId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
-use crate::sim::shared_map::SharedMap;
+use crate::sim::shared_map::{SharedMap, SharedSet};
 use crate::sim::time::SECOND_US;
 use crate::sim::world::World;
 
@@ -34,10 +36,12 @@ const CHECK: ShopCheck = ShopCheck::ShippedInTime;
 pub(super) struct Deadlines {
     /// The plain orders that are not shipped yet, each with the time of its start.
     open: SharedMap<OrderId, u64>,
+    /// Those of them that were sold behind a backlog.
+    queued: SharedSet<OrderId>,
     /// The machines that are crashed, paused or cut off from all nodes.
     stopped: NodeSet,
-    /// Whether more has failed than the promise allows.
-    is_suspended: bool,
+    /// The way in which more has failed than the promise allows, if it has.
+    suspended_by: Option<Assumption>,
     /// The clients that do other work than plain orders.
     busy: NodeSet,
     /// The time of the last fault, or the end of other work.
@@ -49,8 +53,17 @@ pub(super) struct Deadlines {
 }
 
 impl Deadlines {
-    const fn applies(&self) -> bool {
-        !self.is_suspended && self.busy.is_empty()
+    /// Returns the reason for which the promise does not apply to `order` now, if any.
+    fn exemption(&self, order: OrderId) -> Option<Assumption> {
+        let has_other_work = !self.busy.is_empty() || self.queued.contains(&order);
+        self.suspended_by.or(has_other_work.then_some(Assumption::OtherWork))
+    }
+
+    /// Records that `order` waits behind a backlog.
+    pub(super) fn queue(&mut self, order: OrderId) {
+        if self.open.contains_key(&order) {
+            self.queued.insert(order);
+        }
     }
 
     pub(super) fn begin(&mut self, order: OrderId, began_us: u64) {
@@ -60,10 +73,11 @@ impl Deadlines {
     /// Takes away the deadline of `order`.
     pub(super) fn release(&mut self, order: OrderId) {
         self.open.remove(&order);
+        self.queued.remove(&order);
     }
 
     pub(super) fn ship(&mut self, order: OrderId) {
-        self.was_met |= self.open.contains_key(&order) && self.applies();
+        self.was_met |= self.open.contains_key(&order) && self.exemption(order).is_none();
         self.release(order);
     }
 }
@@ -93,17 +107,21 @@ impl ShopMonitor {
             |node: &NodeId| !world.node(*node).runs() || links_up(*node, all).all(|up| !up);
         let stopped: NodeSet = NodeSet::first(machines).iter().filter(is_stopped).collect();
         let rest = all.minus(stopped);
-        let is_well = |node: NodeId| world.node(node).runs() && links_up(node, rest).all(|up| up);
-        let is_suspended = 2 * stopped.len() >= machines.into()
-            || !rest.iter().all(is_well)
+        let has_too_many = 2 * stopped.len() >= machines.into()
+            || rest.iter().any(|node| is_stopped(&node))
             || world.flights().any(|flight| flight.held_us.is_some());
+        let has_routes = |node: NodeId| rest.iter().all(|other| world.has_route(node, other));
+        let suspended_by = match has_too_many {
+            true => Some(Assumption::TooManyFaults),
+            false => (!rest.iter().all(has_routes)).then_some(Assumption::NoRoute),
+        };
         // A delayed message is a fault until it arrives.
         let delayed = world.flights().filter(|flight| flight.is_meddled_with());
         let since_us = delayed.map(|flight| flight.due_us).fold(world.now_us(), u64::max);
-        (self.deadlines.stopped, self.deadlines.is_suspended) = (stopped, is_suspended);
+        (self.deadlines.stopped, self.deadlines.suspended_by) = (stopped, suspended_by);
         self.deadlines.since_us = since_us;
-        if is_suspended {
-            self.findings.void(CHECK, Assumption::TooManyFaults);
+        if let Some(assumption) = suspended_by {
+            self.findings.void(CHECK, assumption);
         }
     }
 
@@ -129,7 +147,7 @@ impl ShopMonitor {
     /// Fails the check for each order whose deadline has passed.
     pub fn observe_deadlines(&mut self, queue: &BrokerMonitor, now: Now) {
         let now_us = now.moment.time_us;
-        if now_us <= self.deadlines.next_us || !self.deadlines.applies() {
+        if now_us <= self.deadlines.next_us {
             return;
         }
         self.deadlines.next_us = now_us + DEADLINE_US;
@@ -139,9 +157,14 @@ impl ShopMonitor {
                 self.deadlines.next_us = self.deadlines.next_us.min(due_us);
                 continue;
             }
-            let missing = self.missing[CHECK as usize].or_else(|| self.excuse(order, queue));
+            let exemption = self.deadlines.exemption(order);
+            let missing = self.missing[CHECK as usize].or(exemption);
+            let missing = missing.or_else(|| self.excuse(order, queue));
             self.findings.fail_unless(missing, CHECK, vec![self.node_of(order)], (None, None), now);
-            self.deadlines.release(order);
+            // The order gets a new deadline when the promise applies again.
+            if exemption.is_none() || self.deadlines.queued.contains(&order) {
+                self.deadlines.release(order);
+            }
         }
     }
 

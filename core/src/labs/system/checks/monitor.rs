@@ -141,7 +141,7 @@ impl ShopMonitor {
                 self.fail(ShopCheck::SoldOnce, vec![shop, store], now);
             } else if before.parcels == 0 {
                 if self.owed.len() > MAX_BACKLOG {
-                    self.deadlines.release(order);
+                    self.deadlines.queue(order);
                     self.findings.void(ShopCheck::ShippedInTime, Assumption::OtherWork);
                 }
                 self.owed.insert(order, accessed.at_us);

@@ -19,8 +19,10 @@
 //! - [`report`]: lets a failure detector decide who is on the queue's ring.
 //! - [`rules`]: what can be set, and what can be broken.
 //! - [`note`]: what they say of themselves.
+//! - [`old`]: rules that have changed.
 
 pub mod note;
+pub mod old;
 pub mod order;
 pub mod post;
 pub mod report;
