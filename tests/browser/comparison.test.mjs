@@ -70,3 +70,17 @@ test("changed faults give a new table, which a reload brings back", () =>
     await stops.first().waitFor();
     assert.deepEqual(await verdicts(page), changed);
   }));
+
+test("after a leader's crash, each cell gives the time to a new leader and the clients' wait", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#compare=slow-leader&step=4", told: true });
+    const cells = picture(page).locator(".outcome", { hasText: "recovers" });
+    await cells.nth(2).waitFor();
+    for (const text of await cells.allInnerTexts()) {
+      assert.match(text, /new leader after \d+\sms\nclients wait \d+\sms/);
+    }
+    await figures(page).getByText("New leader after").first().waitFor();
+    const clock = await page.locator(".protocols-clock").boundingBox();
+    assert.ok(clock.y + clock.height <= laptop.height, "the picture fits a projector");
+    await shoot(page, "comparison-new-leader");
+  }));

@@ -17,6 +17,7 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
 use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 
 /// The stories, in teaching order.
 const STORIES: [&str; 3] = ["crashes-and-a-liar", "slow-leader", "partition"];
@@ -198,6 +199,99 @@ fn late_answers_are_told_from_a_standstill() {
     let comparison = compare(5, "3s", &[slow(1), slow(2)].join(","));
     // PBFT's clients also ask the backups, which pass the request on and reply directly.
     assert_eq!(verdicts(&comparison, 1), [TimesOut, TimesOut, KeepsGoing]);
+}
+
+/// Slows two followers down by 100 ms, and later the leader by 1 ms.
+const TWO_SLOWDOWNS: &str = r#"{ "at": "1s", "slow": "n2", "by": "100ms" },
+    { "at": "1s", "slow": "n3", "by": "100ms" }, { "at": "3s", "slow": "n1", "by": "1ms" }"#;
+
+/// Returns the delay that a run's slowdowns add to a link at its end, in milliseconds.
+fn added_ms(run: &Run, [from, to]: [u8; 2]) -> u64 {
+    let mut session = run.scenario.open();
+    session.go(Goal::Moment(run.scenario.end()));
+    let link = session.link(NodeId(from - 1), NodeId(to - 1));
+    (link.delay_min_us - CONDITIONS.delay_us.low) / MS
+}
+
+#[test]
+fn slowdowns_add_up_and_each_replaces_only_its_own() {
+    let raft = &compare(3, "6s", TWO_SLOWDOWNS).runs[0];
+    let [before_ms, after_ms] =
+        [1, 2].map(|phase| raft.phases[phase].cost.unwrap().latency_us / MS);
+    assert!((237..=245).contains(&before_ms) && (241..=249).contains(&after_ms), "{after_ms}");
+    let link = r#"{ "at": "4s", "slow": ["n2", "n1"], "by": "7ms" }"#;
+    let again = r#"{ "at": "5s", "slow": "n2", "by": "20ms" }"#;
+    let heal = r#"{ "at": "5s", "heal": "all" }"#;
+    for (faults, expected_ms) in [
+        (&[TWO_SLOWDOWNS][..], [101, 200, 1]),
+        (&[TWO_SLOWDOWNS, link, link], [108, 200, 1]),
+        (&[TWO_SLOWDOWNS, link, again], [28, 120, 1]),
+        (&[TWO_SLOWDOWNS, link, heal, again], [20, 20, 0]),
+    ] {
+        for run in compare(3, "6s", &faults.join(",")).runs {
+            let found_ms = [[1, 2], [3, 2], [4, 1]].map(|link| added_ms(&run, link));
+            assert_eq!(found_ms, expected_ms, "{}: {faults:?}", run.contender.title);
+        }
+    }
+}
+
+#[test]
+fn a_link_of_engine_3_keeps_its_overwritten_slowdowns() {
+    let link = "#compare=gYqyRUEBQAC__wEDA4Cb7gIBA8CEPQcCAqCNBsCEPQcCA6CNBsCNtwEHAgHo\
+        BwAAAAPR1TLuD5ETISOoBAwtT9nrgVjZmJ7rp38";
+    let Some(Ok(Address::Script(script, digests))) = Address::read(link) else {
+        panic!("the link is valid")
+    };
+    let comparison = script.run().unwrap();
+    assert_eq!(comparison.replay(&digests), Replay::Verified);
+    assert_eq!(added_ms(&comparison.runs[0], [1, 2]), 1);
+}
+
+#[test]
+fn a_slow_protocol_has_not_stopped() {
+    // The phases end at different points of PBFT's view changes, during which it applies nothing.
+    for (engine, by, duration) in
+        [(3, "1s", "40s"), (4, "1s", "40s"), (4, "1s", "2s"), (4, "400ms", "9s"), (4, "1s", "20s")]
+    {
+        let slow = |number| format!(r#"{{ "at": "1s", "slow": "n{number}", "by": "{by}" }}"#);
+        let script = Script::from_json(&file(4, duration, &[1, 2, 3, 4].map(slow).join(",")));
+        let kinds = verdicts(&Script { engine, ..script.unwrap() }.run().unwrap(), 1);
+        // Raft's timeouts do not grow, so no candidate ever receives its votes in time.
+        assert_eq!([kinds[0], kinds[2]], [Stops, TimesOut], "engine {engine}, {by}, {duration}");
+    }
+    let no_quorum = r#"{ "at": "1s", "slow": "n1", "by": "2s" }, { "at": "2s", "crash": "n3" },
+        { "at": "2s", "crash": "n4" }"#;
+    assert_eq!(verdicts(&compare(4, "2.1s", no_quorum), 2), [Stops; 3]);
+}
+
+#[test]
+fn the_time_to_a_new_leader_stands_apart_from_the_clients_wait() {
+    let faults = r#"{ "at": "1s", "crash": "leader" }, { "at": "3s", "restart": "all" },
+        { "at": "5s", "partition": ["leader"] }"#;
+    let comparison = compare(4, "7s", faults);
+    let mut figures = Figures::default();
+    figures.add(comparison.sample());
+    for (index, run) in comparison.runs.iter().enumerate() {
+        assert_eq!(run.phases[0].new_leader_us, None, "the first leader is not new");
+        for number in [1, 3] {
+            let (phase, title) = (&run.phases[number], run.contender.title);
+            let elected_us = phase.window.from_us + phase.new_leader_us.expect(title);
+            assert!(elected_us < phase.verdict.gap().expect(title).to_us, "{title}");
+            // The lab's own view shows the change in that very microsecond.
+            let mut session = run.scenario.open();
+            let [before, after] = [Moment::before, Moment::after].map(|moment| {
+                session.go(Goal::Moment(moment(elected_us)));
+                let view = session.view(0);
+                let states: Vec<_> = view.declared_nodes().iter().map(|it| it.state.name).collect();
+                (states, view.situation.leader)
+            });
+            assert_ne!(before, after, "{title}");
+            let spread = figures.summary(index, number).new_leader_us;
+            assert_eq!(spread.map(|it| it.median), phase.new_leader_us);
+        }
+    }
+    let follower = compare(4, "3s", r#"{ "at": "1s", "crash": "follower" }"#);
+    assert!(follower.runs.iter().all(|run| run.phases[1].new_leader_us.is_none()));
 }
 
 #[test]

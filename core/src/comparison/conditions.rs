@@ -25,7 +25,7 @@ pub struct Conditions {
     /// protocols' clients try the next server with their next write.
     pub resend_us: u64,
     /// The time for which a copy of the run continues beyond a phase, without further faults, to
-    /// tell a protocol that has stopped from one that has not yet recovered.
+    /// tell a protocol that has stopped from one that has not yet recovered. Slow links extend it.
     pub patience_us: u64,
 }
 

@@ -2,6 +2,7 @@
 
 use super::agreement::Agreement;
 use super::cost::Costs;
+use super::elections::Elections;
 use super::faults::Injector;
 use super::verdict::{Outlook, Service, judge};
 use super::{CONDITIONS, Contender, Phase, Run, Script, Verdict, Write};
@@ -24,6 +25,11 @@ use crate::sim::time::{Moment, Window};
 const MAX_STEPS: u64 = 2_000_000;
 /// The time between the turns of two clients.
 const TURN_US: u64 = CONDITIONS.write_interval_us / CONDITIONS.clients as u64;
+/// The most message delays from a write's request until a server applies it.
+const WRITE_DELAYS: u64 = 4;
+/// The message delays for which a slow network may apply nothing and still be working. A protocol
+/// that doubles its timeout until a write fits into it needs about half as many.
+const RECOVERY_DELAYS: u64 = 40;
 
 /// A run whose clients keep writing.
 #[derive(Clone)]
@@ -41,6 +47,9 @@ struct Workload {
 struct Observer {
     costs: Costs,
     agreement: Agreement,
+    elections: Elections,
+    /// The last position that an honest server has applied, and when it was first applied.
+    applied: (u64, u64),
 }
 
 /// Runs a script that has been checked.
@@ -49,7 +58,7 @@ pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run,
     let run = config.begin(script.seed, true);
     let mut workload = Workload { contender, run, names, choices: Vec::new(), turns: 0 };
     let mut observer = Observer::default();
-    let mut injector = Injector::new(contender, names);
+    let mut injector = Injector::new(contender, names, config.rules);
     if contender.elects {
         // Let n1 lead first, as in PBFT, so that a server's name means the same in every run.
         workload.act(Choice::Fire { node: NodeId(0), timer: Timer::Election.number() }, None);
@@ -64,10 +73,19 @@ pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run,
         }
         let machines = injector.machines(&workload.run.world);
         workload.advance(window.to_us, Some(&mut observer))?;
-        let service = workload.service(window)?;
+        let service = workload.service(window, observer.applied.1)?;
         let disagreement = observer.agreement.disagreement.as_ref();
         let verdict = disagreement.map_or(service, |it| Verdict::Disagrees { since_us: it.at_us });
-        phases.push(Phase { window, faults, machines, verdict, service, cost: None });
+        let new_leader_us = observer.elections.new_leader_us(window, service);
+        phases.push(Phase {
+            window,
+            faults,
+            machines,
+            verdict,
+            service,
+            new_leader_us,
+            cost: None,
+        });
     }
     let writes: Vec<_> = workload.clients().map(|client| workload.writes(client)).collect();
     // A write may cause messages after the end of its phase.
@@ -128,13 +146,21 @@ impl Workload {
     /// Takes one step before `goal`, if there is one.
     fn step(&mut self, goal: Goal, observer: Option<&mut Observer>) -> bool {
         let Some(stepped) = self.run.step(&self.choices, goal) else { return false };
-        let Some(Observer { costs, agreement }) = observer else { return true };
+        let Some(Observer { costs, agreement, elections, applied }) = observer else { return true };
         self.run.world.take_events().iter().for_each(|event| costs.observe(event));
         let world = &self.run.world;
-        if let Some(node) = stepped.node.filter(|node| !world.liars().contains(*node))
+        if let Some(node) = stepped.node
             && let Some(replica) = self.replica(node)
         {
-            agreement.observe(node, replica, world.now_us());
+            if let Some(epoch) = replica.leads() {
+                elections.observe(node, epoch, world.now_us());
+            }
+            if !world.liars().contains(node) {
+                agreement.observe(node, replica, world.now_us());
+                if replica.applied() > applied.0 {
+                    *applied = (replica.applied(), world.now_us());
+                }
+            }
         }
         true
     }
@@ -181,31 +207,64 @@ impl Workload {
         excess(&self.run).map_or(Ok(()), |excess| Err(Problem::of_excess(excess)))
     }
 
-    /// Judges the clients' answers in the phase that ends now.
-    fn service(&self, phase: Window) -> Result<Verdict, Problem> {
+    /// Judges the clients' answers in the phase that ends now. The servers last applied a new
+    /// command at `applied_us`.
+    fn service(&self, phase: Window, applied_us: u64) -> Result<Verdict, Problem> {
         let service = |client| Service::of(client, &self.writes(client), phase);
         let services: Vec<Service> = self.clients().map(service).collect();
-        let outlook = self.outlook(services.iter().filter_map(Service::in_doubt).collect())?;
+        let writes = self.clients().flat_map(|client| self.writes(client));
+        let silent_us = writes.filter_map(|write| write.answered_us).fold(phase.from_us, u64::max);
+        // Servers that have applied writes long after the last answer are slow, not stopped.
+        let is_applying = applied_us > silent_us + self.settling_us();
+        let stuck = services.iter().filter_map(Service::in_doubt).collect();
+        let outlook = self.outlook(Outlook { stuck, is_applying })?;
         Ok(judge(&services, outlook))
     }
 
-    /// Continues a copy of the run without further faults, until each of `clients` has had a new
-    /// write answered or patience runs out.
-    fn outlook(&self, clients: NodeSet) -> Result<Outlook, Problem> {
+    /// Continues a copy of the run without further faults, until each client that is stuck so far
+    /// has had a new write answered or patience runs out. Slow links stretch the patience for as
+    /// long as the servers apply nothing.
+    fn outlook(&self, mut outlook: Outlook) -> Result<Outlook, Problem> {
         let (mut copy, from_us) = (self.clone(), self.run.world.now_us());
         copy.run.world.narrate(false);
+        let (patience_us, delay_us) = (CONDITIONS.patience_us, self.slowest_delay_us());
         let is_served = |write: &Write| write.begun_us >= from_us && write.answered_us.is_some();
-        let (mut stuck, mut waited_us, mut applied_early) = (clients, 0, 0);
-        while !stuck.is_empty() && waited_us < CONDITIONS.patience_us {
+        let (settling_us, mut waited_us, mut applied_early) = (self.settling_us(), 0, 0);
+        while !outlook.stuck.is_empty() {
+            let is_overtime = waited_us >= patience_us;
+            let is_over = waited_us >= patience_us + RECOVERY_DELAYS * delay_us;
+            if is_overtime && (outlook.is_applying || is_over) {
+                break;
+            }
             waited_us += CONDITIONS.write_interval_us;
-            copy.advance(from_us + waited_us, None)?;
-            stuck = stuck.iter().filter(|it| !copy.writes(*it).iter().any(is_served)).collect();
-            // In the first half, the servers may only be finishing earlier writes.
-            if waited_us <= CONDITIONS.patience_us / 2 {
+            match copy.advance(from_us + waited_us, None) {
+                // A script is not refused because this longer look exceeds a limit.
+                Err(_) if is_overtime => break,
+                result => result?,
+            }
+            let stuck = outlook.stuck.iter().filter(|it| !copy.writes(*it).iter().any(is_served));
+            outlook.stuck = stuck.collect();
+            if waited_us <= settling_us {
                 applied_early = copy.applied();
             }
+            outlook.is_applying |= copy.applied() > applied_early;
         }
-        Ok(Outlook { stuck, is_applying: copy.applied() > applied_early })
+        Ok(outlook)
+    }
+
+    /// Returns the time for which the servers may only be finishing earlier writes.
+    fn settling_us(&self) -> u64 {
+        CONDITIONS.patience_us / 2 + WRITE_DELAYS * self.slowest_delay_us()
+    }
+
+    /// Returns the longest delay that a slowdown has given a link so far, or 0. Messages and grown
+    /// timeouts outlast a heal, so an earlier slowdown counts too.
+    fn slowest_delay_us(&self) -> u64 {
+        let delay_us = |(_, choice): &Timed| match choice {
+            Choice::Link { settings, .. } => settings.delay_max_us,
+            _ => 0,
+        };
+        self.choices.iter().map(delay_us).max().unwrap_or(0)
     }
 
     /// Returns the last position that an honest server has applied.

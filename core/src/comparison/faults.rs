@@ -1,10 +1,11 @@
 //! Turns a script's faults into choices, by resolving their targets in one run.
 
-use super::{CONDITIONS, Contender, Fault, Target};
+use super::slowdowns::Slowdowns;
+use super::{Contender, Fault, Target};
 use crate::lab::{Choice, Names, Node};
-use crate::sim::network::LinkSettings;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::rules::Rules;
 use crate::sim::world::{self, World};
 
 /// The state of a server.
@@ -44,12 +45,14 @@ pub(super) struct Injector {
     hit_as_leader: NodeSet,
     /// The nodes that a cut or a slowdown has named since the last heal.
     impaired: NodeSet,
+    slowdowns: Slowdowns,
 }
 
 impl Injector {
-    pub(super) const fn new(contender: &'static Contender, names: Names) -> Self {
+    pub(super) const fn new(contender: &'static Contender, names: Names, rules: Rules) -> Self {
         let (hit_as_leader, impaired) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        Self { contender, names, leader: NodeId(0), hit_as_leader, impaired }
+        let slowdowns = Slowdowns::new(rules);
+        Self { contender, names, leader: NodeId(0), hit_as_leader, impaired, slowdowns }
     }
 
     fn servers(&self, world: &World<Node>, test: fn(&world::Node<Node>) -> bool) -> NodeSet {
@@ -122,18 +125,22 @@ impl Injector {
             }
             Fault::SlowLink(_, by_us) => {
                 let [from, to] = nodes?[..] else { return None };
-                Some((self.impair(&[from, to]), vec![slow(from, to, by_us)]))
+                let link = self.impair(&[from, to]);
+                self.slowdowns.set(link, by_us);
+                Some((link, vec![self.slowdowns.choice(from, to)]))
             }
             Fault::SlowServer(_, by_us) => {
                 let server = nodes?[0];
-                let peers = self.nodes().without(server).iter();
-                Some((self.impair(&[server]), peers.map(|to| slow(server, to, by_us)).collect()))
+                let (hit, peers) = (self.impair(&[server]), self.nodes().without(server).iter());
+                self.slowdowns.set(hit, by_us);
+                Some((hit, peers.map(|to| self.slowdowns.choice(server, to)).collect()))
             }
             Fault::Partition(ref groups) => {
                 let nodes = nodes?;
                 Some((self.impair(&nodes), vec![self.partition(groups, &nodes)]))
             }
             Fault::Heal => {
+                self.slowdowns.clear();
                 let choices = vec![Choice::HealAll, Choice::Network(world.network())];
                 Some((std::mem::take(&mut self.impaired), choices))
             }
@@ -235,13 +242,4 @@ fn deal(nodes: NodeSet, sides: &mut [NodeSet; 2]) {
         let side = &mut sides[usize::from(index >= nodes.len().div_ceil(2))];
         *side = side.with(node);
     }
-}
-
-fn slow(from: NodeId, to: NodeId, by_us: u64) -> Choice {
-    let settings = LinkSettings {
-        delay_min_us: CONDITIONS.delay_us.low + by_us,
-        delay_max_us: CONDITIONS.delay_us.high + by_us,
-        ..LinkSettings::default()
-    };
-    Choice::Link { from, to, both_ways: true, settings }
 }

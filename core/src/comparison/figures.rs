@@ -20,6 +20,7 @@ pub struct Sample(Vec<Vec<Cell>>);
 struct Cell {
     verdict: VerdictKind,
     gap_us: Option<u64>,
+    new_leader_us: Option<u64>,
     cost: Option<Cost>,
 }
 
@@ -36,6 +37,8 @@ pub struct Summary {
     pub verdicts: Vec<(VerdictKind, u64)>,
     /// The longest gap.
     pub gap_us: Option<Spread>,
+    /// The [time to a new leader](Phase::new_leader_us).
+    pub new_leader_us: Option<Spread>,
     /// The messages per write.
     pub messages: Option<Spread>,
     /// The message delays per write.
@@ -81,6 +84,7 @@ impl Comparison {
         let cell = |phase: &Phase| Cell {
             verdict: phase.verdict.kind(),
             gap_us: phase.service.gap().map(Window::length_us),
+            new_leader_us: phase.new_leader_us,
             cost: phase.cost,
         };
         let row = |run: &Run| run.phases.iter().map(cell).collect();
@@ -112,6 +116,7 @@ impl Figures {
         Summary {
             verdicts,
             gap_us: Spread::of(cells().filter_map(|cell| cell.gap_us)),
+            new_leader_us: Spread::of(cells().filter_map(|cell| cell.new_leader_us)),
             messages: cost(|cost| cost.messages),
             delays: cost(|cost| cost.delays),
             latency_us: cost(|cost| cost.latency_us),

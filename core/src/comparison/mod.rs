@@ -12,12 +12,14 @@ mod agreement;
 mod conditions;
 mod cost;
 mod driver;
+mod elections;
 mod faults;
 mod figures;
 mod json;
 mod link;
 mod outcome;
 mod script;
+mod slowdowns;
 mod story;
 mod verdict;
 

@@ -64,6 +64,10 @@ pub struct Phase {
     pub verdict: Verdict,
     /// The verdict on the clients' answers alone. It is never [`Verdict::Disagrees`].
     pub service: Verdict,
+    /// The time from the beginning of the phase until a server led in a higher term, ballot or
+    /// view. Of several such leaders it is the first, or with [`Verdict::Resumes`] the last one
+    /// before the gap ended.
+    pub new_leader_us: Option<u64>,
     /// The median cost of the writes that were begun and answered in the phase. Writes whose answer
     /// needed a retransmission do not count.
     pub cost: Option<Cost>,

@@ -80,7 +80,8 @@ pub enum Fault {
     Partition(Vec<Vec<Target>>),
     /// All cuts, partitions and slowdowns end.
     Heal,
-    /// Every message to or from a server takes longer, by this many microseconds.
+    /// Every message to or from a server takes longer, by this many microseconds. This replaces
+    /// only the server's own earlier slowdown, and adds to the others.
     SlowServer(Target, u64),
     /// Every message between two nodes takes longer, by this many microseconds.
     SlowLink([Target; 2], u64),

@@ -160,7 +160,7 @@ impl Service {
 pub(super) struct Outlook {
     /// The clients that would get no more answers.
     pub(super) stuck: NodeSet,
-    /// Whether honest servers would still apply commands.
+    /// Whether honest servers apply commands long after the last answer, in the phase or beyond.
     pub(super) is_applying: bool,
 }
 

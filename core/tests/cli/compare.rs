@@ -36,6 +36,19 @@ fn the_table_has_a_row_for_each_protocol_and_ends_in_a_link_to_the_same_runs() {
 }
 
 #[test]
+fn the_table_and_the_json_give_the_time_to_a_new_leader_beside_the_gap() {
+    let result = json(&["compare", "slow-leader", "--json", "--seeds", "1"]);
+    let crash = &result["runs"][0]["phases"][3];
+    let [leader_us, gap_us] = ["new_leader_us", "gap_us"].map(|it| crash[it].as_u64().unwrap());
+    assert!(leader_us < gap_us && crash["figures"]["new_leader_us"]["median"] == leader_us);
+    let (table, ..) = lockstep(&["compare", "slow-leader", "--seeds", "1"]);
+    assert!(table.contains("new leader ms  gap ms"), "{table}");
+    let row = table.lines().rfind(|line| line.starts_with("  Raft")).unwrap();
+    let cells: Vec<&str> = row.split_whitespace().skip(5).take(2).collect();
+    assert_eq!(cells, [leader_us, gap_us].map(|time_us| ((time_us + 500) / 1_000).to_string()));
+}
+
+#[test]
 fn an_untrue_caption_and_bad_input_have_their_exit_codes() {
     let (script, ..) = lockstep(&["compare", "crashes-and-a-liar", "--script"]);
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("untrue-comparison.json");

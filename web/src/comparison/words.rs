@@ -251,15 +251,19 @@ pub(super) fn conditions(language: Language, script: &Script) -> String {
          {interval} unless they still wait, and give a write up after {request}; messages that \
          take {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}. PBFT’s backups \
          suspect the primary only after a client’s retry. A gap is a wait of more than {request}; \
-         each phase counts its own part of it. A write’s delays are the messages that it waits \
-         for, one after the other. Heartbeats are not counted. Logs disagree once honest servers \
-         have applied different commands at one position; unapplied entries do not count.",
+         each phase counts its own part of it. It includes the client’s own timeout, so the time \
+         from the fault to a new leader is given separately. A write’s delays are the messages \
+         that it waits for, one after the other. Heartbeats are not counted. Logs disagree once \
+         honest servers have applied different commands at one position; unapplied entries do not \
+         count.",
         "Kondisi yang sama: {machines} server; {clients} klien, yang masing-masing menulis tiap \
          {interval} kecuali masih menunggu, dan menyerah setelah {request}; pesan butuh {low} \
          sampai {high}; sync disk {sync}; timeout leader {leader}. Backup PBFT baru mencurigai \
          primary setelah klien melakukan retry. Jeda berarti menunggu lebih dari {request}; tiap \
-         fase menghitung bagiannya sendiri. Delay adalah pesan berturut-turut yang ditunggu satu \
-         penulisan. Heartbeat tidak dihitung. Log berbeda jika server jujur sudah menerapkan \
-         perintah berbeda pada posisi yang sama; entri yang belum diterapkan tidak dihitung.",
+         fase menghitung bagiannya sendiri. Jeda mencakup timeout klien sendiri, jadi waktu dari \
+         gangguan sampai ada leader baru dicantumkan terpisah. Delay adalah pesan berturut-turut \
+         yang ditunggu satu penulisan. Heartbeat tidak dihitung. Log berbeda jika server jujur \
+         sudah menerapkan perintah berbeda pada posisi yang sama; entri yang belum diterapkan \
+         tidak dihitung.",
     )
 }

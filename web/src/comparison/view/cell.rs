@@ -177,6 +177,12 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
             say!(language, "in this run, with no guarantee", "di simulasi ini, tanpa jaminan")
         }
         Verdict::KeepsGoing => phase.cost.map(|it| words::cost(language, it)).unwrap_or_default(),
+        Verdict::Resumes { .. } if let Some(time_us) = phase.new_leader_us => {
+            let time = words::duration(language, time_us);
+            let leader = say!(language, "new leader after {time}", "leader baru setelah {time}");
+            let clients = say!(language, "clients wait {gap}", "klien menunggu {gap}");
+            return html! { <>{ leader }<br />{ clients }</> };
+        }
         // With a liar, the line above says "still agrees".
         Verdict::Resumes { .. } if liars > 0 => {
             say!(language, "recovers after {gap}", "pulih setelah {gap}")

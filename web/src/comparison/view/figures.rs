@@ -99,6 +99,10 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
             spread(summary.messages, count),
         ),
         (choose!(language, "Latency", "Latensi"), spread(summary.latency_us, time)),
+        (
+            choose!(language, "New leader after", "Leader baru setelah"),
+            spread(summary.new_leader_us, time),
+        ),
         (choose!(language, "Longest gap", "Jeda terlama"), spread(summary.gap_us, time)),
     ];
     let fact = |(name, value): (&'static str, Option<String>)| {

@@ -97,11 +97,13 @@ fn phase(phase: &Phase, names: Names, summary: &Summary) -> Value {
         "verdict": phase.verdict.kind().name(),
         "service": phase.service.kind().name(),
         "gap_us": phase.service.gap().map(Window::length_us),
+        "new_leader_us": phase.new_leader_us,
         "only_answered": answered,
         "cost": phase.cost,
         "figures": {
             "verdicts": verdicts.collect::<Value>(),
             "gap_us": summary.gap_us,
+            "new_leader_us": summary.new_leader_us,
             "messages": summary.messages,
             "delays": summary.delays,
             "latency_us": summary.latency_us,

@@ -9,7 +9,8 @@ use lockstep_core::scenario::text::duration;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::time::MILLISECOND_US;
 
-const HEADINGS: [&str; 7] = ["", "verdict", "seeds", "gap ms", "messages", "delays", "latency ms"];
+const HEADINGS: [&str; 8] =
+    ["", "verdict", "seeds", "new leader ms", "gap ms", "messages", "delays", "latency ms"];
 
 pub(super) fn table(comparison: &Comparison, figures: &Figures) -> String {
     let Comparison { script, runs } = comparison;
@@ -23,7 +24,7 @@ pub(super) fn table(comparison: &Comparison, figures: &Figures) -> String {
     let width = |column: usize| {
         blocks.iter().flatten().chain([&headings]).map(|row| row[column].len()).max().unwrap_or(0)
     };
-    let aligned = |row: &[String; 7]| {
+    let aligned = |row: &[String; 8]| {
         let cell = |(column, cell)| format!("  {cell:0$}", width(column));
         row.iter().enumerate().map(cell).collect::<String>().trim_end().to_owned()
     };
@@ -48,12 +49,13 @@ pub(super) fn table(comparison: &Comparison, figures: &Figures) -> String {
     lines.join("\n")
 }
 
-fn row(run: &Run, phase: usize, summary: &Summary, seeds: u64) -> [String; 7] {
+fn row(run: &Run, phase: usize, summary: &Summary, seeds: u64) -> [String; 8] {
     let verdict = run.phases[phase].verdict;
     [
         run.contender.title.to_owned(),
         verdict_text(verdict, run.scenario.config.names()),
         format!("{}/{seeds}", summary.seeds_with(verdict.kind())),
+        spread(summary.new_leader_us, MILLISECOND_US),
         spread(summary.gap_us, MILLISECOND_US),
         spread(summary.messages, 1),
         spread(summary.delays, 1),
@@ -127,6 +129,7 @@ fn conditions(script: &Script, seeds: u64) -> String {
         "Verdicts are those of seed {seed}; \"seeds\" counts the seeds with the same verdict.\n\
          Figures are medians (and ranges) over {seeds} {unit}. Costs are per write, without \
          heartbeats.\n\
+         A new leader is timed from the fault. A gap is a client's wait, with its own timeout.\n\
          Equal for all: {machines} servers; {clients} clients that each write every {interval} and \
          time out after {request};\n\
          message delays of {low} to {high}; disk syncs of {sync}; a leader timeout of {leader}.\n\
