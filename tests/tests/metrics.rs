@@ -225,12 +225,39 @@ fn programs_that_know_prometheus_can_read_the_figures_of_every_lab() {
         let text = text(&session, survey.record());
         let families = read(&text).unwrap_or_else(|wrong| panic!("{lab:?}: {wrong}"));
         // What was measured, the run's name and its time.
-        assert_eq!(families.len(), survey.record().series().len() + 2, "{lab:?}");
+        let has_values = |series: &&Series| {
+            let mut lines = 0..series.lines();
+            series.metric().kind == Kind::Duration || lines.any(|line| series.has_value(line))
+        };
+        let measured = survey.record().series().iter().filter(has_values).count();
+        assert_eq!(families.len(), measured + 2, "{lab:?}");
         assert!(text.contains(&format!("lockstep_run_info{{lab=\"{}\"", lab.name())), "{text}");
         let sorts = survey.record().series().iter().map(|series| series.metric().kind);
         let summaries = sorts.filter(|kind| *kind == Kind::Duration).count();
         let read = families.values().filter(|(kind, _)| kind == "summary").count();
         assert_eq!(read, summaries, "{lab:?}");
+    }
+}
+
+#[test]
+fn a_gauge_has_a_row_for_exactly_the_nodes_that_have_its_field() {
+    let mut left_out = BTreeSet::new();
+    for story in Story::ALL {
+        let Some(manifest) = story.section().lab().manifest() else { continue };
+        let session = story.scenario().open();
+        let (text, view) = (text(&session, measured(&session, u64::MAX).record()), session.view(0));
+        for (metric, field) in manifest.gauges {
+            for (id, name) in session.names().nodes() {
+                let node = view.declared_nodes().iter().find(|node| node.node == id);
+                let has_field = node.is_some_and(|node| node.fields.get(field).is_some());
+                let row = format!("lockstep_{}{{node=\"{name}\"}}", metric.name);
+                assert_eq!(text.contains(&row), has_field, "{}: {row}", story.name());
+                left_out.extend((!has_field).then_some(row));
+            }
+        }
+    }
+    for row in ["paxos_applied{node=\"c1", "pbft_view{node=\"c1", "commit_records{node=\"n1"] {
+        assert!(left_out.iter().any(|other| other.contains(row)), "{row}");
     }
 }
 

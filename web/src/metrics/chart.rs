@@ -71,7 +71,7 @@ fn values(record: &Record, series: &Series, from_us: u64, to_us: u64) -> Vec<Opt
         // What was counted by node is told of all together.
         Kind::Count if !is_told_apart(series) => vec![Some(lines.map(last).sum())],
         Kind::Count => lines.map(|line| Some(last(line))).collect(),
-        Kind::Level => lines.map(|line| Some(last(line))).collect(),
+        Kind::Level => lines.map(|line| series.has_value(line).then(|| last(line))).collect(),
         Kind::Age => {
             let is_known = |line| record.is_known_at(series, line, to_us.saturating_sub(1));
             lines.map(|line| is_known(line).then(|| last(line))).collect()

@@ -7,12 +7,14 @@
 //! Two branches that are compared are both measured, and their charts stand beside each other.
 //!
 //! - [`mod@chart`]: a figure, as paths;
+//! - `readings`: the numbers beside a chart;
 //! - `terms`: the terms of a compared run, above its lanes;
 //! - `totals`: the result of a comparison, as a table;
 //! - `update`: what an action does, and how a run is measured;
 //! - `view`: what is drawn.
 
 pub mod chart;
+mod readings;
 pub(crate) mod terms;
 #[cfg(test)]
 pub(crate) mod tests;

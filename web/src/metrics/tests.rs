@@ -1,15 +1,18 @@
 //! Charts without a browser: what is measured on the whole page, and where a press leads.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::sim::process::NodeId;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek, settle};
 use crate::branches;
 use crate::interventions::Command;
 use crate::metrics::Action as MetricsAction;
+use crate::metrics::chart::at;
+use crate::metrics::readings::readings;
 use crate::metrics::terms::changes;
-use crate::metrics::totals::differences;
+use crate::metrics::totals::{differences, total};
 use crate::run::Selection;
 use crate::timeline;
 use crate::words::Language;
@@ -132,4 +135,28 @@ fn a_comparison_puts_outcomes_before_traffic_and_shows_each_new_term() {
     };
     assert_eq!(terms(0), [1]);
     assert_eq!(terms(model.run.scene.branch)[..3], [1, 2, 3]);
+}
+
+/// Returns the numbers beside the chart of a metric, and its row in a comparison of branches.
+fn read(lab: Lab, time_us: u64, name: &str) -> [String; 2] {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Lab(lab))]);
+    seek(&mut model, time_us);
+    toggle(&mut model);
+    settle(&mut model);
+    let session = &model.run.session;
+    let (record, _) = model.metrics.measured(session, 0).expect("it is measured");
+    let series = record.series().iter().find(|it| it.metric().name == name).expect(name);
+    let values = at(record, series, model.timeline.window_us(&model.run), time_us);
+    let readings = readings(Language::English, session, series, &values, None);
+    let texts: Vec<_> = readings.iter().map(|it| format!("{} {}", it.name, it.text)).collect();
+    [texts.join(", "), total(record, series, time_us, lab, Language::English).remove(0).1]
+}
+
+#[test]
+fn positions_are_not_added_up_and_nodes_without_a_gauge_are_left_out() {
+    assert_eq!(read(Lab::Pbft, 300_000, "pbft_executed"), ["each 1", "1"]);
+    assert_eq!(read(Lab::Paxos, 30_000, "paxos_round"), ["n1 1, n2 0, n3 0", "0–1"]);
+    assert_eq!(read(Lab::Paxos, 30_000, "paxos_applied"), [" –", "–"]);
+    assert_eq!(read(Lab::Commit, 1_000, "commit_balance"), ["n1 100, n2 50, n3 80", "230"]);
 }

@@ -6,13 +6,11 @@ use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
 use yew::prelude::*;
 
 use crate::metrics::Metrics;
+use crate::metrics::readings::NO_VALUE;
 use crate::metrics::words::MetricWord;
 use crate::run::Run;
 use crate::words::Language;
 use crate::words::number::{grouped, real};
-
-/// The text of a value that does not exist, such as the latency of no request.
-const NO_VALUE: &str = "–";
 
 /// The number of values that [`rank`] returns.
 const RANKS: usize = 4;
@@ -67,7 +65,7 @@ fn rank(metric: &Metric, line: usize) -> usize {
 }
 
 /// Sums up one metric until `until_us`, as labels with values. Each run has the same labels.
-fn total(
+pub(super) fn total(
     record: &Record,
     series: &Series,
     until_us: u64,
@@ -95,6 +93,12 @@ fn total(
                 (format!("{name}, {}", language.metric(lab, label)), grouped(at(line)))
             };
             labels.iter().enumerate().map(row).collect()
+        }
+        (Kind::Level, Split::Node) if !metric.is_additive => {
+            let lines = (0..series.lines()).filter(|line| series.has_value(*line));
+            let values: Vec<f64> = lines.map(at).map(real).collect();
+            let range = language.metric_range(metric, &values);
+            vec![(name.to_owned(), range.unwrap_or_else(|| NO_VALUE.to_owned()))]
         }
         (Kind::Share, _) => vec![(name.to_owned(), known((at(0) * 100).checked_div(sum)))],
         (Kind::Age, _) => {

@@ -4,12 +4,13 @@
 //! the run stands, or what is pointed at. The numbers beside them are those of that moment, as text
 //! that a screen reader finds too; the drawing adds nothing to them but the course.
 
-use lockstep_core::lab::metrics::{Kind, Record, Series, Split};
+use lockstep_core::lab::metrics::{Record, Series, Split};
 use lockstep_core::sim::time::Window;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::metrics::chart::{Chart, HEIGHT, WIDTH, at, chart, is_told_apart};
+use crate::metrics::readings::{MAX_TOLD, Reading, readings, shown_lines};
 use crate::metrics::words::MetricWord;
 use crate::metrics::{Action, Metrics};
 use crate::run::{Run, Selection};
@@ -18,9 +19,6 @@ use crate::timeline::frame::RULER;
 use crate::ui::Page;
 use crate::words::Language;
 use crate::words::number::{fraction, tenths};
-
-/// Of more lines than this, one for each node, all are drawn alike, and only their sum is said.
-const MAX_TOLD: usize = 3;
 
 /// The button that opens it.
 pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
@@ -134,15 +132,16 @@ fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) 
         (Split::Node, Some(Selection::Node(node))) => Some(node.index()),
         _ => None,
     };
-    let many = drawn.lines.len() > MAX_TOLD;
+    let shown = shown_lines(series, drawn.lines.len());
+    let many = shown.len() > MAX_TOLD;
     let is_named = is_told_apart(series);
-    let line = |(nth, path): (usize, &String)| {
+    let line = |(nth, line): (usize, &usize)| {
         let class = match picked {
-            Some(picked) if picked == nth => "plotted picked".to_owned(),
+            Some(picked) if picked == *line => "plotted picked".to_owned(),
             _ if (many && !is_named) || picked.is_some() => "plotted one-of-many".to_owned(),
             _ => format!("plotted nth-{nth}"),
         };
-        html! { <path key={nth} {class} d={path.clone()} /> }
+        html! { <path key={nth} {class} d={drawn.lines[*line].clone()} /> }
     };
     let upright = |class: &'static str, time_us: u64| {
         let is_seen = window.from_us <= time_us && time_us <= window.to_us;
@@ -173,7 +172,7 @@ fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) 
                     preserveAspectRatio="none"
                     aria-hidden="true"
                 >
-                    <g>{ for drawn.lines.iter().enumerate().map(line) }</g>
+                    <g>{ for shown.iter().enumerate().map(line) }</g>
                     { upright("now", now_us) }
                     { upright("pointed", pointed_us.unwrap_or(u64::MAX)) }
                 </svg>
@@ -185,7 +184,7 @@ fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) 
     }
 }
 
-/// What a figure is at a time, in words: each line with its name, or all of them together.
+/// Draws a metric's values at a time.
 fn values(
     measured: &Measured<'_>,
     page: &Page<Action>,
@@ -194,37 +193,12 @@ fn values(
     picked: Option<usize>,
 ) -> Vec<Html> {
     let Measured { run, record, window, .. } = *measured;
-    let (language, metric) = (page.language, series.metric());
-    let lab = run.session.config().lab();
     let values = at(record, series, window, time_us);
-    let value = |name: String, class: String, value: Option<f64>| {
-        let text =
-            value.map_or_else(|| "–".to_owned(), |value| language.metric_value(metric, value));
+    let reading = |Reading { name, class, text }| {
         html! { <span key={name.clone()} {class}><small>{ name }</small>{ " " }{ text }</span> }
     };
-    let names = run.session.names();
-    let name = |line: usize| match (metric.kind, metric.split) {
-        (Kind::Duration, _) => ["p50", "p95", "p99"].get(line).copied().unwrap_or_default().into(),
-        (Kind::Share, _) | (Kind::Count, Split::Node) | (_, Split::Whole) => String::new(),
-        (_, Split::Node) => {
-            names.nodes().nth(line).map(|(_, name)| name.to_string()).unwrap_or_default()
-        }
-        (_, Split::Label(_, labels)) => language.metric(lab, labels[line]).to_owned(),
-    };
-    if let Some(picked) = picked.filter(|picked| *picked < values.len()) {
-        return vec![value(name(picked), "picked".to_owned(), values[picked])];
-    }
-    let is_long = values.len() > MAX_TOLD;
-    let is_nothing = values.iter().flatten().all(|value| *value == 0.0);
-    if is_long && (is_nothing || !is_told_apart(series)) {
-        let all = values.iter().flatten().sum();
-        let word = language.metrics(MetricWord::All).to_owned();
-        return vec![value(word, String::new(), Some(all))];
-    }
-    // Of a long list, what there is none of goes without saying.
-    let told = values.into_iter().enumerate();
-    let told = told.filter(|(_, value)| !is_long || *value != Some(0.0));
-    told.map(|(nth, one)| value(name(nth), format!("nth-{nth}"), one)).collect()
+    let readings = readings(page.language, &run.session, series, &values, picked);
+    readings.into_iter().map(reading).collect()
 }
 
 /// What a pointer does.

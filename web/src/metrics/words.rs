@@ -17,6 +17,8 @@ pub enum MetricWord {
     Measuring,
     /// Before a number, where several nodes are counted together.
     All,
+    /// The word before the value, or the range of values, that several nodes have each.
+    Each,
     /// The heading of a comparison's result.
     DiffersSoFar,
     /// The first row of a comparison's result.
@@ -36,9 +38,18 @@ impl Language {
             ),
             MetricWord::Measuring => choose!(self, "Measuring the run …", "Mengukur simulasi …"),
             MetricWord::All => choose!(self, "all", "semua"),
+            MetricWord::Each => choose!(self, "each", "masing-masing"),
             MetricWord::DiffersSoFar => choose!(self, "Differences so far", "Beda sejauh ini"),
             MetricWord::FailedChecks => choose!(self, "Failed checks", "Uji yang dilanggar"),
         }
+    }
+
+    /// Writes the lowest and the highest of some values, or one number if they are equal.
+    pub(super) fn metric_range(self, metric: &Metric, values: &[f64]) -> Option<String> {
+        let [low, high] = [f64::min, f64::max].map(|pick| {
+            values.iter().copied().reduce(pick).map(|value| self.metric_value(metric, value))
+        });
+        if low == high { low } else { Some(format!("{}–{}", low?, high?)) }
     }
 
     /// What a metric is called, or one of the values that it is told apart by.

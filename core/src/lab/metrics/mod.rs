@@ -63,6 +63,9 @@ pub struct Metric {
     pub kind: Kind,
     /// The dimension by which the metric is broken down.
     pub split: Split,
+    /// Whether the nodes' values of a gauge can be added up, as balances can and log positions
+    /// cannot.
+    pub is_additive: bool,
 }
 
 /// The type of a metric, which also decides how it is displayed.
@@ -95,7 +98,7 @@ pub enum Split {
 
 impl Metric {
     const fn new(kind: Kind, name: &'static str, help: &'static str) -> Self {
-        Self { name, help, kind, split: Split::Whole }
+        Self { name, help, kind, split: Split::Whole, is_additive: false }
     }
 
     /// Defines a counter of rare events.
@@ -138,6 +141,18 @@ impl Metric {
     #[must_use]
     pub const fn by_node(self) -> Self {
         Self { split: Split::Node, ..self }
+    }
+
+    /// Marks a gauge whose nodes' values can be added up.
+    #[must_use]
+    pub const fn additive(self) -> Self {
+        Self { is_additive: true, ..self }
+    }
+
+    /// Tells whether the metric is a gauge with a value for each node that has one.
+    #[must_use]
+    pub const fn is_gauge_of_nodes(&self) -> bool {
+        matches!((self.kind, self.split), (Kind::Level, Split::Node))
     }
 
     /// Breaks the metric down by the values of a label.

@@ -6,7 +6,7 @@
 //! short run has a resolution of half a millisecond, and a long run's memory stays bounded.
 
 use super::durations::{Durations, Spread};
-use super::{Metric, Split};
+use super::{Kind, Metric, Split};
 
 /// The maximum number of buckets. It must be even.
 const MAX_BUCKETS: u32 = 4_096;
@@ -57,6 +57,13 @@ impl Series {
         self.lines[line].since.is_some()
     }
 
+    /// Tells whether a line has a value to show. A counter starts at 0, but a node may lack a
+    /// gauge, and a time may not have been measured yet.
+    #[must_use]
+    pub fn has_value(&self, line: usize) -> bool {
+        self.is_known(line) || self.metric.kind != Kind::Age && !self.metric.is_gauge_of_nodes()
+    }
+
     /// Returns the number of durations and their sum in microseconds.
     #[must_use]
     pub const fn total(&self) -> (u64, u64) {
@@ -79,7 +86,7 @@ impl Record {
     pub(super) fn new(metrics: impl Iterator<Item = &'static Metric>, nodes: usize) -> Self {
         let series = |metric: &'static Metric| {
             let lines = match metric.split {
-                _ if metric.kind == super::Kind::Duration => 0,
+                _ if metric.kind == Kind::Duration => 0,
                 Split::Whole => 1,
                 Split::Node => nodes,
                 Split::Label(_, values) => values.len(),

@@ -29,9 +29,9 @@ pub fn text(session: &Session, record: &Record) -> String {
 
 fn write(text: &mut String, record: &Record, series: &Series, names: Names) {
     let metric = series.metric();
-    // Omit a time gauge that has no measurement yet, rather than report 0.
-    let is_told = |line: &usize| metric.kind != Kind::Age || series.is_known(*line);
-    if metric.kind == Kind::Age && !(0..series.lines()).any(|line| is_told(&line)) {
+    // Omit a gauge that has no value, rather than report 0.
+    let lines = || (0..series.lines()).filter(|line| series.has_value(*line));
+    if metric.kind != Kind::Duration && lines().next().is_none() {
         return;
     }
     let (unit, sort) = match metric.kind {
@@ -55,7 +55,7 @@ fn write(text: &mut String, record: &Record, series: &Series, names: Names) {
         let _ = writeln!(text, "{name}_sum {}\n{name}_count {count}", seconds(sum_us));
         return;
     }
-    for line in (0..series.lines()).filter(is_told) {
+    for line in lines() {
         let label = match metric.split {
             Split::Whole => String::new(),
             Split::Node => {

@@ -216,13 +216,21 @@ pub static MANIFEST: Manifest = Manifest {
     states: State::ROWS,
     queries: queries::TOPICS,
     gauges: &[
-        (Metric::level("commit_balance", "A participant's balance.").by_node(), "balance"),
         (
-            Metric::level("commit_in_doubt", "1 while a participant is in doubt.").by_node(),
+            Metric::level("commit_balance", "A participant's balance.").by_node().additive(),
+            "balance",
+        ),
+        (
+            Metric::level("commit_in_doubt", "1 while a participant is in doubt.")
+                .by_node()
+                .additive(),
             "locked",
         ),
         (Metric::level("commit_records", "The coordinator's commit records.").by_node(), "records"),
-        (Metric::level("commit_unanswered", "A client's open requests.").by_node(), "unanswered"),
+        (
+            Metric::level("commit_unanswered", "A client's open requests.").by_node().additive(),
+            "unanswered",
+        ),
     ],
     stories: STORIES,
     quiz: quiz::configure,
