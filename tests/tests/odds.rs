@@ -248,3 +248,23 @@ fn the_curve_finds_the_crash_among_more_choices_than_it_has_moments() {
     scenario.choices.splice(..0, harmless);
     assert_eq!(jump_of_lost_order(&scenario, (2, 8)), Some(2_500_000));
 }
+
+#[test]
+fn under_random_faults_a_value_is_certain_from_the_vote_that_chooses_it() {
+    let session = played(&story("paxos-chosen"), Moment::after(700_000));
+    let chosen = outcome(&session, "chosen is X");
+    let certainty = |kind| {
+        let odds = Odds::new(&session, &chosen, kind);
+        let mut curve = Curve::new(&odds, 4, 40);
+        count(&mut curve, &odds, 100);
+        odds.certainty(&curve)
+    };
+    assert_eq!(certainty(Kind::Luck), None);
+    let certain = certainty(Kind::Faults).expect("a chosen value stays chosen");
+    let mut session = session;
+    let answers = [certain.step - 1, certain.step].map(|step| {
+        session.go(Goal::Steps(step));
+        session.answer("chosen")
+    });
+    assert_eq!(answers, ["none", "X"]);
+}

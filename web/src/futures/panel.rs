@@ -1,6 +1,6 @@
 //! Futures in the side panel: one of three questions, and then its answer in the place of its form.
 
-use lockstep_core::analysis::futures::{Found, Kind};
+use lockstep_core::analysis::futures::{Found, Kind, Outcome};
 use lockstep_core::lab::Timed;
 use yew::prelude::*;
 
@@ -16,8 +16,10 @@ use crate::worker::futures::Finding;
 pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {
     let Some(draft) = &futures.form else { return Html::default() };
     let language = page.language;
-    let mode =
-        |mode| toggle(page, language.future_mode(mode), mode == draft.mode, Action::Mode(mode));
+    let is_failure = draft.mode == Mode::FromWhen && matches!(draft.outcome(), Outcome::Fails(_));
+    let mode = |mode| {
+        toggle(page, language.future_mode(mode, is_failure), mode == draft.mode, Action::Mode(mode))
+    };
     html! {
         <div class="futures-panel">
             <div class="modes">

@@ -131,7 +131,11 @@ impl Language {
             ),
         };
         Some(match course.is_beyond_luck {
-            true => say!(self, "Luck played no part. {said}", "Bukan kebetulan. {said}"),
+            true => say!(
+                self,
+                "Other seeds change nothing, so random faults were added. {said}",
+                "Seed lain tak mengubah apa pun, jadi gangguan acak ditambahkan. {said}",
+            ),
             false => said,
         })
     }
@@ -144,6 +148,15 @@ impl Language {
         let what = what.unwrap_or_else(|| say!(self, "The nodes start.", "Semua node mulai."));
         let [before, after] = [jump.before, jump.after].map(|it| it.ending(course.in_the_run));
         let (before, after) = (self.share(before), after.hits);
+        if jump.is_certain {
+            return say!(
+                self,
+                "Settled at {time} s: {what} From then on, all {after} futures end like this run; \
+                 before that, {before} do.",
+                "Pasti sejak {time} s: {what} Sejak itu semua {after} masa depan berakhir seperti \
+                 ini; sebelumnya {before}.",
+            );
+        }
         say!(
             self,
             "At {time} s: {what} Before that, {before} futures end like this run; after it, \

@@ -124,12 +124,29 @@ fn where_luck_had_no_part_random_faults_are_tried() {
     seek(&mut model, 1_200_000);
     let written = goal(&model, "outcome c1 1 is ok");
     asks(&mut model, [Action::FromWhen(written)]);
-    assert!(said(&model).starts_with("Luck played no part. At 0.9"), "{}", said(&model));
+    let start = "Other seeds change nothing, so random faults were added. Settled at 0.9";
+    assert!(said(&model).starts_with(start), "{}", said(&model));
     seek(&mut model, 100_000);
     asks(&mut model, [Action::Kind(Kind::Luck)]);
     let flat = "Luck played no part: from every moment, all 100";
     assert!(said(&model).starts_with(flat), "{}", said(&model));
     assert!(asked(&model).course().is_some_and(|it| it.in_the_run), "it is about the same end");
+}
+
+#[test]
+fn an_outcome_is_settled_by_the_protocol_and_not_by_its_request() {
+    for (lab, start) in [(Lab::Paxos, "Settled at 0.143 s"), (Lab::Commit, "Settled at 0.290 s")] {
+        let mut model = page();
+        act(&mut model, [PageAction::Open(Open::Lab(lab))]);
+        seek(&mut model, 460_000);
+        asks(&mut model, [Action::Open, Action::Ask]);
+        let said = said(&model);
+        assert!(said.contains(start) && said.contains("From then on, all 100 futures"), "{said}");
+        let decision = asked(&model).decision().expect("it has a step");
+        let points = &asked(&model).course().expect("it is a curve").points;
+        let mut later = points.iter().filter(|(time_us, _)| *time_us > decision.time_us);
+        assert!(decision.before.hits < 100 && later.all(|(_, share)| share.hits == 100), "{said}");
+    }
 }
 
 #[test]

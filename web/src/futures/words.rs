@@ -164,10 +164,11 @@ impl Language {
         }
     }
 
-    /// One of the three questions.
-    pub(crate) const fn future_mode(self, mode: Mode) -> &'static str {
+    /// Names one of the three questions. Only a failure is said to go wrong.
+    pub(crate) const fn future_mode(self, mode: Mode, is_failure: bool) -> &'static str {
         match mode {
-            Mode::FromWhen => self.futures(FutureWord::FromWhenOn),
+            Mode::FromWhen if is_failure => self.futures(FutureWord::FromWhenOn),
+            Mode::FromWhen => self.futures(FutureWord::WhenDecided),
             Mode::CanHappen => choose!(self, "What can happen?", "Apa yang bisa terjadi?"),
             Mode::GoWrong => choose!(self, "What could go wrong?", "Apa yang bisa gagal?"),
         }

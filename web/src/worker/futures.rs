@@ -161,11 +161,14 @@ fn draw(
         tell(Finding::Curve(Course { kind, is_beyond_luck, in_the_run, points, shape }), percent);
     };
     let count = |step, seeds| odds.count(step, seeds);
-    let jump = |curve: &Curve| odds.decision(curve).map(Box::new).map(Shape::Jump);
+    let jump = |curve: &Curve| {
+        odds.certainty(curve).or_else(|| odds.decision(curve)).map(Box::new).map(Shape::Jump)
+    };
     while !curve.is_sharp() && curve.work(1..FUTURES[0] + 1, count) {
         say(&curve, Shape::Unknown);
     }
-    let rough = jump(&curve).unwrap_or(Shape::Unknown);
+    // A few futures say little about when all of them agree.
+    let rough = jump(&curve).filter(|_| !curve.seeks_certainty()).unwrap_or(Shape::Unknown);
     say(&curve, rough.clone());
     while curve.work(1..FUTURES[1] + 1, count) {
         say(&curve, rough.clone());

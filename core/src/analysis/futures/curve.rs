@@ -4,6 +4,9 @@
 //! towards how the run ends, again and again, until the very step is found. The moments that are
 //! left go to the other stretches in which it changes.
 //!
+//! With random faults, an outcome that is no failure jumps where it is first requested, and may
+//! still be prevented. Its curve therefore also finds the step from which every future has it.
+//!
 //! Where futures do without the rest of the script, each choice changes what they inherit, and what
 //! lies between two choices may be too short for any even moment. So the curve also has the moments
 //! just before and after the choices. Of a long script it has the first faults; while it shows no
@@ -12,7 +15,7 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use super::{Odds, Share};
+use super::{Odds, Outcome, Share};
 use crate::lab::{Choice, Session};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
@@ -62,6 +65,8 @@ pub struct Curve {
     /// How many moments there are at most.
     most: usize,
     in_the_run: bool,
+    /// Whether the curve looks for the step from which the outcome is certain.
+    seeks_certainty: bool,
 }
 
 /// What lies between a point and the next.
@@ -101,7 +106,9 @@ impl Curve {
         ahead.dedup();
         let unprobed = if odds.goes_on { Vec::new() } else { choice_steps(session) };
         let in_the_run = odds.in_the_run();
-        let mut curve = Self { points: Vec::new(), ahead, unprobed, most, in_the_run };
+        let seeks_certainty = odds.trouble.is_some() && !matches!(odds.outcome, Outcome::Fails(_));
+        let points = Vec::new();
+        let mut curve = Self { points, ahead, unprobed, most, in_the_run, seeks_certainty };
         // Half of the moments are left for finding the step of the jump.
         while curve.ahead.len() + 2 <= most / 2
             && let Some(step) = curve.unprobed.pop()
@@ -185,7 +192,7 @@ impl Curve {
         let changes = |gap: &Gap| gap.is_sure() || has_plenty && gap.change() > 0;
         let is_wide = |gap: &Gap| gap.steps > 1 && self.points.len() < self.most;
         let other = || self.gaps().filter(is_wide).filter(changes).max_by_key(Gap::change);
-        self.steepest().filter(is_wide).or_else(other)
+        self.steepest().filter(is_wide).or_else(|| self.last_doubt().filter(is_wide)).or_else(other)
     }
 
     /// Where it was decided: the points before and after the steepest change towards how the run
@@ -194,6 +201,26 @@ impl Curve {
     pub fn jump(&self) -> Option<(&Point, &Point)> {
         let Gap { place, .. } = self.steepest()?;
         Some((&self.points[place], &self.points[place + 1]))
+    }
+
+    /// Tells whether the curve looks for its [certainty](Self::certainty).
+    #[must_use]
+    pub const fn seeks_certainty(&self) -> bool {
+        self.seeks_certainty
+    }
+
+    /// Returns the last point with a future that ends otherwise than the run, and the point after
+    /// it. Only a curve with random faults has them, if its outcome is no failure.
+    #[must_use]
+    pub fn certainty(&self) -> Option<(&Point, &Point)> {
+        let Gap { place, .. } = self.last_doubt()?;
+        Some((&self.points[place], &self.points[place + 1]))
+    }
+
+    /// Returns the gap after the last point with a future that ends otherwise than the run.
+    fn last_doubt(&self) -> Option<Gap> {
+        let is_in_doubt = |point: &Point| point.share().ending(!self.in_the_run).hits > 0;
+        self.gaps().nth(self.points.iter().rposition(is_in_doubt).filter(|_| self.seeks_certainty)?)
     }
 
     /// Whether the jump is known to the step, or there is none to be seen with so many futures.

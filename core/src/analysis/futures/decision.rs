@@ -22,26 +22,39 @@ pub struct Decision {
     pub decider: Option<Decider>,
     /// A future that is the same up to there, and ends otherwise.
     pub other: Option<Future>,
+    /// Whether it is the curve's [certainty](Curve::certainty), and not its jump.
+    pub is_certain: bool,
 }
 
 impl Odds<'_> {
     /// Reads the jump of a curve, if it has one.
     #[must_use]
     pub fn decision(&self, curve: &Curve) -> Option<Decision> {
-        let (before, after) = curve.jump()?;
+        Some(self.between(curve, curve.jump()?))
+    }
+
+    /// Reads the step from which every future ends as the run does, if the curve has found one.
+    #[must_use]
+    pub fn certainty(&self, curve: &Curve) -> Option<Decision> {
+        Some(Decision { is_certain: true, ..self.between(curve, curve.certainty()?) })
+    }
+
+    /// Describes the change between two neighbouring points of a curve.
+    fn between(&self, curve: &Curve, (before, after): (&Point, &Point)) -> Decision {
         let is_of_luck = self.trouble.is_none() && curve.is_sharp();
         let decided = is_of_luck.then(|| self.decider(before, curve.in_the_run())).flatten();
         // The other end should differ in the very draw that is named.
         let mut others = before.futures.iter().filter(|(_, hit)| *hit != curve.in_the_run());
         let seed = decided.map(|(_, seed)| seed).or_else(|| Some(others.next()?.0));
-        Some(Decision {
+        Decision {
             step: after.step.unwrap_or(0),
             time_us: after.moment.time_us,
             before: before.share(),
             after: after.share(),
             decider: decided.map(|(decider, _)| decider),
             other: seed.map(|seed| self.other_end(before, seed, curve.in_the_run())),
-        })
+            is_certain: false,
+        }
     }
 
     /// A future that parts from the run after a point and ends otherwise, as this seed's does.

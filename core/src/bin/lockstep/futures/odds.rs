@@ -156,6 +156,9 @@ fn print_curve(scenario: &Scenario, odds: Odds<'_>, options: &Options) -> Result
         "type": "result",
         "shape": shape,
         "script": goes_on,
+        "certain": curve.certainty().map(|(_, point)| {
+            json!({ "step": point.step, "time_us": point.moment.time_us })
+        }),
         "points": curve.points().len(),
         "futures": futures,
         "next": options.seeds.end,

@@ -46,6 +46,11 @@ pub(super) fn of(line: &Value) -> String {
                 Some("gradual") => "No single moment decided it.\n",
                 _ => "",
             };
+            let certain = line.get("certain").filter(|it| !it.is_null()).map(|it| {
+                let (time, step) = (seconds(&it["time_us"]), &it["step"]);
+                format!("From {time}, step {step}, every future ends the same way as this run.\n")
+            });
+            let shape = certain.as_deref().unwrap_or(shape);
             format!(
                 "\n{shape}{} futures of this model; the counts are not real odds or a proof.",
                 line["futures"]
