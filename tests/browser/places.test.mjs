@@ -48,6 +48,37 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
     assert.equal(await page.locator("[name=trip-jakarta-singapore]").inputValue(), "40");
   }));
 
+test("cloud regions stand on the land, and a drag from a dot cuts no link", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    await button(page, "New run").click();
+    await page.locator(".places-form summary").click();
+    for (const name of ["Frankfurt", "Oregon"]) {
+      await page.locator("[name=new-place]").fill(name);
+      await button(page, "Add").click();
+    }
+    await button(page, "Singapore").click();
+    const trips = { "frankfurt-oregon": "142", "frankfurt-singapore": "158", "oregon-singapore": "168" };
+    for (const [pair, time] of Object.entries(trips)) await page.locator(`[name=trip-${pair}]`).fill(time);
+    await page.locator(".new-run-form [type=submit]").click();
+    await page.locator(".stage .land").waitFor();
+    await settled(page);
+    await shoot(page, "places-regions");
+    const { x, y, width, height } = await page.locator(".place-dot").first().boundingBox();
+    const stage = await page.locator(".stage").boundingBox();
+    const drag = async (from) => {
+      await page.mouse.move(x + width / 2, from);
+      await page.mouse.down();
+      await page.mouse.move(stage.x + stage.width / 2, from + 120, { steps: 3 });
+      const aim = await page.locator(".stage-card").innerText();
+      await page.keyboard.press("Escape");
+      await page.mouse.up();
+      return aim;
+    };
+    assert.doesNotMatch(await drag(y + height / 2), /Release to partition/);
+    assert.match(await drag(y + height / 2 - 16), /Release to partition/);
+  }));
+
 test("a place loses power by keyboard and is cut off by touch, in a story on a phone", () =>
   withPage({ width: 390, height: 844, theme: "dark", fresh: true, hasTouch: true }, async (page) => {
     await openStory(page, "#story=far-leader");

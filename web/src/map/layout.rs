@@ -8,6 +8,7 @@ use crate::geometry::{
 };
 use crate::map::packing::{Group, Spot, pack};
 use crate::map::projection::Projection;
+use crate::map::regions::coordinates;
 use crate::map::routes;
 use crate::stage::drawn::width;
 use crate::table::Own;
@@ -31,7 +32,7 @@ const GROWTH: f64 = 15.0;
 /// The height of a place's name.
 const TITLE_HEIGHT: f64 = 24.0;
 /// The space that stays free round a dot.
-const DOT_SIZE: (f64, f64) = (22.0, 22.0);
+pub(super) const DOT_SIZE: (f64, f64) = (22.0, 22.0);
 /// The space of the button that switches to the lab's own picture.
 const SWITCH_SIZE: (f64, f64) = (60.0, 32.0);
 
@@ -89,7 +90,7 @@ pub(super) struct Chart {
     pub(super) contents: Contents,
     /// The area of the map, without the panel.
     pub(super) area: Area,
-    /// `None` if no node is in a city.
+    /// `None` unless every place has coordinates.
     pub(super) projection: Option<Projection>,
     pub(super) sites: Vec<Site>,
     pub(super) panel: Option<Area>,
@@ -164,9 +165,7 @@ fn attempt(
             places.push(*place);
         }
     }
-    let cities: Vec<usize> = places.iter().filter_map(Place::city).collect();
-    let projection = Projection::fit(&cities, area);
-    let dots = dots(&places, projection, area);
+    let (projection, dots) = dots(&places, area);
     let groups = groups(contents, &places, &dots, area, sizes);
     let cover = groups.iter().map(|it| real(it.nodes.len() as u64) * it.cell.0 * it.cell.1);
     if cover.sum::<f64>() > sizes.max_cover * area.width * area.height {
@@ -203,23 +202,19 @@ fn attempt(
     Some(layout)
 }
 
-/// Returns the dot of each place. Places that the user named have no coordinates: they stand along
-/// the lower edge, or in a zigzag if there is no city.
-fn dots(places: &[Place], projection: Option<Projection>, area: Area) -> Vec<Point> {
-    let named = real(places.iter().filter(|place| place.city().is_none()).count() as u64);
-    let mut index = 0_u32;
-    let dot = |place: &Place| {
-        if let Some((city, projection)) = place.city().zip(projection) {
-            return projection.position(city);
-        }
-        index += 1;
-        let y = match projection {
-            Some(_) => area.height - DOT_SIZE.1 / 2.0,
-            None => area.height * if index % 2 == 1 { 0.75 } else { 0.25 },
-        };
-        Point::new(area.width * (f64::from(index) - 0.5) / named, y)
+/// Returns the projection and the dot of each place. If any place has no coordinates, no land is
+/// shown and the dots stand in a zigzag.
+fn dots(places: &[Place], area: Area) -> (Option<Projection>, Vec<Point>) {
+    let known: Vec<_> = places.iter().map(coordinates).collect::<Option<_>>().unwrap_or_default();
+    if let Some(projection) = Projection::fit(&known, area) {
+        return (Some(projection), known.iter().map(|at| projection.position(*at)).collect());
+    }
+    let count = places.len() as u64;
+    let dot = |index: u64| {
+        let y = area.height * if index.is_multiple_of(2) { 0.75 } else { 0.25 };
+        Point::new(area.width * (real(index) + 0.5) / real(count), y)
     };
-    places.iter().map(dot).collect()
+    (None, (0..count).map(dot).collect())
 }
 
 /// Groups the nodes by place, with servers apart from the others.
@@ -348,7 +343,9 @@ mod tests {
         let queue = Names { producers: 4, keeper: true, ledger: true, ..Names::default() };
         let casts = [(3, 1, Names::default()), (9, 4, Names::default()), (9, 8, queue)];
         for room in Room::samples() {
-            for places in [&cities[..1], &cities[..2], &cities[3..], &cities, &named, &mixed] {
+            let zones = ["us-east-1a", "us-east-1b", "frankfurt", "paris"].map(Place::named);
+            let few = [&cities[..1], &cities[..2], &cities[3..]];
+            for places in few.into_iter().chain([&cities[..], &named, &mixed, &zones]) {
                 for (servers, clients, others) in casts {
                     let lines = if others.keeper { 0 } else { places.len() + 2 };
                     let names = Names { servers, clients, ..others };
@@ -356,6 +353,21 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn regions_stand_where_they_are_and_an_unknown_place_has_no_land_under_it() {
+        let chart = |places: [&str; 3]| {
+            let names = Names { servers: 3, ..Names::default() };
+            let room = Room { form: Form::Wide, size_px: Some([1_248, 436]) };
+            let layout = assert_laid_out(&dealt(names, true, &places.map(Place::named), 0), room);
+            Chart::of(&layout).expect("it is a map").clone()
+        };
+        let known = chart(["frankfurt", "singapore", "oregon"]);
+        let [frankfurt, singapore, oregon] =
+            [0, 1, 2].map(|it| known.sites[it].dot.expect("a dot"));
+        assert!(known.projection.is_some() && frankfurt.y < oregon.y && oregon.y < singapore.y);
+        assert_eq!(chart(["frankfurt", "singapore", "my_rack"]).projection, None);
     }
 
     #[test]

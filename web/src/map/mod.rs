@@ -4,6 +4,7 @@
 //! `arrange` replaces that layout. The stage then draws servers, messages and faults as usual.
 //!
 //! - `land`, `projection`: the outline of the world, and the part of it that is shown;
+//! - `regions`: the coordinates of places;
 //! - `layout`, `packing`, `routes`: the positions of nodes and links;
 //! - `costs`: the latency of a write with the leader in each place;
 //! - `update`, `view`, `words`: as in every feature.
@@ -13,6 +14,7 @@ mod land;
 mod layout;
 mod packing;
 mod projection;
+mod regions;
 mod routes;
 #[cfg(test)]
 mod tests;

@@ -1,17 +1,7 @@
 //! The part of the world that a map shows, in an equirectangular projection.
 
 use crate::geometry::{Area, Point};
-
-/// The longitude and latitude of each of the core's cities, in degrees east and north.
-pub(super) const COORDINATES: [(f64, f64); 7] = [
-    (106.8, -6.2),
-    (103.8, 1.4),
-    (139.7, 35.7),
-    (151.2, -33.9),
-    (4.9, 52.4),
-    (-78.2, 37.4),
-    (-46.6, -23.6),
-];
+use crate::map::regions::Coordinates;
 
 /// The largest scale, in units per degree. The outline is too coarse for more.
 const MAX_SCALE: f64 = 6.0;
@@ -32,8 +22,8 @@ pub(super) struct Projection {
 impl Projection {
     /// Centres the cities in an area and leaves a margin for their nodes. The map is cut open at
     /// the widest gap between them. Returns `None` if there are no cities.
-    pub(super) fn fit(cities: &[usize], area: Area) -> Option<Self> {
-        let coordinates = || cities.iter().map(|city| COORDINATES[*city]);
+    pub(super) fn fit(cities: &[Coordinates], area: Area) -> Option<Self> {
+        let coordinates = || cities.iter().copied();
         let span_from = |west: f64| {
             coordinates().map(|(east, _)| (east - west).rem_euclid(360.0)).fold(0.0, f64::max)
         };
@@ -53,8 +43,8 @@ impl Projection {
     }
 
     /// Returns the position of a city.
-    pub(super) fn position(&self, city: usize) -> Point {
-        let ((east, north), middle) = (COORDINATES[city], self.area.card().centre());
+    pub(super) fn position(&self, (east, north): Coordinates) -> Point {
+        let middle = self.area.card().centre();
         let east = (east - self.centre.0 + 180.0).rem_euclid(360.0) - 180.0;
         Point::new(
             middle.x + east * self.scale.0,
@@ -72,11 +62,13 @@ impl Projection {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::map::regions::tests::of;
 
     #[test]
     fn a_map_takes_the_shorter_way_round_the_world() {
-        let [jakarta, amsterdam, virginia] = [0, 4, 5];
-        let is_west_of = |cities: &[usize], one, other| {
+        let [jakarta, amsterdam, virginia] =
+            ["jakarta", "amsterdam", "virginia"].map(|it| of(it).expect(it));
+        let is_west_of = |cities: &[Coordinates], one, other| {
             let projection = Projection::fit(cities, Area::new(0.0, 0.0, 900.0, 300.0));
             let projection = projection.expect("there are cities");
             projection.position(one).x < projection.position(other).x

@@ -14,6 +14,7 @@ use crate::app::update::tests::{act, open_file, page, seek};
 use crate::labs::first_run;
 use crate::map::layout::Chart;
 use crate::map::view::menu::offered;
+use crate::words::Language;
 
 const JAKARTA: usize = 0;
 const SINGAPORE: usize = 1;
@@ -119,5 +120,28 @@ fn a_node_that_moves_takes_the_map_and_the_costs_along() {
         seek(&mut model, time_us);
         let chart = Chart::of(&model.run.scene.layout).expect("it is a map");
         assert_eq!((chart.places().count(), costs(&model).rows.len()), (places, places));
+    }
+}
+
+#[test]
+fn each_protocol_names_the_legs_and_parts_of_a_write_in_its_own_words() {
+    let pbft = "request pre-prepare prepare commit reply";
+    for (lab, own, legs, servers) in [
+        ("raft", "servers: 3", "request copy stored answer", "to a majority and back"),
+        ("paxos", "log: true", "request accept accepted answer", "to a quorum and back"),
+        ("pbft", "servers: 4", pbft, "phases among a quorum"),
+    ] {
+        let mut model = page();
+        let file = format!(
+            "{{ lockstep: 1, lab: '{lab}', until: '5s', config: {{ {own}, clients: 1,
+                network: {{ delay: ['5ms', '5ms'] }}, places: {{ n1: 'tokyo' }} }},
+                choices: [{{ at: '3s', client: 'c1', put: ['x', '1'] }}] }}"
+        );
+        open_file(&mut model, &file);
+        seek(&mut model, 4_000_000);
+        let (lab, write) = (model.run.scene.lab, Map::of(&model.run).write.expect(lab));
+        let names = write.legs.iter().filter_map(|leg| Language::English.leg(lab, leg));
+        assert_eq!(names.collect::<Vec<_>>().join(" "), legs);
+        assert_eq!(Language::English.write_parts(lab)[1], servers);
     }
 }

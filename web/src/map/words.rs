@@ -1,9 +1,10 @@
 //! The text of the map.
 
-use lockstep_core::analysis::write_path::LegKind;
+use lockstep_core::analysis::write_path::{Leg, LegKind};
+use lockstep_core::lab::Lab;
 use lockstep_core::sim::place::{Place, PlaceAction};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, words};
 
 impl Language {
     /// Returns the name of a place, or says that there is none.
@@ -37,48 +38,66 @@ impl Language {
         say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
     }
 
-    /// Names a leg of a write that is drawn as an arrow. Returns `None` for any other leg.
-    pub(super) const fn leg(self, kind: LegKind) -> Option<&'static str> {
-        Some(match kind {
+    /// Names a leg of a write that is drawn as an arrow. Returns `None` for any other leg. A lab
+    /// without Raft names its own messages.
+    pub(super) fn leg(self, lab: Lab, leg: &Leg) -> Option<&'static str> {
+        let name = match leg.kind {
             LegKind::Request => choose!(self, "request", "permintaan"),
             LegKind::Replicate => choose!(self, "copy", "salin"),
             LegKind::Acknowledge => choose!(self, "stored", "tersimpan"),
             LegKind::Answer => choose!(self, "answer", "jawaban"),
             LegKind::Detour | LegKind::Sync | LegKind::Wait => return None,
-        })
+        };
+        Some(leg.message.and_then(|kind| words(lab).message_kind(self, kind)).unwrap_or(name))
+    }
+
+    /// Names the three parts of a write's latency, in full and for a narrow legend. The default is
+    /// Raft's wording.
+    fn parts(self, lab: Lab) -> [[&'static str; 2]; 3] {
+        let own = |name| words(lab).own_term(self, name);
+        [
+            own("write by the client").unwrap_or(choose!(
+                self,
+                ["to the leader and back", "to leader"],
+                ["ke leader dan kembali", "ke leader"],
+            )),
+            own("write among servers").unwrap_or(choose!(
+                self,
+                ["to a majority and back", "to majority"],
+                ["ke mayoritas dan kembali", "ke mayoritas"],
+            )),
+            choose!(self, ["other delays", "other"], ["jeda lain", "lain"]),
+        ]
     }
 
     /// Names the three parts of a write's latency.
-    pub(super) const fn write_parts(self) -> [&'static str; 3] {
-        choose!(
-            self,
-            ["to the leader and back", "to a majority and back", "other delays"],
-            ["ke leader dan kembali", "ke mayoritas dan kembali", "jeda lain"],
-        )
+    pub(super) fn write_parts(self, lab: Lab) -> [&'static str; 3] {
+        self.parts(lab).map(|[full, _]| full)
     }
 
     /// Names the same parts in a narrow legend.
-    pub(super) const fn short_write_parts(self) -> [&'static str; 3] {
-        choose!(self, ["to leader", "to majority", "other"], ["ke leader", "ke mayoritas", "lain"])
+    pub(super) fn short_write_parts(self, lab: Lab) -> [&'static str; 3] {
+        self.parts(lab).map(|[_, short]| short)
     }
 
     /// Returns the title of the bars of leader costs, in fewer words unless the panel is broad.
-    pub(super) fn costs_title(self, origin: Option<Place>, is_broad: bool) -> String {
+    pub(super) fn costs_title(self, lab: Lab, origin: Option<Place>, is_broad: bool) -> String {
+        let leader = words(lab).own_term(self, "leader of writes").map_or("leader", |[it, _]| it);
         if origin.is_none() {
-            return say!(self, "One write, with the leader in …", "Satu write, leader di …");
+            return say!(self, "One write, with the {leader} in …", "Satu write, {leader} di …");
         }
         let origin = self.place_title(origin);
         if !is_broad {
             return say!(
                 self,
-                "Write from {origin}, leader in …",
-                "Write dari {origin}, leader di …"
+                "Write from {origin}, {leader} in …",
+                "Write dari {origin}, {leader} di …"
             );
         }
         say!(
             self,
-            "One write from {origin}, with the leader in …",
-            "Satu write dari {origin}, dengan leader di …",
+            "One write from {origin}, with the {leader} in …",
+            "Satu write dari {origin}, dengan {leader} di …",
         )
     }
 

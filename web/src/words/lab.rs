@@ -20,6 +20,11 @@ pub trait LabWords: Sync {
         name
     }
 
+    /// Returns the label and the explanation of a name, if a declared lab's dictionary has it.
+    fn own_term(&self, _: Language, _name: &str) -> Option<[&'static str; 2]> {
+        None
+    }
+
     /// Translates the value of a declared lab's field, or the answer to one of its queries.
     fn translated<'a>(&self, _: Language, value: &'a str) -> &'a str {
         value

@@ -86,6 +86,10 @@ impl LabWords for DeclaredUi {
         self.dictionary.texts(language, name)[0]
     }
 
+    fn own_term(&self, language: Language, name: &str) -> Option<[&'static str; 2]> {
+        self.dictionary.find(language, name).map(|[label, about, _]| [label, about])
+    }
+
     fn translated<'a>(&self, language: Language, value: &'a str) -> &'a str {
         match value {
             "yes" => choose!(language, "yes", "ya"),

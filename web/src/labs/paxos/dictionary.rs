@@ -30,6 +30,9 @@ const TERMS: &[Entry] = &[
     entry("chosen", "chosen", "terpilih"),
     entry("fetch", "fetch", "fetch"),
     entry("propose", "propose", "usulkan"),
+    // A write on the map. The quorum of phase 2 need not be a majority.
+    entry("write among servers", "to a quorum and back", "ke kuorum dan kembali")
+        .about("to quorum", "ke kuorum"),
     // Fields, facts and their values.
     entry("promised", "promised ballot", "ballot yang dijanjikan"),
     entry("voted", "last vote", "suara terakhir"),

@@ -34,6 +34,12 @@ const TERMS: &[Entry] = &[
     entry("status", "status", "status"),
     entry("state_transfer", "state transfer", "transfer state"),
     entry("decision", "decision", "keputusan"),
+    // A write on the map. Every replica replies, so the client's part is no round trip.
+    entry("leader of writes", "primary", "primary"),
+    entry("write by the client", "request and reply", "permintaan dan balasan")
+        .about("client", "klien"),
+    entry("write among servers", "phases among a quorum", "fase-fase dalam kuorum")
+        .about("phases", "fase"),
     // Fields, facts and their values.
     entry("view", "view", "view"),
     entry("executed", "last executed number", "nomor terakhir yang dijalankan"),

@@ -1,6 +1,7 @@
 //! The panel of bars, all on one scale: the latest write, and a write under each possible leader.
 
 use lockstep_core::analysis::write_path::Breakdown;
+use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
 use crate::geometry::{Area, Point};
@@ -31,6 +32,7 @@ struct Row {
 pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
     let Drawn { run, map, chart, page } = drawn;
     let (Some(area), language) = (chart.panel, page.language) else { return Html::default() };
+    let lab = run.scene.lab;
     let latest = (!run.scene.view.clients.is_empty()).then(|| Row {
         class: classes!("write-bar", "latest"),
         name: language.latest_write().to_owned(),
@@ -63,23 +65,23 @@ pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
     };
     let title_index = usize::from(latest.is_some());
     let title = map.costs.as_ref().filter(|_| !costs.is_empty()).map(|costs| {
-        let (line, text) = (line(title_index), language.costs_title(costs.origin(), is_broad));
+        let (line, text) = (line(title_index), language.costs_title(lab, costs.origin(), is_broad));
         fitted("bars-title", Point::new(line.left, line.top + BASE), &text, line.width)
     });
     let legend_line = line(if is_broad { title_index } else { lines - 1 });
-    let bar = |(index, row): (usize, &Row)| bar(language, row, line(index), longest_us);
+    let bar = |(index, row): (usize, &Row)| bar(language, lab, row, line(index), longest_us);
     html! {
         <g class="write-bars">
             { rectangle("bars-ground", area, 0.0) }
             <g>{ for latest.iter().enumerate().map(bar) }</g>
             <g>{ for title }</g>
             <g>{ for (title_index + 1..).zip(&costs).map(bar) }</g>
-            { legend(language, legend_line) }
+            { legend(language, lab, legend_line) }
         </g>
     }
 }
 
-fn bar(language: Language, row: &Row, line: Area, longest_us: u64) -> Html {
+fn bar(language: Language, lab: Lab, row: &Row, line: Area, longest_us: u64) -> Html {
     let at = |x: f64| Point::new(x, line.top + BASE);
     let name = fitted("bar-name", at(line.left), &row.name, NAME_WIDTH - 6.0);
     let (mut left, class) = (line.left + NAME_WIDTH, row.class.clone());
@@ -90,7 +92,8 @@ fn bar(language: Language, row: &Row, line: Area, longest_us: u64) -> Html {
     let times_us = [write.client_to_leader_us, write.leader_to_majority_us, write.other_us];
     let total = language.duration(write.total_us());
     let (mut parts, mut spoken) = (Vec::new(), format!("{} {total}", row.name));
-    for ((class, meaning), time_us) in PARTS.into_iter().zip(language.write_parts()).zip(times_us) {
+    let meanings = language.write_parts(lab);
+    for ((class, meaning), time_us) in PARTS.into_iter().zip(meanings).zip(times_us) {
         let length = (line.width - NAME_WIDTH - TOTAL_WIDTH) * fraction(0, longest_us, time_us);
         let time = language.duration(time_us);
         let texts = [format!("{meaning}: {time}"), time];
@@ -115,9 +118,9 @@ fn bar(language: Language, row: &Row, line: Area, longest_us: u64) -> Html {
 }
 
 /// Draws the meaning of the colours at the right end of a line.
-fn legend(language: Language, line: Area) -> Html {
+fn legend(language: Language, lab: Lab, line: Area) -> Html {
     let is_broad = line.width >= 900.0;
-    let names = if is_broad { language.write_parts() } else { language.short_write_parts() };
+    let names = if is_broad { language.write_parts(lab) } else { language.short_write_parts(lab) };
     let item_width = |name: &str| 0.92 * width(name) + 24.0;
     let mut left = line.left + line.width - names.into_iter().map(item_width).sum::<f64>();
     let item = |(class, name): (&'static str, &str)| {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::geometry::{Area, Body, Form, Lane, Point, RING_GAP};
 use crate::map::Action;
 use crate::map::land::{PATH, UNITS_PER_DEGREE};
-use crate::map::layout::{Chart, Site};
+use crate::map::layout::{Chart, DOT_SIZE, Site};
 use crate::map::view::labels::Labels;
 use crate::map::view::menu::TOUCHED_PLACE;
 use crate::map::view::{Drawn, rectangle, write};
@@ -21,7 +21,7 @@ const MAX_MESHED: usize = 4;
 /// The height of a name's target on a phone.
 const TOUCH_HEIGHT: f64 = 44.0;
 
-/// Draws the land, if any node is in a city.
+/// Draws the land, if every place has coordinates.
 pub(super) fn land(chart: &Chart) -> Html {
     let Some(projection) = chart.projection else { return Html::default() };
     let numbers = |area: Area| [area.left, area.top, area.width, area.height];
@@ -90,8 +90,9 @@ pub(super) fn sites(drawn: &Drawn<'_>) -> Html {
             Body::Disc { centre, radius } => Body::Disc { centre, radius: radius + RING_GAP },
             card @ Body::Card { .. } => card,
         };
-        let is_city = site.place.is_some_and(|place| place.city().is_some());
-        let class = classes!("place-dot", (!is_city).then_some("hollow"));
+        let class = classes!("place-dot", drawn.chart.projection.is_none().then_some("hollow"));
+        // A drag from a dot looks like moving the place, so it must not draw a partition.
+        let onpointerdown = |event: PointerEvent| event.stop_propagation();
         html! {
             <g key={site.nodes[0]}>
                 if is_framed {
@@ -100,6 +101,9 @@ pub(super) fn sites(drawn: &Drawn<'_>) -> Html {
                 if let Some(dot) = site.dot {
                     { line("to-dot", Lane::straight(body.edge(dot), dot), "line".to_owned()) }
                     <circle {class} cx={tenths(dot.x)} cy={tenths(dot.y)} r="4" />
+                    <g {onpointerdown}>
+                        { rectangle("dot-guard", Area::around(dot, DOT_SIZE), 11.0) }
+                    </g>
                 }
             </g>
         }

@@ -32,7 +32,11 @@ fn arrows(drawn: &Drawn<'_>) -> Vec<Arrow> {
         Some(Arrow {
             ends,
             lane: drawn.run.scene.layout.lane(ends[0], ends[1]),
-            name: drawn.page.language.leg(leg.kind).filter(|_| leg.from != leg.to)?,
+            name: drawn
+                .page
+                .language
+                .leg(drawn.run.scene.lab, leg)
+                .filter(|_| leg.from != leg.to)?,
             part: usize::from(!matches!(leg.kind, LegKind::Request | LegKind::Answer)),
         })
     };
@@ -58,7 +62,8 @@ pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
     let parts = drawn.map.write.as_ref().map(|write| write.breakdown()).unwrap_or_default();
     let time = |(part, time_us): (usize, u64)| {
         let lane = arrows.iter().find(|arrow| arrow.part == part)?.lane;
-        let (time, meaning) = (language.duration(time_us), language.write_parts()[part]);
+        let (time, meaning) =
+            (language.duration(time_us), language.write_parts(drawn.run.scene.lab)[part]);
         let beside = |across: f64, along: f64| {
             [1.0, 1.7]
                 .map(|far| {

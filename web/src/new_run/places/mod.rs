@@ -28,6 +28,8 @@ const ROUND_TRIP: Blank = Blank::Own(Measured {
 
 /// The shortest and the longest delay within a data centre, in microseconds.
 const LOCAL_DELAYS_US: [i64; 2] = [200, 500];
+/// The longest delay that is still taken for one within a place, in microseconds.
+const MAX_LOCAL_DELAY_US: u64 = 5 * MILLISECOND_US;
 
 /// The places, as entered so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,6 +42,9 @@ pub(super) struct PlacesForm {
     round_trips: Vec<([Place; 2], String)>,
     /// The name of a place that is about to be added.
     name: String,
+    /// The delays of the run that the form began from, in microseconds, if it has no places and
+    /// they are too long for one place.
+    distant_us: Option<[u64; 2]>,
 }
 
 impl PlacesForm {
@@ -52,6 +57,8 @@ impl PlacesForm {
             exceptions: config.names().nodes().map(|(_, it)| (it, config.places.of(it))).collect(),
             round_trips: typed.map(|(pair, time_us)| (pair, ROUND_TRIP.write(time_us))).collect(),
             name: String::new(),
+            distant_us: Some([config.network.delay_min_us, config.network.delay_max_us])
+                .filter(|[_, max_us]| config.places.is_empty() && *max_us > MAX_LOCAL_DELAY_US),
         }
     }
 
@@ -188,17 +195,18 @@ impl NewRun {
         let had_regions = !form.regions.is_empty();
         change(&mut form);
         if had_regions == form.regions.is_empty() {
-            self.switch_delays(!had_regions);
+            self.switch_delays(!had_regions, form.distant_us);
         }
         self.places = Some(Own::new(form));
     }
 
-    /// Replaces the lab's default delays by those of a data centre, or the other way round. The
-    /// defaults would make a hop within a place as slow as one to the next city. Delays that the
-    /// user has changed stay.
-    fn switch_delays(&mut self, to_local: bool) {
+    /// Replaces `distant_us`, or else the lab's default delays, by those of a data centre, or the
+    /// other way round. They would make a hop within a place as slow as one to the next city.
+    /// Delays that the user has typed into this form stay.
+    fn switch_delays(&mut self, to_local: bool, distant_us: Option<[u64; 2]>) {
         let network = form(self.lab).usual().network;
-        let default_us = [network.delay_min_us, network.delay_max_us].map(u64::cast_signed);
+        let default_us = distant_us.unwrap_or([network.delay_min_us, network.delay_max_us]);
+        let default_us = default_us.map(u64::cast_signed);
         let (from_us, to_us) =
             if to_local { (default_us, LOCAL_DELAYS_US) } else { (LOCAL_DELAYS_US, default_us) };
         let fields = [Field::DelayMin, Field::DelayMax];

@@ -48,6 +48,20 @@ fn default_delays_become_local_ones_while_there_are_regions() {
 }
 
 #[test]
+fn in_every_lab_a_story_s_long_delays_become_local_ones_and_come_back() {
+    for lab in Lab::ALL {
+        let mut config = form(lab).usual();
+        (config.network.delay_min_us, config.network.delay_max_us) = (40_000, 40_000);
+        let mut new_run = NewRun::of(&config);
+        for expected_us in [500, 40_000] {
+            new_run.change_places(|form| form.toggle(place("tokyo")));
+            let network = new_run.config().expect("it is valid").network;
+            assert_eq!(network.delay_max_us, expected_us, "{lab:?}");
+        }
+    }
+}
+
+#[test]
 fn every_lab_takes_places_and_gives_them_back() {
     for lab in Lab::ALL {
         let config = with_regions(lab, &["jakarta", "virginia"]).config().expect("it is valid");
