@@ -67,6 +67,8 @@ pub struct BallotRow {
     pub ballot: Ballot,
     /// Whether its proposer is still working on it.
     pub is_under_way: bool,
+    /// Whether its proposer is up.
+    pub is_proposer_up: bool,
     /// The value that the proposer wanted.
     pub wanted: Option<Letter>,
     /// The value that it proposed, once in phase 2.
@@ -195,6 +197,7 @@ fn row(
     BallotRow {
         ballot,
         is_under_way: world.node(ballot.server).process().role.ballot() == Some(ballot),
+        is_proposer_up: world.node(ballot.server).up,
         wanted: record.wanted,
         proposed,
         adopted_from,

@@ -138,6 +138,22 @@ const fn stage(language: Language, row: &BallotRow) -> &'static str {
     }
 }
 
+/// Says why the proposer of a ballot that chose a value does not know it.
+fn uncounted(language: Language, row: &BallotRow) -> String {
+    let (proposer, ballot) = (server(row.ballot.server), row.ballot);
+    if !row.is_proposer_up {
+        say!(language, "Its proposer {proposer} is down.", "Proposer-nya, {proposer}, mati.")
+    } else if row.is_under_way {
+        say!(language, "{proposer} is waiting for the votes.", "{proposer} masih menunggu suara.")
+    } else {
+        say!(
+            language,
+            "{proposer} gave ballot {ballot} up.",
+            "{proposer} sudah melepas ballot {ballot}."
+        )
+    }
+}
+
 /// Says which servers have learned a value.
 pub(super) fn learners(language: Language, decree: &Decree) -> Note {
     let informed = (0..).map(NodeId).zip(&decree.learned).filter(|(_, value)| value.is_some());
@@ -158,9 +174,9 @@ pub(super) fn learners(language: Language, decree: &Decree) -> Note {
         0 if decree.chosen.is_empty() => say!(language, "Nothing to learn yet", "Belum ada hasil"),
         0 => {
             let title = say!(language, "Nobody has learned it", "Belum ada yang tahu");
-            let detail =
-                say!(language, "No server has seen the votes.", "Suaranya belum terhitung.");
-            return Note::new("", title, detail);
+            let latest = decree.ballots.iter().rfind(|row| row.is_chosen).or(decree.chosen.last());
+            let detail = latest.map(|row| uncounted(language, row));
+            return Note::new("", title, detail.unwrap_or_default());
         }
         _ if count == all => say!(language, "All have learned it", "Semua sudah tahu"),
         1..=MAX_NAMED => {

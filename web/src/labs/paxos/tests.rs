@@ -51,6 +51,25 @@ fn the_headline_tells_chosen_from_learned() {
 }
 
 #[test]
+fn the_note_says_why_nobody_has_learned_a_chosen_value() {
+    let why = |model: &Model| match model.run.scene.view.picture() {
+        Some(Board::Decree(decree)) => notes::learners(English, decree).detail,
+        _ => panic!("it is no single decree"),
+    };
+    assert_eq!(why(&at("paxos-chosen", 144)), "n1 is waiting for the votes.");
+    assert_eq!(why(&at("paxos-chosen", 220)), "Its proposer n1 is down.");
+    let mut model = page();
+    let file = r#"{ "lockstep": 1, "lab": "paxos", "until": "1s",
+        "config": { "servers": 3, "features": { "backoff": false },
+            "network": { "delay": ["40ms", "40ms"] }, "disk": { "sync": ["1ms", "1ms"] } },
+        "choices": [{ "at": "0ms", "client": "n1", "propose": { "value": "X" } },
+            { "at": "82ms", "client": "n3", "propose": { "value": "Y" } }] }"#;
+    open_file(&mut model, file);
+    seek(&mut model, 164_000);
+    assert_eq!(why(&model), "n1 gave ballot 1.1 up.");
+}
+
+#[test]
 fn each_ballot_is_explained_by_its_own_votes() {
     let model = at("paxos-different-ballots", 880);
     let expected =
