@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -176,4 +176,21 @@ test("each story has a picture for each step", { skip: !process.env.LOCKSTEP_SHO
         }
       }
     }
+  }));
+
+test("on a projector, a failed check is the caption and its planted bug is named", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    const file = new URL("../../core/src/labs/paxos/stories/paxos-bug-first-vote-adopted.json", import.meta.url);
+    const story = JSON.parse(await readFile(file, "utf8"));
+    const untold = { ...story, choices: story.choices.filter((choice) => !choice.say) };
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(untold));
+    await waitFor(page, () => globalThis.lockstep.state().origin === "file" && !globalThis.lockstep.state().travelling);
+    await seek(page, 3);
+    const failure = await page.locator(".headline.failed").innerText();
+    await page.keyboard.press("f");
+    assert.equal(await page.locator(".sentence.failed").innerText(), failure);
+    assert.match(await page.locator(".planted-bug").innerText(), /^Planted bug: \w/);
+    await assertAccessible(page);
+    await shoot(page, "projector-failure");
   }));

@@ -118,6 +118,8 @@ pub struct Form {
 pub struct Instead {
     /// The sentence.
     pub sentence: Option<String>,
+    /// The note beside the title, if the sentence reports a failed check.
+    pub failure: Option<Html>,
     /// Below the picture.
     pub foot: Option<Html>,
     /// The timeline.

@@ -1,4 +1,4 @@
-//! What happened, newest first, in words: filtered, following the cursor or browsed.
+//! What happened, the newest step first, in words: filtered, following the cursor or browsed.
 
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::sim::event::EventId;
@@ -34,9 +34,10 @@ pub(crate) fn panel(listing: &Listing, run: &Run, page: &Page<Action>) -> Html {
 fn rows(run: &Run, page: &Page<Action>, listing: &Listing) -> Html {
     if !listing.rows().is_empty() {
         let sieve = listing.filter.sieve(page.language, run.session.names());
+        let events = listing.steps().flat_map(|step| step.iter().enumerate());
         return html! {
             <ol class="events">
-                { for listing.rows().iter().rev().map(|event| row(run, page, &sieve, event)) }
+                { for events.map(|(index, event)| row(run, page, &sieve, event, index == 0)) }
             </ol>
         };
     }
@@ -48,7 +49,8 @@ fn rows(run: &Run, page: &Page<Action>, listing: &Listing) -> Html {
     html! { <p class="nothing">{ text }</p> }
 }
 
-fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event) -> Html {
+/// Draws an event. The first row of a step has the time, even if the step's cause is not listed.
+fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_first: bool) -> Html {
     let id = event.id;
     let is_root = id.ordinal() == 0;
     let chosen = is_selected(run.selection, event);
@@ -64,7 +66,7 @@ fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event) -> Html
     html! {
         <li key={key(id)} {class} aria-current={chosen.then_some("true")}>
             <button onclick={visit}>
-                <span class="when">{ if is_root || picked { time } else { String::new() } }</span>
+                <span class="when">{ if is_first || picked { time } else { String::new() } }</span>
                 <span>
                     { marked(&sentence) }
                     { for fields.iter().map(|fields| html! { <small>{ marked(fields) }</small> }) }

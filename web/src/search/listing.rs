@@ -54,6 +54,12 @@ impl Listing {
         &self.rows
     }
 
+    /// Lists the rows of each step, the newest step first. Within a step, effects follow their
+    /// cause.
+    pub fn steps(&self) -> impl Iterator<Item = &[Event]> {
+        self.rows.chunk_by(|one, other| one.id.step() == other.id.step()).rev()
+    }
+
     /// Whether it is being read: the step that it is at.
     #[must_use]
     pub fn progress(&self) -> Option<u64> {

@@ -4,7 +4,7 @@ use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::cluster::Rule;
-use lockstep_core::lab::{Event, What};
+use lockstep_core::lab::{Event, Lab, What};
 use lockstep_core::raft::note::Note;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -334,4 +334,22 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     seek(&mut model, 3_300_000);
     settle(&mut model);
     assert!(model.search.trace.is_none(), "nothing is followed any more, however the run goes on");
+}
+
+#[test]
+fn in_every_lab_the_effects_of_a_step_stand_under_their_cause() {
+    let mut with_effects = Vec::new();
+    for lab in Lab::ALL {
+        let mut model = page();
+        act(&mut model, [Action::Open(Open::Lab(lab)), Action::Page(Page::Tab(Tab::Events))]);
+        let end_us = model.run.until_us;
+        seek(&mut model, end_us);
+        settle(&mut model);
+        let listing = &model.search.listing;
+        let ids: Vec<_> = listing.steps().flatten().map(|event| event.id).collect();
+        assert_eq!(ids.len(), listing.rows().len(), "{lab:?}");
+        with_effects.extend(listing.steps().any(|step| step.len() > 1).then_some(lab));
+        assert!(ids.is_sorted_by_key(|id| (std::cmp::Reverse(id.step()), id.ordinal())), "{lab:?}");
+    }
+    assert!([Lab::Paxos, Lab::Commit, Lab::Pbft].iter().all(|lab| with_effects.contains(lab)));
 }

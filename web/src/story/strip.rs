@@ -21,11 +21,14 @@ pub(crate) struct Texts {
     pub(crate) sentence: String,
     /// What is asked in a line of its own.
     pub(crate) question: Option<String>,
+    /// The note beside the title, if the sentence reports a failed check.
+    pub(crate) failure: Option<Html>,
 }
 
 /// The strip above the picture; on a phone, below it.
 pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
-    let Texts { title, sentence, question } = texts;
+    let Texts { title, sentence, question, failure } = texts;
+    let failed = failure.is_some().then_some("failed");
     let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(telling)).map(|verdict| {
         let class = match verdict.said == verdict.found || verdict.said.is_empty() {
             true => "right",
@@ -39,6 +42,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let past = is_leaving(telling).then_some("past");
     // A question may stand alone.
     let is_silent = verdict.is_none() && sentence.is_empty();
+    let class = classes!("sentence", long, past, failed);
     let asks = question.is_some().then_some("questioning");
     html! {
         <section class={classes!("strip", asks)} aria-labelledby="sentence">
@@ -50,9 +54,10 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                 <div class="above">
                     <p class="asked">{ above(telling, run, page, title) }</p>
                     { for run.source.as_ref().map(|report| source(report, page.language)) }
+                    { failure.unwrap_or_default() }
                 </div>
                 if !is_silent {
-                    <h2 id="sentence" class={classes!("sentence", long, past)} aria-live="polite">
+                    <h2 id="sentence" {class} aria-live="polite">
                         if let Some((class, verdict)) = verdict {
                             <span {class}>{ verdict }</span>
                             { " " }

@@ -79,7 +79,7 @@ pub(crate) fn Header(props: &Props) -> Html {
                 </button>
             </div>
             if !props.bugs.is_empty() {
-                { planted(page.language, &props.bugs) }
+                { planted("planted", page.language, &props.bugs) }
             }
         </header>
     }
@@ -149,12 +149,12 @@ fn more(page: &Context, theme: Theme) -> Html {
 }
 
 /// Names the planted bugs, so that a failure is not taken for the protocol's own.
-fn planted(language: Language, bugs: &[AnyBug]) -> Html {
+pub(crate) fn planted(class: &'static str, language: Language, bugs: &[AnyBug]) -> Html {
     let rules: Vec<&str> = bugs.iter().map(|bug| language.any_bug_rule(*bug)).collect();
     let label = match bugs.len() {
         1 => choose!(language, "Planted bug: ", "Bug yang ditanam: "),
         _ => choose!(language, "Planted bugs: ", "Bug yang ditanam: "),
     };
     let rules = rules.join(" · ");
-    html! { <p class="planted" title={rules.clone()}><b>{ label }</b>{ rules }</p> }
+    html! { <p {class} title={rules.clone()}><b>{ label }</b>{ rules }</p> }
 }

@@ -20,6 +20,7 @@ pub(crate) mod practice;
 pub(crate) mod stage_card;
 pub(crate) mod story;
 pub(crate) mod story_futures;
+pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;
 
 use lockstep_core::lab::Choice;
@@ -132,7 +133,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
 }
 
 /// Returns the bugs that are planted now, unless the user is still to guess them.
-fn named_bugs(model: &Model) -> Vec<AnyBug> {
+pub(crate) fn named_bugs(model: &Model) -> Vec<AnyBug> {
     if model.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
         return Vec::new();
     }

@@ -63,6 +63,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         title: title(model, telling, language),
         sentence: instead.sentence.unwrap_or_else(|| sentence(run, telling, language)),
         question: asked.map(|question| at_its_time(telling, run, language, question)),
+        failure: instead.failure,
     };
     html! {
         <div {class}>
@@ -139,6 +140,9 @@ fn at_its_time(telling: &Telling, run: &Run, language: Language, question: Strin
 
 /// What the story says at this step. Where nobody tells the run, it is what is going on.
 pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> String {
+    if let Some(trouble) = viewer().and_then(|viewer| viewer.trouble(run, telling, language)) {
+        return trouble;
+    }
     if let Some(sentence) = telling.sentence(run, language) {
         return sentence.to_owned();
     }

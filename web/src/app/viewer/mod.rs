@@ -50,8 +50,11 @@ pub trait Viewer: Sync {
     /// Words a step's question from the answer that it asks for.
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
 
-    /// Draws the parts of a story's page that futures, a space-time diagram or a lie replace.
+    /// Draws the parts of a story's page that futures, a space-time diagram or a failure replace.
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
+
+    /// Describes a failed check or a lie that the story does not speak of.
+    fn trouble(&self, run: &Run, telling: &Telling, language: Language) -> Option<String>;
 
     /// Draws the stage's faults, log table, map and detailed labels.
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
@@ -155,20 +158,17 @@ impl Viewer for WholeViewer {
     }
 
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
-        // A space-time diagram is a timeline itself.
-        let without_timeline = |_| Instead { course: Some(Html::default()), ..Instead::default() };
-        let (run, telling, language) = (&model.run, model.story.as_ref()?, page.language);
-        // Where the story has nothing to say, a lie matters more than what else is going on.
-        let about_lies = || {
-            let harm = language.main_harm_by_liars(&run.scene.checks, run.session.names());
-            let sentence = Some(harm.or_else(|| lie::view::remark(run, language))?);
-            let is_silent = telling.sentence(run, language).is_none();
-            is_silent.then(|| Instead { sentence, ..Instead::default() })
-        };
-        lazy_ui()
-            .and_then(|lazy_ui| lazy_ui.futures(model, telling, page))
-            .or_else(|| Diagram::of(run).map(without_timeline))
-            .or_else(about_lies)
+        let (run, telling) = (&model.run, model.story.as_ref()?);
+        lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, telling, page)).or_else(|| {
+            // A space-time diagram is a timeline itself.
+            let course = Diagram::of(run).map(|_| Html::default());
+            let failure = view::story_trouble::note(model, telling, page.language);
+            Some(Instead { failure, course, ..Instead::default() })
+        })
+    }
+
+    fn trouble(&self, run: &Run, telling: &Telling, language: Language) -> Option<String> {
+        view::story_trouble::sentence(run, telling, language)
     }
 
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {
