@@ -14,3 +14,4 @@ mod locks;
 mod membership;
 mod parties;
 mod rng;
+mod tuning;

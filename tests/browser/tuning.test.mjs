@@ -52,6 +52,45 @@ test("a story's search recommends a setting, whose run opens and which can be ta
     await verdict.waitFor();
   }));
 
+const VERDICT = { timeout: 300_000 };
+
+async function searchFile(page, scenario) {
+  await open(page);
+  const buffer = Buffer.from(JSON.stringify({ lockstep: 1, lab: "raft", seed: 77, ...scenario }));
+  await page.locator(".file-button input").first().setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
+  await waitFor(page, () => globalThis.lockstep.state().seed === "77");
+  await search(page);
+}
+
+test("only stories about timeouts offer the search, which finds PreVote for Cloudflare", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#story=incident-cloudflare-2020&step=4", told: true });
+    await button(page, "Find better settings").click();
+    await page.getByRole("heading", { name: /^Recommended: .*PreVote/ }).waitFor(VERDICT);
+    const elections = async (row) => Number(await row.locator("td").last().innerText());
+    assert.equal(await elections(rows(page).filter({ hasText: "recommended" })), 1);
+    assert.ok((await elections(rows(page).first())) > 3);
+    assert.ok(await page.locator(".dialog").evaluate((it) => it.scrollHeight <= it.clientHeight), "it fits");
+    await shoot(page, "tuning-cloudflare");
+
+    await open(page, { fragment: "#story=conflicting-log&step=2", told: true });
+    await waitFor(page, () => globalThis.lockstep.state().seed !== "1114");
+    await button(page, "Share").waitFor();
+    assert.equal(await button(page, "Find better settings").count(), 0);
+  }));
+
+test("a cluster like etcd gets etcd's flags", () =>
+  withPage({ ...laptop, fresh: false }, async (page) => {
+    await searchFile(page, { config: { like: "etcd" } });
+    await page.getByRole("heading", { name: /^Recommended: / }).waitFor(VERDICT);
+    await button(page, "Copy").click();
+    await page.getByRole("dialog").getByText("Copied.").waitFor();
+    const flags = await page.evaluate(() => navigator.clipboard.readText());
+    const [, heartbeat, timeout] = flags.match(/^--heartbeat-interval=(\d+) --election-timeout=(\d+)$/);
+    assert.ok(timeout >= 5 * heartbeat && timeout < 1000, flags);
+    assert.equal(await page.locator(".tuning-selected code").innerText(), flags);
+  }));
+
 test("a file opens during a search, Stop keeps the points, and a lab without Raft says why not @quick", () =>
   withPage(phone, async (page) => {
     await open(page);

@@ -4,9 +4,11 @@ use std::ops::Range;
 
 use super::metrics::{Example, Metrics};
 use super::plan::Plan;
-use super::script;
+use super::replay::{self, Script};
+use super::setting::Setting;
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits, Trial};
+use super::{majority, script};
 use crate::lab::{Choice, LabConfig, Timed};
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::LONGEST_RUN_US;
@@ -14,16 +16,18 @@ use crate::sim::time::LONGEST_RUN_US;
 /// A unit of work: one setting on a range of seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
-    pub(super) timeouts: Timeouts,
+    pub(super) setting: Setting,
     pub(super) seeds: Range<u64>,
     /// Whether the remaining seeds are skipped after a failed run.
     pub(super) gives_up: bool,
+    /// The number of runs of the whole script for each seed.
+    pub(super) replays: u64,
 }
 
 /// The result of a [`Job`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Measurement {
-    pub(super) timeouts: Timeouts,
+    pub(super) setting: Setting,
     pub(super) trials: Vec<Trial>,
 }
 
@@ -37,7 +41,12 @@ impl Measurement {
 #[derive(Clone, Debug)]
 pub struct Experiment {
     config: LabConfig,
+    /// The choices of the watched runs.
     script: Vec<Timed>,
+    /// The choices that leave only the slowest majority.
+    majority: Vec<Timed>,
+    /// The whole script, unless it is empty.
+    whole: Option<Script>,
     limits: Limits,
 }
 
@@ -46,8 +55,12 @@ impl Experiment {
     #[must_use]
     pub fn new(scenario: &Scenario, plan: &Plan) -> Self {
         let Plan { watch_us, round_trip_us, max_run_steps: steps, .. } = *plan;
+        let whole = script::whole(scenario, plan.max_script_steps);
+        let choices = whole.as_ref().map_or(&[][..], |whole| &whole.choices);
         Self {
             config: scenario.config.clone(),
+            majority: majority::script(&scenario.config, choices),
+            whole,
             script: script::kept(scenario, watch_us).0,
             limits: Limits { watch_us, round_trip_us, steps },
         }
@@ -56,24 +69,41 @@ impl Experiment {
     /// Runs a job.
     #[must_use]
     pub fn measure(&self, job: &Job) -> Measurement {
-        let config = job.timeouts.configure(&self.config);
+        let config = job.setting.configure(&self.config);
         let mut trials: Vec<Trial> = Vec::new();
         for seed in job.seeds.clone() {
             if job.gives_up && trials.last().is_some_and(|trial| trial.failed) {
                 break;
             }
-            trials.push(trial::run(&config, &self.script, seed, self.limits));
+            let mut trial = trial::run(&config, &self.script, seed, self.limits);
+            let (elects, steps) = trial::elects(&config, &self.majority, seed, self.limits);
+            trial.majority_failed = !elects;
+            let replay = |whole| replay::repeat(&config, whole, seed, job.replays);
+            trial.replay = self.whole.as_ref().map(replay);
+            trial.steps += steps + trial.replay().steps;
+            trials.push(trial);
         }
-        Measurement { timeouts: job.timeouts, trials }
+        Measurement { setting: job.setting, trials }
     }
 }
 
-/// Returns the example run of a setting as a scenario, opened just before its crash.
+/// Returns the example run of a setting without switches; see [`example_run_with`].
 #[must_use]
 pub fn example_run(
     scenario: &Scenario,
     plan: &Plan,
     timeouts: Timeouts,
+    example: Example,
+) -> Scenario {
+    example_run_with(scenario, plan, timeouts.into(), example)
+}
+
+/// Returns the example run of a setting as a scenario, opened just before its crash.
+#[must_use]
+pub fn example_run_with(
+    scenario: &Scenario,
+    plan: &Plan,
+    setting: Setting,
     Example { seed, crash, until_us }: Example,
 ) -> Scenario {
     let (mut choices, _) = script::kept(scenario, plan.watch_us);
@@ -82,7 +112,7 @@ pub fn example_run(
         choices.insert(index, (crash.at, Choice::Crash(crash.node)));
     }
     Scenario {
-        config: timeouts.configure(&scenario.config),
+        config: setting.configure(&scenario.config),
         seed,
         until_us: until_us.min(LONGEST_RUN_US),
         choices,

@@ -1,9 +1,11 @@
 //! The settings to try: a coarse grid, and the neighbours of good settings.
 //!
 //! All times are whole milliseconds with two significant digits, as a person would configure them.
+//! For etcd, a timeout is a whole number of heartbeat intervals instead.
 
 use std::iter::successors;
 
+use super::etcd;
 use super::plan::{LONGEST_TIME_US, Plan};
 use super::timeouts::Timeouts;
 use crate::sim::time::MILLISECOND_US;
@@ -20,13 +22,15 @@ const MIN_SPREAD: u64 = 20;
 pub(super) fn coarse(plan: &Plan) -> Vec<Timeouts> {
     let floor_us = plan.min_heartbeat_us;
     let high_us = (4 * plan.round_trip_us).max(10 * floor_us).max(plan.present.election_min_us);
+    let low_us = if plan.is_etcd { etcd::MIN_HEARTBEATS * floor_us } else { floor_us * 3 / 2 };
     let series = |percent: u64| {
         let times = successors(Some(high_us), move |time_us| Some(time_us * 100 / percent));
-        times.take_while(move |time_us| *time_us > floor_us * 3 / 2)
+        times.take_while(move |time_us| *time_us > low_us)
     };
     let percent = (140..).step_by(10).find(|percent| series(*percent).count() <= LEVELS);
     // The last two are the shortest timeout that can be recommended, and the shortest of all.
-    let levels = series(percent.unwrap_or(200)).chain([plan.margin * floor_us, floor_us * 5 / 4]);
+    let safe_us = (plan.margin * floor_us).max(plan.round_trip_us);
+    let levels = series(percent.unwrap_or(200)).chain([safe_us, floor_us * 5 / 4]);
     let mut grid = Vec::new();
     // Each pass covers the whole range, so the first results already show its shape.
     for spread in SPREADS {
@@ -65,12 +69,17 @@ pub(super) fn beyond(plan: &Plan, longest_us: u64) -> [Timeouts; 3] {
 fn setting(plan: &Plan, min_us: u64, spread_us: u64, heartbeat_us: u64) -> Timeouts {
     let up = |time_us: u64| time_us.next_multiple_of(unit_us(time_us));
     let min_us = up(min_us.min(2 * LONGEST_TIME_US).max(plan.min_heartbeat_us * 5 / 4));
-    let heartbeat_us = heartbeat_us.min(min_us * 4 / 5);
+    let longest_us = if plan.is_etcd { min_us / etcd::MIN_HEARTBEATS } else { min_us * 4 / 5 };
+    let heartbeat_us = heartbeat_us.min(longest_us);
+    let heartbeat_us =
+        (heartbeat_us - heartbeat_us % unit_us(heartbeat_us)).max(plan.min_heartbeat_us);
+    if plan.is_etcd {
+        return etcd::timeouts(min_us, heartbeat_us);
+    }
     Timeouts {
         election_min_us: min_us,
         election_max_us: up(min_us + spread_us.clamp(min_us * MIN_SPREAD / 100, 4 * min_us)),
-        heartbeat_us: (heartbeat_us - heartbeat_us % unit_us(heartbeat_us))
-            .max(plan.min_heartbeat_us),
+        heartbeat_us,
     }
 }
 

@@ -18,12 +18,31 @@ pub struct Metrics {
     pub longest_outage_us: Option<u64>,
     /// The number of elections in the watched time, in which no leader crashes.
     pub needless: u64,
-    /// The number of rounds of heartbeats in the watched time.
+    /// The number of rounds of heartbeats in the watched time, timed ones included.
     pub heartbeats: u64,
     /// The watched time of all runs, in microseconds.
     pub watched_us: u64,
     /// A run that shows the setting.
     pub example: Example,
+    /// The number of runs in which the slowest majority elected nobody.
+    pub majority_failed_runs: u64,
+    /// The totals over the runs of the whole script. `None` if the script is empty.
+    pub script: Option<ScriptMetrics>,
+}
+
+/// The totals of one setting over the runs of the whole script.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScriptMetrics {
+    /// The number of runs.
+    pub runs: u64,
+    /// The number of terms that began, the first one included.
+    pub elections: u64,
+    /// The time without a leader that could commit, in microseconds.
+    pub leaderless_us: u64,
+    /// The number of requests that the store's clients gave up.
+    pub timed_out: u64,
+    /// The number of runs that ended after a long time without such a leader.
+    pub stuck_runs: u64,
 }
 
 /// A run that shows a setting: its first failed run, or else one with a typical outage.
@@ -58,6 +77,14 @@ impl Metrics {
             heartbeats: sum(|trial| trial.heartbeats),
             watched_us: sum(|trial| trial.watched_us),
             example: Example::of(trials.iter().min_by_key(distance).expect("there is a trial")),
+            majority_failed_runs: sum(|trial| trial.majority_failed.into()),
+            script: trials[0].replay.map(|_| ScriptMetrics {
+                runs: sum(|trial| trial.replay().runs),
+                elections: sum(|trial| trial.replay().elections),
+                leaderless_us: sum(|trial| trial.replay().leaderless_us),
+                timed_out: sum(|trial| trial.replay().timed_out),
+                stuck_runs: sum(|trial| trial.replay().stuck_runs),
+            }),
         }
     }
 
@@ -75,6 +102,14 @@ impl Metrics {
 
     const fn watched_or_one_us(&self) -> u64 {
         if self.watched_us == 0 { 1 } else { self.watched_us }
+    }
+}
+
+impl ScriptMetrics {
+    /// Returns the mean of a total over the runs, in tenths, rounded.
+    #[must_use]
+    pub const fn tenths_per_run(&self, total: u64) -> u64 {
+        (10 * total + self.runs / 2) / self.runs
     }
 }
 

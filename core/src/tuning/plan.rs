@@ -9,8 +9,10 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use super::script::{self, ScriptUse};
+use super::setting::{Setting, Switches};
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits};
+use super::{etcd, majority, replay};
 use crate::lab::{Choice, LabConfig, Timed};
 use crate::scenario::Scenario;
 use crate::sim::random::Probability;
@@ -37,13 +39,19 @@ const LONGEST_WATCH_US: u64 = 120 * SECOND_US;
 pub(super) const LONGEST_TIME_US: u64 = 60 * SECOND_US;
 /// The most steps of the pilot run.
 const PILOT_STEPS: u64 = 200_000;
+/// The most steps of the pilot's run of the whole script, unless the budget affords more.
+const SCRIPT_STEPS: u64 = 500_000;
+/// The most runs of the whole script for each fresh seed, and the most steps that they should take.
+/// One run shows few faults, so a small loss needs many runs to stand out from noise.
+const FRESH_REPLAYS: (u64, u64) = (4, 60_000);
 /// The fewest and the most heartbeats that a recommended election timeout must span.
 const MARGIN: (u64, u64) = (3, 10);
 
 /// The user's options.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Options {
-    /// The budget, in steps. A search takes more if its smallest plan needs more.
+    /// The budget of the watched runs, in steps. The runs of the whole script come on top. A search
+    /// takes more if its smallest plan needs more.
     pub steps: u64,
     /// The first seed.
     pub first_seed: u32,
@@ -79,7 +87,10 @@ impl fmt::Display for Unsearchable {
                 "a cluster needs at least three voting servers to survive its leader's crash"
             }
             Self::TooSlow => "timeouts, heartbeats and round trips must be at most a minute",
-            Self::TooBusy => "one run takes too many steps; lower the load or the heartbeat rate",
+            Self::TooBusy => {
+                "one run takes too many steps; lower the load or the heartbeat rate, or shorten \
+                 the script"
+            }
         })
     }
 }
@@ -101,8 +112,20 @@ pub struct Plan {
     pub seeds: Range<u64>,
     /// The seeds on which the front and the present setting are measured again.
     pub fresh_seeds: Range<u64>,
-    /// The treatment of the scenario's script.
+    /// The treatment of the scenario's script in the watched runs.
     pub script: ScriptUse,
+    /// The length of a run of the whole script, in microseconds. `None` if the script is empty.
+    pub script_us: Option<u64>,
+    /// The switches that are off in the scenario, which the search may turn on.
+    pub switches: Switches,
+    /// Whether the scenario models etcd, so that only settings that etcd accepts are tried.
+    pub is_etcd: bool,
+    /// The number of runs of the whole script for each fresh seed.
+    pub(super) fresh_replays: u64,
+    /// Whether the scenario tunes its timeouts, which etcd cannot do.
+    pub(super) is_tuned: bool,
+    /// The number of steps after which a run of the whole script is given up.
+    pub(super) max_script_steps: u64,
     /// The number of steps after which a run is given up.
     pub(super) max_run_steps: u64,
 }
@@ -118,7 +141,7 @@ impl Plan {
             return Err(Unsearchable::NoRaft);
         }
         let (script, _) = script::kept(scenario, LONGEST_WATCH_US);
-        let (round_trip_us, loss) = worst_links(config, &script)?;
+        let (round_trip_us, loss) = worst_links(config, &script::kept(scenario, u64::MAX).0)?;
         let default_us = (present.heartbeat_us / 2).max(MIN_HEARTBEAT_US);
         let min_heartbeat_us = options.min_heartbeat_us.unwrap_or(default_us).max(1);
         let min_heartbeat_us =
@@ -136,8 +159,12 @@ impl Plan {
         let pilot =
             Timeouts { election_min_us, election_max_us: 2 * election_min_us, heartbeat_us };
         let limits = Limits { watch_us: SECOND_US, round_trip_us, steps: PILOT_STEPS };
-        let pilot = trial::run(&pilot.configure(config), &script, 0, limits);
-        if pilot.steps >= PILOT_STEPS {
+        let piloted = pilot.configure(config);
+        let pilot = trial::run(&piloted, &script, 0, limits);
+        let most_steps = SCRIPT_STEPS.max(options.steps / 16);
+        let whole = script::whole(scenario, most_steps);
+        let script_steps = whole.as_ref().map_or(0, |it| replay::run(&piloted, it, 0).steps);
+        if pilot.steps >= PILOT_STEPS || script_steps >= most_steps {
             return Err(Unsearchable::TooBusy);
         }
 
@@ -148,21 +175,30 @@ impl Plan {
         let is_condition = |timed: &&Timed| !matches!(timed.1, Choice::Operate { .. });
         let script_us = script.iter().rfind(is_condition).map_or(0, |(at, _)| at.time_us);
         let wanted_us = (script_us + SECOND_US).max(PREFERRED_WATCH_US);
-        let seeds = (affordable_us / wanted_us).clamp(SEEDS.0, SEEDS.1);
+        let script_runs = 2 * (options.steps / cost / RUNS_PER_SEED) / script_steps.max(1);
+        let seeds = (affordable_us / wanted_us).min(script_runs).clamp(SEEDS.0, SEEDS.1);
         let shortest_us = (10 * present.heartbeat_us.max(min_heartbeat_us)).max(SECOND_US);
         let watch_us = (affordable_us / seeds).max(shortest_us).min(LONGEST_WATCH_US);
         let watch_us = watch_us.next_multiple_of(SECOND_US / 2);
 
+        let is_etcd = etcd::is_modelled_by(config);
+        let least_margin = if is_etcd { etcd::MIN_HEARTBEATS } else { MARGIN.0 };
         let first = u64::from(options.first_seed);
         Ok(Self {
             present,
             round_trip_us,
             min_heartbeat_us,
-            margin: margin(loss).min(present.heartbeats_per_timeout()).max(MARGIN.0),
+            margin: margin(loss).min(present.heartbeats_per_timeout()).max(least_margin),
             watch_us,
             seeds: first..first + seeds,
             fresh_seeds: first + seeds..first + seeds * (1 + FRESH_PER_SEED),
             script: script::kept(scenario, watch_us).1,
+            script_us: whole.map(|whole| whole.until_us),
+            switches: Switches::off_in(config),
+            is_etcd,
+            fresh_replays: (FRESH_REPLAYS.1 / script_steps.max(1)).clamp(1, FRESH_REPLAYS.0),
+            is_tuned: config.features.tuned_timeouts,
+            max_script_steps: PILOT_STEPS + 10 * script_steps,
             max_run_steps: PILOT_STEPS + 10 * pilot.watched_steps * watch_us / SECOND_US,
         })
     }
@@ -171,6 +207,17 @@ impl Plan {
     #[must_use]
     pub const fn has_margin(&self, timeouts: Timeouts) -> bool {
         timeouts.heartbeats_per_timeout() >= self.margin
+    }
+
+    /// Tells whether the system that the scenario models can run with these timeouts.
+    pub(super) fn allows(&self, timeouts: Timeouts) -> bool {
+        !self.is_etcd || etcd::accepts(timeouts)
+    }
+
+    /// Writes a setting as etcd's flags, if etcd can run the scenario with it.
+    #[must_use]
+    pub fn etcd_flags(&self, setting: Setting) -> Option<String> {
+        etcd::flags(setting).filter(|_| self.is_etcd && !self.is_tuned)
     }
 
     /// Returns the number of search seeds and of fresh seeds.
@@ -184,13 +231,13 @@ impl Plan {
 /// choice of the script. It reads the world's links, which may differ from `config.network`.
 fn worst_links(config: &LabConfig, script: &[Timed]) -> Result<(u64, Probability), Unsearchable> {
     let mut world = config.begin(0, false).world;
-    let first = world.nodes().first().and_then(|node| node.process.server());
-    let voters = first.ok_or(Unsearchable::NoRaft)?.configuration().all_voters();
+    let voters = majority::voters(&world).ok_or(Unsearchable::NoRaft)?;
     if voters.len() < 3 {
         return Err(Unsearchable::TooFewVoters);
     }
     let (mut delays_us, mut sync_us, mut loss) = (0, 0, Probability::NEVER);
-    for next in script.iter().map(Some).chain([None]) {
+    let changes = script.iter().filter(|(_, choice)| majority::changes_speed(choice));
+    for next in changes.map(Some).chain([None]) {
         sync_us = sync_us.max(world.max_sync_us());
         for from in voters.iter() {
             for to in voters.without(from).iter() {

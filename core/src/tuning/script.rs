@@ -1,20 +1,25 @@
-//! The part of a scenario's script that the search keeps.
+//! A scenario's whole script, and the part of it that the watched runs keep.
 //!
-//! Conditions and client requests mean the same under every setting and seed, so they stay. A
-//! choice that names a message, a timer or the leader of one run does not. Faults are left out: the
-//! search crashes the leader itself, and no election would be needless beside them.
+//! The watched runs measure outages and needless elections. They keep conditions, short stalls and
+//! client requests, which mean the same under every setting and seed. They leave faults out: the
+//! search crashes the leader itself, and no election would be needless beside them. The runs of
+//! the whole script have all of these.
 
 use serde::{Deserialize, Serialize};
 
+use super::replay::Script;
 use crate::lab::{Choice, Timed};
 use crate::scenario::{MAX_CHOICES, Scenario};
 use crate::sim::disk::DiskSpeed;
-use crate::sim::time::SECOND_US;
+use crate::sim::process::NodeId;
+use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
 
-/// The longest pause that counts as a stall of a healthy node, such as garbage collection.
+/// The longest pause or hang of a disk that counts as a stall of a healthy node.
 const LONGEST_STALL_US: u64 = SECOND_US;
+/// The longest time for which a scenario's own end extends a run beyond its last choice.
+const LONGEST_TAIL_US: u64 = 20 * SECOND_US;
 
-/// The number of scripted choices that the search treats in each way.
+/// The number of scripted choices that the watched runs treat in each way.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScriptUse {
     /// Conditions and client requests, which are kept.
@@ -31,15 +36,15 @@ pub struct ScriptUse {
 enum Kind {
     /// A condition or a client request.
     Condition,
-    /// One end of a pause: a condition if the pause is short, else a fault.
-    Pause,
+    /// One end of a pause, or a disk's hang: a condition if it is short, else a fault.
+    Stall,
     Fault,
     RunSpecific,
 }
 
 const fn kind(choice: &Choice) -> Kind {
     match choice {
-        Choice::Disk { speed: DiskSpeed::Hung, .. } => Kind::Fault,
+        Choice::Disk { speed: DiskSpeed::Hung, .. } => Kind::Stall,
         Choice::Network(_)
         | Choice::Disk { .. }
         | Choice::Locate { .. }
@@ -49,7 +54,7 @@ const fn kind(choice: &Choice) -> Kind {
         | Choice::Operate { .. }
         | Choice::Plant { .. }
         | Choice::Set { .. } => Kind::Condition,
-        Choice::Pause(_) | Choice::Resume(_) => Kind::Pause,
+        Choice::Pause(_) | Choice::Resume(_) => Kind::Stall,
         Choice::Crash(_)
         | Choice::Restart(_)
         | Choice::DestroyDisk(_)
@@ -72,6 +77,19 @@ const fn kind(choice: &Choice) -> Kind {
     }
 }
 
+/// Returns the script of the cursor's branch, unless it is empty. Its runs end with the scenario,
+/// but leave time for an election after the last choice.
+pub(super) fn whole(scenario: &Scenario, max_steps: u64) -> Option<Script> {
+    let mut choices = scenario.open().choices().to_vec();
+    // A reseed would make the runs of all seeds alike.
+    choices.retain(|(_, choice)| !matches!(choice, Choice::Luck(_)));
+    let last_us = choices.last()?.0.time_us;
+    let recovery_us = (2 * scenario.config.election_max_us).max(SECOND_US);
+    let end_us = scenario.until_us.max(scenario.end().time_us).min(last_us + LONGEST_TAIL_US);
+    let until_us = end_us.max(last_us + recovery_us).min(LONGEST_RUN_US);
+    Some(Script { choices, until_us, recovery_us, max_steps })
+}
+
 /// Returns the choices of the cursor's branch that are kept before `until_us`, and counts them all.
 pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse) {
     let session = scenario.open();
@@ -81,7 +99,7 @@ pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse
         // Both ends of a stall stay or go together.
         let end_us = match kind(&timed.1) {
             Kind::Condition => Ok(timed.0.time_us),
-            Kind::Pause => stall_end_us(choices, index).ok_or(&mut counts.faults),
+            Kind::Stall => stall_end_us(choices, index).ok_or(&mut counts.faults),
             Kind::Fault => Err(&mut counts.faults),
             Kind::RunSpecific => Err(&mut counts.run_specific),
         };
@@ -100,7 +118,14 @@ pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse
 /// Returns the end of the stall that the choice at `index` begins or ends, if it is part of one.
 fn stall_end_us(choices: &[Timed], index: usize) -> Option<u64> {
     let find = |wanted: Choice| move |timed: &&Timed| timed.1 == wanted;
+    let frees = |disk: NodeId| {
+        move |timed: &&Timed| match timed.1 {
+            Choice::Disk { node, speed } => node == disk && speed != DiskSpeed::Hung,
+            _ => false,
+        }
+    };
     let (pause, resume) = match choices[index].1 {
+        Choice::Disk { node, .. } => (&choices[index], choices[index..].iter().find(frees(node))?),
         Choice::Pause(node) => {
             (&choices[index], choices[index..].iter().find(find(Choice::Resume(node)))?)
         }

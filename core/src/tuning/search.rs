@@ -5,31 +5,43 @@ use serde::{Deserialize, Serialize};
 use super::experiment::{Job, Measurement};
 use super::metrics::Metrics;
 use super::plan::Plan;
+use super::setting::{Setting, Switches};
 use super::timeouts::Timeouts;
-use super::verdict::{Verdict, is_better};
+use super::trial::Trial;
+use super::verdict::{self, Objection, Verdict};
 use super::{front, grid};
 
 /// The number of rounds of refinement.
 const ROUNDS: u64 = 2;
 /// The most new settings in a round of refinement.
-const PER_ROUND: usize = 14;
+const PER_ROUND: usize = 20;
 /// The shares of the coarse grid and of a round of refinement in the progress, in percent.
 const PERCENT: (u64, u64) = (36, 12);
 
 /// A setting that was tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
-    /// The setting.
+    /// Its timeouts.
     pub timeouts: Timeouts,
+    /// The switches that it turns on.
+    pub switches: Switches,
     /// Its metrics on the search's seeds.
     pub searched: Metrics,
     /// Its metrics on the fresh seeds, if it has been measured again.
     pub fresh: Option<Metrics>,
     /// Whether it is on the Pareto front of the search's seeds.
     pub on_front: bool,
+    /// The objection to it, on the seeds of [`metrics`](Self::metrics).
+    pub objection: Option<Objection>,
 }
 
 impl Point {
+    /// Returns the timeouts with the switches.
+    #[must_use]
+    pub const fn setting(&self) -> Setting {
+        Setting { timeouts: self.timeouts, switches: self.switches }
+    }
+
     /// Returns the metrics on the fresh seeds if there are any, else those of the search.
     #[must_use]
     pub fn metrics(&self) -> &Metrics {
@@ -63,6 +75,9 @@ pub struct Report {
     pub steps: u64,
     /// The settings in the order in which they were tried. The first is the present setting.
     pub points: Vec<Point>,
+    /// The index of a setting that cures a trouble of the recommended one, or else of the present
+    /// one, but has a cost. It is known once the search is done.
+    pub trade_off: Option<usize>,
 }
 
 impl Report {
@@ -101,15 +116,21 @@ pub struct Search {
     jobs: Vec<Job>,
     /// The results of the first of those jobs.
     results: Vec<Measurement>,
+    /// The present setting's trials on the seeds of the current stage.
+    present: Vec<Trial>,
 }
 
 impl Search {
     /// Begins a search.
     #[must_use]
     pub fn new(plan: Plan) -> Self {
-        let settings = [vec![plan.present], grid::coarse(&plan)].concat();
-        let report = Report { plan, stage: Stage::Grid, percent: 0, steps: 0, points: Vec::new() };
-        let mut search = Self { report, jobs: Vec::new(), results: Vec::new() };
+        let mut settings = vec![plan.present.into()];
+        settings.extend(grid::coarse(&plan).into_iter().map(Setting::from));
+        settings.extend(switched(&plan, plan.present));
+        let (stage, points) = (Stage::Grid, Vec::new());
+        let report = Report { plan, stage, percent: 0, steps: 0, points, trade_off: None };
+        let mut search =
+            Self { report, jobs: Vec::new(), results: Vec::new(), present: Vec::new() };
         search.try_new(settings, usize::MAX);
         search
     }
@@ -131,13 +152,20 @@ impl Search {
     /// # Panics
     /// If it is the result of another job.
     pub fn record(&mut self, result: Measurement) {
-        let timeouts = result.timeouts;
-        assert_eq!(self.jobs().first().map(|job| job.timeouts), Some(timeouts));
-        let (points, metrics) = (&mut self.report.points, result.metrics());
-        if let Some(point) = points.iter_mut().find(|point| point.timeouts == timeouts) {
-            point.fresh = Some(metrics);
+        let setting @ Setting { timeouts, switches } = result.setting;
+        assert_eq!(self.jobs().first().map(|job| job.setting), Some(setting));
+        let Report { plan, points, .. } = &mut self.report;
+        // The present setting is the first job on each range of seeds.
+        if setting == plan.present.into() {
+            self.present.clone_from(&result.trials);
+        }
+        let (metrics, objection) =
+            (result.metrics(), verdict::objection(plan, &result, &self.present));
+        if let Some(point) = points.iter_mut().find(|point| point.setting() == setting) {
+            (point.fresh, point.objection) = (Some(metrics), objection);
         } else {
-            points.push(Point { timeouts, searched: metrics, fresh: None, on_front: false });
+            let (searched, fresh, on_front) = (metrics, None, false);
+            points.push(Point { timeouts, switches, searched, fresh, on_front, objection });
             front::mark(points);
         }
         self.report.steps += result.trials.iter().map(|trial| trial.steps).sum::<u64>();
@@ -164,7 +192,7 @@ impl Search {
             Stage::Grid => Stage::Refining(0),
             Stage::Refining(round) if round + 1 < ROUNDS => Stage::Refining(round + 1),
             Stage::Refining(_) => Stage::Confirming,
-            Stage::Confirming | Stage::Done(_) => Stage::Done(self.verdict()),
+            Stage::Confirming | Stage::Done(_) => Stage::Done(self.conclude()),
         };
         (self.jobs, self.results) = (Vec::new(), Vec::new());
         match self.report.stage {
@@ -172,9 +200,10 @@ impl Search {
             Stage::Confirming => {
                 let Report { plan, points, .. } = &self.report;
                 let job = |index: usize| Job {
-                    timeouts: points[index].timeouts,
+                    setting: points[index].setting(),
                     seeds: plan.fresh_seeds.clone(),
                     gives_up: false,
+                    replays: plan.fresh_replays,
                 };
                 let others = self.finalists().into_iter().filter(|index| *index > 0);
                 self.jobs = [0].into_iter().chain(others).map(job).collect();
@@ -184,55 +213,94 @@ impl Search {
     }
 
     /// Adds jobs for at most `most` of the settings that have not been tried.
-    fn try_new(&mut self, settings: Vec<Timeouts>, most: usize) {
-        for timeouts in settings {
-            let is_known = self.report.points.iter().any(|point| point.timeouts == timeouts)
-                || self.jobs.iter().any(|job| job.timeouts == timeouts);
-            if !is_known && self.jobs.len() < most {
-                let seeds = self.report.plan.seeds.clone();
-                self.jobs.push(Job { timeouts, seeds, gives_up: true });
+    fn try_new(&mut self, settings: Vec<Setting>, most: usize) {
+        let Report { plan, points, .. } = &self.report;
+        for setting in settings {
+            let is_known = points.iter().any(|point| point.setting() == setting)
+                || self.jobs.iter().any(|job| job.setting == setting);
+            let is_allowed = plan.allows(setting.timeouts) || setting == plan.present.into();
+            if !is_known && is_allowed && self.jobs.len() < most {
+                self.jobs.push(Job {
+                    setting,
+                    seeds: plan.seeds.clone(),
+                    gives_up: true,
+                    replays: 1,
+                });
             }
         }
     }
 
-    /// Returns the indices of the contenders for the recommendation and of the front, each once.
+    /// Returns the indices of the contenders for the recommendation, of the steadiest settings and
+    /// of the front, each once.
     fn finalists(&self) -> Vec<usize> {
         let Report { plan, points, .. } = &self.report;
-        let contenders = front::contenders(plan, points);
-        let is_other = |index: &usize| points[*index].on_front && !contenders.contains(index);
-        contenders.iter().copied().chain((0..points.len()).filter(is_other)).collect()
+        let mut finalists = front::contenders(plan, points);
+        let on_front = (0..points.len()).filter(|index| points[*index].on_front);
+        for index in front::steadiest(plan, points).into_iter().chain(on_front) {
+            if !finalists.contains(&index) {
+                finalists.push(index);
+            }
+        }
+        finalists
     }
 
     /// Returns the settings to try next, the most promising first.
-    fn refinements(&self) -> Vec<Timeouts> {
-        let Report { plan, points, .. } = &self.report;
+    fn refinements(&self) -> Vec<Setting> {
+        let Report { plan, points, stage, .. } = &self.report;
         let mut settings = Vec::new();
-        if points.iter().all(|point| point.searched.failed_runs + point.searched.needless > 0) {
+        let is_noisy = |it: &Point| it.searched.failed_runs + it.searched.needless > 0;
+        // Faults that the watched runs leave out may need longer timeouts too.
+        let is_flapping = |it: &Point| {
+            it.searched.script.is_some_and(|script| script.elections > 2 * it.searched.runs)
+        };
+        if points.iter().all(is_noisy) || *stage == Stage::Refining(0) && is_flapping(&points[0]) {
             let longest_us = points.iter().map(|point| point.timeouts.election_min_us).max();
-            settings.extend(grid::beyond(plan, longest_us.unwrap_or_default()));
+            settings.extend(grid::beyond(plan, longest_us.unwrap_or_default()).map(Setting::from));
+        }
+        let finalists = self.finalists();
+        // A switch may cure what the fastest setting does to the script.
+        for index in front::fastest(plan, points).into_iter().chain(finalists.first().copied()) {
+            settings.extend(switched(plan, points[index].timeouts));
         }
         // The best contender gets all its neighbours. The others take turns.
-        let finalists = self.finalists();
-        let around = |index: &usize| grid::neighbours(plan, points[*index].timeouts);
+        let around = |index: &usize| {
+            let Point { timeouts, switches, .. } = points[*index];
+            grid::neighbours(plan, timeouts).map(|timeouts| Setting { timeouts, switches })
+        };
         let others: Vec<_> = finalists.iter().skip(1).rev().map(around).collect();
         settings.extend(finalists.first().into_iter().flat_map(around));
         settings.extend((0..6).flat_map(|notch| others.iter().map(move |it| it[notch])));
         settings
     }
 
-    /// Picks the quietest, then the fastest, of the settings that beat the present one.
-    fn verdict(&self) -> Verdict {
+    /// Returns the verdict on the fresh seeds, and notes a trade-off in the report.
+    fn conclude(&mut self) -> Verdict {
         let Report { plan, points, .. } = &self.report;
-        let present = &self.results[0].trials;
-        let better = points.iter().enumerate().filter(|(_, point)| {
-            let result = self.results.iter().find(|result| result.timeouts == point.timeouts);
-            plan.has_margin(point.timeouts)
-                && result.is_some_and(|result| is_better(&result.trials, present))
+        let index =
+            |result: &Measurement| points.iter().position(|it| it.setting() == result.setting);
+        let objection = |result: &Measurement| points[index(result)?].objection;
+        let sound = self.results[1..].iter().filter(|result| {
+            plan.has_margin(result.setting.timeouts)
+                && objection(result) != Some(Objection::Majority)
         });
-        match better.min_by_key(|(_, it)| (it.metrics().needless, it.metrics().outage_us)) {
-            Some((index, _)) => Verdict::Recommended(index),
+        let better = sound.clone().filter(|result| {
+            objection(result).is_none() && verdict::is_better(&result.trials, &self.present)
+        });
+        let recommended = verdict::best(better.collect());
+        let chosen = recommended.map_or(&self.present, |result| &result.trials);
+        let steadier = sound.filter(|result| verdict::is_steadier(&result.trials, chosen));
+        let trade_off = verdict::best(steadier.collect()).and_then(index);
+        let verdict = match recommended.and_then(index) {
+            Some(index) => Verdict::Recommended(index),
             None if points[0].metrics().failed_runs > 0 => Verdict::NoneElects,
             None => Verdict::KeepPresent,
-        }
+        };
+        self.report.trade_off = trade_off;
+        verdict
     }
+}
+
+/// Lists the settings with these timeouts that turn on some switch.
+fn switched(plan: &Plan, timeouts: Timeouts) -> impl Iterator<Item = Setting> + use<> {
+    plan.switches.combinations().map(move |switches| Setting { timeouts, switches })
 }

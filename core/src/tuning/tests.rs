@@ -49,7 +49,7 @@ fn search(scenario: &Scenario, options: Options) -> Report {
 /// Measures the scenario's own setting.
 fn measure(scenario: &Scenario, seeds: std::ops::Range<u64>) -> Measurement {
     let plan = Plan::new(scenario, Options::default()).unwrap();
-    let job = Job { timeouts: plan.present, seeds, gives_up: false };
+    let job = Job { setting: plan.present.into(), seeds, gives_up: false, replays: 1 };
     Experiment::new(scenario, &Plan { watch_us: 3 * SECOND_US, ..plan }).measure(&job)
 }
 
@@ -82,8 +82,8 @@ fn a_search_is_repeatable_and_its_recommendation_holds_on_yet_other_seeds() {
     let scenario = slow_timeouts();
     let report = search(&scenario, SMALL);
     assert_eq!(report, search(&scenario, SMALL));
-    let best = report.points[report.recommended().unwrap()].timeouts;
-    assert!(best.heartbeats_per_timeout() >= 5, "2 % loss needs a margin: {best:?}");
+    let best = report.points[report.recommended().unwrap()].setting();
+    assert!(best.timeouts.heartbeats_per_timeout() >= 5, "2 % loss needs a margin: {best:?}");
     let [own, tuned] =
         [&scenario, &best.apply(&scenario)].map(|it| measure(it, 500..510).metrics());
     assert!(2 * tuned.outage_us.unwrap() < own.outage_us.unwrap());
@@ -130,7 +130,7 @@ fn the_run_of_a_point_reproduces_its_outage() {
     let report = search(&scenario, SMALL);
     for point in report.points.iter().filter(|it| it.metrics().failed_runs == 0).step_by(4) {
         let example = point.metrics().example;
-        let link = example_run(&scenario, &report.plan, point.timeouts, example).encode();
+        let link = example_run_with(&scenario, &report.plan, point.setting(), example).encode();
         let (mut session, crash) =
             (Scenario::decode(&link).unwrap().open(), example.crash.unwrap());
         while !session.work(u64::MAX) {}
@@ -155,7 +155,7 @@ fn the_metrics_agree_with_arithmetic() {
 }
 
 #[test]
-fn conditions_and_stalls_are_kept_and_faults_are_not() {
+fn the_watched_runs_keep_conditions_and_stalls_and_no_faults() {
     let needless = |choices: &str| {
         let scenario = scenario("", choices);
         let ScriptUse { kept, faults, run_specific, too_late } =
@@ -167,6 +167,12 @@ fn conditions_and_stalls_are_kept_and_faults_are_not() {
     assert_eq!(needless(&pause("2.5s")), (false, [0, 2, 0, 0]));
     assert_eq!(needless("{ at: '1s', network: { loss: 0.5 } }"), (true, [1, 0, 0, 0]));
     assert_eq!(needless("{ at: '1000s', network: { loss: 0.5 } }"), (false, [0, 0, 0, 1]));
+    let hang = |until| {
+        let end = format!("{{ at: '{until}', disk: 'n1', sync: 'normal' }}");
+        format!("{{ at: '1s', disk: 'n1', sync: 'hung' }}, {end}")
+    };
+    assert_eq!(needless(&hang("1.5s")).1, [2, 0, 0, 0]);
+    assert_eq!(needless(&hang("2.5s")).1, [1, 1, 0, 0]);
     let faults = "{ at: '1s', crash: 'n1' }, { at: '2s', timeout: 'n2' }";
     assert_eq!(needless(faults), (false, [0, 1, 1, 0]));
 }
@@ -184,6 +190,39 @@ fn places_and_slow_disks_lengthen_the_round_trip_and_their_faults_are_left_out()
     assert_eq!(plan("{ at: 0, disk: 'n1', sync: '50ms' }"), (92_400 + 100_000, 1, 0));
     let faults = "{ at: 0, disk: 'n1', sync: 'hung' }, { at: '1s', power_off: 'tokyo' }";
     assert_eq!(plan(faults), (92_400 + 4_000, 0, 2));
+}
+
+#[test]
+fn the_whole_script_is_measured_to_its_last_choice() {
+    let script = |choices: &str| {
+        let choices = format!("{{ at: 0, timeout: 'n1' }}, {choices}");
+        measure(&scenario("", &choices), 0..4).metrics().script.unwrap()
+    };
+    // The only leader is cut off for 50 ms, which is too short for an election.
+    let blip =
+        script("{ at: '9s', partition: [['n1'], ['n2', 'n3']] }, { at: '9.05s', heal: 'all' }");
+    assert_eq!((blip.elections, blip.timed_out, blip.stuck_runs), (4, 0, 0));
+    assert!((50_000..80_000).contains(&(blip.leaderless_us / 4)), "{blip:?}");
+    // Long after the watched time, the leader loses its majority and a request.
+    let crashes = "{ at: '200s', crash: 'n2' }, { at: '200s', crash: 'n3' }";
+    let lost = script(&format!("{crashes}, {{ at: '201s', client: 'c1', put: ['x', '1'] }}"));
+    assert_eq!((lost.elections, lost.timed_out, lost.stuck_runs), (4, 4, 4));
+    assert!((2_000_000..2_030_000).contains(&(lost.leaderless_us / 4)), "{lost:?}");
+}
+
+#[test]
+fn a_short_script_runs_four_times_for_each_fresh_seed() {
+    let choices = "{ at: '1s', pause: 'n1' }, { at: '1.5s', resume: 'n1' }";
+    let present = search(&scenario("", choices), SMALL).points[0];
+    let [searched, fresh] = [present.searched, present.fresh.unwrap()];
+    assert_eq!(searched.script.unwrap().runs, searched.runs);
+    assert_eq!(fresh.script.unwrap().runs, 4 * fresh.runs);
+}
+
+#[test]
+fn a_script_that_is_too_long_to_try_is_refused() {
+    let scenario = scenario("heartbeat: '10ms'", "{ at: '3000s', crash: 'n1' }");
+    assert_eq!(Plan::new(&scenario, SMALL), Err(Unsearchable::TooBusy));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::lab::LabConfig;
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::Moment;
 
-/// A setting: the range of election timeouts and the heartbeat interval.
+/// The range of election timeouts and the heartbeat interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Timeouts {
     /// The shortest election timeout, in microseconds.

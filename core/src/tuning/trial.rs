@@ -6,11 +6,13 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::replay::Replay;
 use crate::lab::session::MAX_UNDER_WAY;
 use crate::lab::unwatched::{Unwatched, unwatched};
 use crate::lab::{Choice, LabConfig, Node, Timed};
 use crate::raft::log::Term;
 use crate::raft::participant::Timer;
+use crate::raft::round_trips::MIN_SAMPLES;
 use crate::raft::server::Role;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -62,15 +64,24 @@ pub(super) struct Trial {
     pub(super) crashes: Vec<Crash>,
     /// The number of terms that began in the watched time.
     pub(super) needless: u64,
-    /// The number of rounds of heartbeats in the watched time.
+    /// The number of rounds of heartbeats in the watched time, timed ones included.
     pub(super) heartbeats: u64,
     pub(super) watched_us: u64,
     pub(super) watched_steps: u64,
-    /// The number of steps of the run and its copies.
+    /// Whether the slowest majority elected nobody.
+    pub(super) majority_failed: bool,
+    /// The runs of the whole script, unless that is empty.
+    pub(super) replay: Option<Replay>,
+    /// The number of steps of all runs.
     pub(super) steps: u64,
 }
 
 impl Trial {
+    /// Returns the runs of the whole script. An empty script costs nothing.
+    pub(super) fn replay(&self) -> Replay {
+        self.replay.unwrap_or_default()
+    }
+
     /// Returns the mean outage. A failed trial counts with the time that was waited, a lower bound.
     pub(super) fn outage_us(&self) -> u64 {
         let outages = self.crashes.iter().filter_map(|crash| crash.outage_us);
@@ -90,33 +101,51 @@ struct Cluster<'a> {
     /// The server of the highest term that leads and has been answered by a majority.
     leader: Option<(Term, NodeId)>,
     heartbeats: u64,
-    /// The time of that leader's next heartbeat.
-    next_heartbeat_us: Option<u64>,
+    /// The times of that leader's next heartbeat and next timed heartbeat.
+    next_heartbeats_us: [Option<u64>; 2],
 }
 
 /// Runs a trial. The configuration has been checked, and its lab runs Raft.
 pub(super) fn run(config: &LabConfig, script: &[Timed], seed: u64, limits: Limits) -> Trial {
-    let mut cluster = Cluster {
-        run: unwatched(config.begin(seed, false)),
-        script,
-        servers: config.clusters().next().expect("the lab runs Raft"),
-        steps_left: limits.steps,
-        term: 0,
-        leader: None,
-        heartbeats: 0,
-        next_heartbeat_us: None,
-    };
-    let patience_us = PATIENCE * config.election_max_us.max(limits.round_trip_us);
+    let mut cluster = Cluster::new(config, script, seed, limits.steps);
+    let patience_us = patience_us(config, limits);
     let mut trial = Trial { seed, patience_us, ..Trial::default() };
-    trial.failed = watch(&mut cluster, &mut trial, limits.watch_us).is_none();
+    // A leader that tunes timeouts first collects round trips.
+    let tuning_us = (MIN_SAMPLES + 2) * config.heartbeat_us + 2 * limits.round_trip_us;
+    let warm_up_us = if config.features.tuned_timeouts { tuning_us } else { 0 };
+    trial.failed = watch(&mut cluster, &mut trial, warm_up_us, limits.watch_us).is_none();
     trial.steps = limits.steps - cluster.steps_left;
     trial
 }
 
+/// Tells whether a run elects a first leader, and returns its number of steps.
+pub(super) fn elects(
+    config: &LabConfig,
+    script: &[Timed],
+    seed: u64,
+    limits: Limits,
+) -> (bool, u64) {
+    let mut cluster = Cluster::new(config, script, seed, limits.steps);
+    let leader = cluster.await_leader(patience_us(config, limits));
+    (leader.is_some(), limits.steps - cluster.steps_left)
+}
+
+fn patience_us(config: &LabConfig, limits: Limits) -> u64 {
+    PATIENCE * config.election_max_us.max(limits.round_trip_us)
+}
+
 /// Waits for the first leader, watches the run and measures its crashes. Returns `None` as soon as
 /// the cluster fails to elect.
-fn watch(cluster: &mut Cluster<'_>, trial: &mut Trial, watch_us: u64) -> Option<()> {
+fn watch(
+    cluster: &mut Cluster<'_>,
+    trial: &mut Trial,
+    warm_up_us: u64,
+    watch_us: u64,
+) -> Option<()> {
     cluster.await_leader(trial.patience_us)?;
+    if warm_up_us > 0 {
+        cluster.advance(cluster.run.world.now_us() + warm_up_us);
+    }
     let (start_us, start_steps) = (cluster.run.world.now_us(), cluster.run.world.steps());
     let (start_term, start_heartbeats) = (cluster.term, cluster.heartbeats);
     let rng = Luck::new(trial.seed).stream(CRASH_STREAM);
@@ -141,7 +170,20 @@ fn watch(cluster: &mut Cluster<'_>, trial: &mut Trial, watch_us: u64) -> Option<
     Some(())
 }
 
-impl Cluster<'_> {
+impl<'a> Cluster<'a> {
+    fn new(config: &LabConfig, script: &'a [Timed], seed: u64, steps_left: u64) -> Self {
+        Self {
+            run: unwatched(config.begin(seed, false)),
+            script,
+            servers: config.clusters().next().expect("the lab runs Raft"),
+            steps_left,
+            term: 0,
+            leader: None,
+            heartbeats: 0,
+            next_heartbeats_us: [None; 2],
+        }
+    }
+
     /// Takes one step before `time_us`, if there is one and the limits allow it.
     fn step(&mut self, time_us: u64) -> bool {
         if self.steps_left.is_multiple_of(1_024) && self.run.world.under_way() >= MAX_UNDER_WAY {
@@ -175,14 +217,18 @@ impl Cluster<'_> {
         if self.leader.is_none_or(|(known, _)| known < term) {
             let has_answered = |peer: &NodeId| *peer == node || progress[peer.index()].heard_us > 0;
             if server.configuration().reached(self.servers.iter().filter(has_answered).collect()) {
-                (self.leader, self.next_heartbeat_us) = (Some((term, node)), None);
+                (self.leader, self.next_heartbeats_us) = (Some((term, node)), [None; 2]);
             }
         }
         if self.leader == Some((term, node)) {
-            // The timer is set again with each round of heartbeats.
-            let due_us = world.timer(node, Timer::Heartbeat).map(|timer| timer.due_us);
-            let before_us = std::mem::replace(&mut self.next_heartbeat_us, due_us);
-            self.heartbeats += u64::from(before_us.is_some() && before_us != due_us);
+            // Each timer is set again with each round of its heartbeats.
+            let timed = server.settings().features.tuned_timeouts.then_some(Timer::Probe);
+            let timers = [Some(Timer::Heartbeat), timed];
+            for (timer, next_us) in timers.into_iter().zip(&mut self.next_heartbeats_us) {
+                let due_us = timer.and_then(|it| world.timer(node, it)).map(|it| it.due_us);
+                let before_us = std::mem::replace(next_us, due_us);
+                self.heartbeats += u64::from(before_us.is_some() && before_us != due_us);
+            }
         }
     }
 

@@ -1,52 +1,120 @@
-//! The comparison of a setting with the present one, on the same fresh seeds.
+//! The rules by which a setting is recommended, withheld or named as a trade-off.
 
 use serde::{Deserialize, Serialize};
 
+use super::experiment::Measurement;
+use super::paired::{Cost, is_lower, seems_higher, total};
+use super::plan::Plan;
+use super::setting::Switches;
+use super::timeouts::Timeouts;
 use super::trial::Trial;
 
-/// The number of standard errors by which a difference must exceed zero. Three keep false
-/// recommendations rare although several settings are compared.
-const STANDARD_ERRORS: i128 = 3;
-/// The least gain in outage that is worth a change of settings, in percent.
+/// The least gain in outage that is worth a change of settings or a switch, in percent.
 const MIN_GAIN: u64 = 5;
+
+const FAILED: Cost = |trial| trial.failed.into();
+const MAJORITY_FAILED: Cost = |trial| trial.majority_failed.into();
+const OUTAGE: Cost = Trial::outage_us;
+const NEEDLESS: Cost = |trial| trial.needless;
+const STUCK: Cost = |trial| trial.replay().stuck_runs;
+const ELECTIONS: Cost = |trial| trial.replay().elections;
+const TIMED_OUT: Cost = |trial| trial.replay().timed_out;
+const LEADERLESS: Cost = |trial| trial.replay().leaderless_us;
+const LEADERLESS_AFTER_START: Cost = |trial| LEADERLESS(trial) - trial.replay().start_us;
 
 /// The result of a finished search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     /// The point with this index is better than the present setting, beyond noise.
     Recommended(usize),
-    /// No setting with a margin is better than the present one.
+    /// The search found nothing that is better than the present setting at no cost.
     KeepPresent,
     /// The present setting fails to elect, and no other is clearly better.
     NoneElects,
 }
 
-/// Tells whether a setting is better than the present one beyond noise in one metric, and no worse
-/// in the other. Both have run on the same seeds, in the same order.
+/// A reason, other than a thin margin, why a setting is not recommended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Objection {
+    /// Some majority may not elect: the slowest did not, or the timeouts are cut below the longest
+    /// round trip.
+    Majority,
+    /// It does worse than the present setting on the whole script.
+    Script,
+}
+
+/// Returns the objection to a setting, given the present one's trials on the same seeds.
+pub(super) fn objection(plan: &Plan, result: &Measurement, present: &[Trial]) -> Option<Objection> {
+    let trials = &result.trials;
+    if total(trials, MAJORITY_FAILED) > 0 || is_too_short(plan, result.setting.timeouts, present) {
+        return Some(Objection::Majority);
+    }
+    // Timeouts that elect at all may have to be longer, and then the first election is too.
+    let must_wait = is_lower(trials, present, FAILED);
+    let leaderless = if must_wait { LEADERLESS_AFTER_START } else { LEADERLESS };
+    let is_worse = |cost| seems_higher(trials, present, cost);
+    // A cluster that is stuck needs further elections.
+    let is_noisier = is_worse(ELECTIONS) && !is_lower(trials, present, STUCK);
+    (is_noisier || [STUCK, TIMED_OUT, leaderless].into_iter().any(is_worse))
+        .then_some(Objection::Script)
+}
+
+/// Tells whether a timer can expire before the farthest server's vote arrives. Every pair of
+/// servers is in some majority, and either may be the only one whose log lets it win.
+///
+/// If the present timeouts elect although they are that short, longer ones pass too.
+fn is_too_short(plan: &Plan, timeouts: Timeouts, present: &[Trial]) -> bool {
+    let is_shorter = timeouts.election_min_us < plan.present.election_min_us
+        || timeouts.election_max_us < plan.present.election_max_us;
+    timeouts.election_min_us < plan.round_trip_us
+        && (is_shorter || total(present, MAJORITY_FAILED) > 0)
+}
+
+/// Tells whether a setting beats the present one beyond noise in some metric, with no longer an
+/// outage and no more needless elections.
 pub(super) fn is_better(trials: &[Trial], present: &[Trial]) -> bool {
-    let sum = |trials: &[Trial], metric: fn(&Trial) -> u64| trials.iter().map(metric).sum::<u64>();
-    let is_lower = |metric: fn(&Trial) -> u64| {
-        let gain = |(own, other)| i128::from(metric(other)) - i128::from(metric(own));
-        is_positive(&trials.iter().zip(present).map(gain).collect::<Vec<_>>())
-    };
-    if trials.iter().any(|trial| trial.failed) {
+    let gains = |cost| is_lower(trials, present, cost);
+    if total(trials, FAILED) > 0 {
         return false;
     }
     // A cluster without a leader has no needless elections, but any working setting beats it.
-    if is_lower(|trial| trial.failed.into()) {
+    if gains(FAILED) {
         return true;
     }
-    let [outage, present_outage] = [trials, present].map(|it| sum(it, Trial::outage_us));
-    let [needless, present_needless] = [trials, present].map(|it| sum(it, |it| it.needless));
-    let is_faster = is_lower(Trial::outage_us) && outage * 100 <= present_outage * (100 - MIN_GAIN);
-    is_faster && needless <= present_needless
-        || is_lower(|trial| trial.needless) && outage <= present_outage
+    let [outage, present_outage] = [trials, present].map(|it| total(it, OUTAGE));
+    let is_faster = gains(OUTAGE) && outage * 100 <= present_outage * (100 - MIN_GAIN);
+    let is_steadier = [MAJORITY_FAILED, NEEDLESS, TIMED_OUT, ELECTIONS].into_iter().any(gains);
+    (is_faster || gains(STUCK) || is_steadier && outage <= present_outage)
+        && total(trials, NEEDLESS) <= total(present, NEEDLESS)
 }
 
-/// Tells whether the mean of paired differences exceeds zero by [`STANDARD_ERRORS`]. This is
-/// Student's paired test, squared so that it needs only integers.
-fn is_positive(differences: &[i128]) -> bool {
-    let (count, sum) = (differences.len() as i128, differences.iter().sum::<i128>());
-    let squares: i128 = differences.iter().map(|difference| difference * difference).sum();
-    sum > 0 && sum * sum * (count - 1) > STANDARD_ERRORS.pow(2) * (count * squares - sum * sum)
+/// Tells whether a setting cures a trouble that `other` has, whatever its outage.
+pub(super) fn is_steadier(trials: &[Trial], other: &[Trial]) -> bool {
+    let gains = |cost| is_lower(trials, other, cost);
+    // Long timeouts sit out any one fault, so they must save more than one election in a run.
+    let runs = total(trials, |trial| trial.replay().runs);
+    let saves_elections = total(trials, ELECTIONS) + runs < total(other, ELECTIONS);
+    let elects = total(trials, FAILED) + total(trials, MAJORITY_FAILED) == 0;
+    let cures = [FAILED, MAJORITY_FAILED, STUCK, NEEDLESS].into_iter().any(gains)
+        || saves_elections && gains(ELECTIONS)
+        || gains(TIMED_OUT) && !seems_higher(trials, other, ELECTIONS);
+    elects && cures && !seems_higher(trials, other, STUCK)
+}
+
+/// Picks the steadiest of some settings, and of those the fastest.
+pub(super) fn best(mut results: Vec<&Measurement>) -> Option<&Measurement> {
+    for cost in [STUCK, NEEDLESS, TIMED_OUT, ELECTIONS] {
+        let lowest = *results.iter().min_by_key(|it| total(&it.trials, cost))?;
+        results.retain(|it| !is_lower(&lowest.trials, &it.trials, cost));
+    }
+    let key = |it: &&Measurement| {
+        (total(&it.trials, NEEDLESS), weighted(total(&it.trials, OUTAGE), it.setting.switches))
+    };
+    results.into_iter().min_by_key(key)
+}
+
+/// Returns an outage for ranking, in which each switch must earn its place.
+pub(super) fn weighted(outage_us: u64, switches: Switches) -> u64 {
+    outage_us * (100 + MIN_GAIN * switches.features().count() as u64)
 }

@@ -47,6 +47,31 @@ fn the_table_begins_with_the_present_setting_and_has_a_link_for_each_row() {
     assert!(table.contains("knows only your scenario"), "{table}");
 }
 
+fn tune_case(name: &str, options: &[&str]) -> String {
+    let file = format!("tests/tuning/cases/{name}.json");
+    lockstep(&[&["tune", &file, "--steps", "1000000"], options].concat()).0
+}
+
+#[test]
+fn a_leader_that_keeps_changing_is_told_the_quiet_setting_and_its_cost() {
+    let table = tune_case("leader-keeps-changing", &[]);
+    let (_, steadier) = table.split_once("\nSteadier, for ").expect(&table);
+    assert!(steadier.contains("ms more outage: \"election_timeout\""), "{table}");
+    assert!(steadier.contains("needless elections: 0 in"), "{table}");
+}
+
+#[test]
+fn advice_for_etcd_comes_as_its_flags() {
+    let result: Value = serde_json::from_str(&tune_case("like-etcd", &["--json"])).unwrap();
+    let best = &result["points"][usize::try_from(result["recommended"].as_u64().unwrap()).unwrap()];
+    let [heartbeat, timeout] =
+        ["heartbeat_us", "election_min_us"].map(|field| best[field].as_u64().unwrap() / 1_000);
+    let flags = format!("--heartbeat-interval={heartbeat} --election-timeout={timeout}");
+    assert_eq!(best["etcd_flags"], flags);
+    assert!(tune_case("like-etcd", &[]).contains(&flags));
+    assert!(!tune(&[]).contains("--heartbeat-interval"));
+}
+
 #[test]
 fn bad_input_is_named() {
     for (arguments, expected) in [

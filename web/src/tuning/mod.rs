@@ -10,7 +10,7 @@ pub(crate) mod view;
 pub(crate) mod words;
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::tuning::{Example, Point, Report, Timeouts};
+use lockstep_core::tuning::{Example, Point, Report, Setting};
 
 use crate::worker::Errand;
 use crate::worker::tuning::Finding;
@@ -55,11 +55,18 @@ impl Tuning {
         self.finding.as_ref()?.as_ref().ok()
     }
 
-    /// Returns the selected point and its index: by default the recommended or the present setting.
+    /// Returns the selected point and its index: by default the recommendation, else the
+    /// trade-off, else the present setting.
     fn selection(&self) -> Option<(usize, &Point)> {
         let report = self.report()?;
-        let index = self.selected.or(report.recommended()).unwrap_or(0);
+        let index = self.selected.or(report.recommended()).or(report.trade_off).unwrap_or(0);
         Some((index, report.points.get(index)?))
+    }
+
+    /// Writes the selected setting as etcd's flags, or else as fields of a scenario file.
+    fn selected_text(&self) -> Option<String> {
+        let setting = self.selection()?.1.setting();
+        Some(self.report()?.plan.etcd_flags(setting).unwrap_or_else(|| setting.fields()))
     }
 }
 
@@ -86,7 +93,7 @@ pub enum Action {
     OpenRun,
     /// Opens the searched scenario with the selected setting.
     Apply,
-    /// Copies the selected setting as fields of a scenario file.
+    /// Copies the selected setting as etcd's flags, or else as fields of a scenario file.
     Copy,
 }
 
@@ -108,7 +115,7 @@ pub(crate) enum Request {
 /// A run that the search has opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Opened {
-    timeouts: Timeouts,
+    setting: Setting,
     /// The point's example. `None`: the run is the user's scenario with the new setting.
     example: Option<Example>,
 }

@@ -1,7 +1,7 @@
 //! The search on the whole page, with the web worker's part done in place.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{Incident, Story};
 use lockstep_core::tuning::{Options, Stage, Timeouts, Unsearchable};
 
 use crate::app::action::{Action as PageAction, Open};
@@ -31,9 +31,9 @@ fn asked(effects: &[Effect]) -> Option<(&str, Options)> {
 }
 
 /// Opens the search in a story, and returns the web worker's findings on the smallest budget.
-fn searching() -> (Model, Vec<Action>) {
+fn searching(story: Story) -> (Model, Vec<Action>) {
     let mut model = page();
-    act(&mut model, [PageAction::Open(Open::Story(Story::LeaderCrash))]);
+    act(&mut model, [PageAction::Open(Open::Story(story))]);
     let effects = tune(&mut model, [Action::Show]);
     let (link, options) = asked(&effects).unwrap();
     let (options, mut findings) = (pack(&Options { steps: 1, ..options }), Vec::new());
@@ -44,11 +44,11 @@ fn searching() -> (Model, Vec<Action>) {
 
 #[test]
 fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
-    let (mut model, findings) = searching();
+    let (mut model, findings) = searching(Story::LeaderCrash);
     let (seed, choices) = (model.run.session.seed(), model.run.session.choices().to_vec());
     tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::OpenRun]));
     settle(&mut model);
-    let (index, best) = tuning(&model).selection().map(|(at, it)| (at, it.timeouts)).unwrap();
+    let (index, best) = tuning(&model).selection().map(|(at, it)| (at, it.setting())).unwrap();
     assert_eq!(tuning(&model).report().unwrap().recommended(), Some(index));
     assert!(model.dialog.is_none() && matches!(model.run.replay, Replay::Verified(_)));
 
@@ -57,14 +57,22 @@ fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
     assert!(tune(&mut model, [Action::Copy]).contains(&Effect::Copy(best.fields())));
     tune(&mut model, [Action::Apply]);
     let session = &model.run.session;
-    assert_eq!((Timeouts::of(session.config()), session.seed()), (best, seed));
+    assert_eq!((Timeouts::of(session.config()), session.seed()), (best.timeouts, seed));
     assert_eq!(session.choices(), choices);
     assert!(asked(&tune(&mut model, [Action::Show])).is_some(), "it is another scenario now");
 }
 
 #[test]
+fn the_cloudflare_story_gets_pre_vote() {
+    let (mut model, findings) = searching(Story::Happened(Incident::Cloudflare2020));
+    assert!(!model.run.session.config().features.pre_vote);
+    tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::Apply]));
+    assert!(model.run.session.config().features.pre_vote);
+}
+
+#[test]
 fn stop_keeps_the_points_so_far() {
-    let (mut model, mut findings) = searching();
+    let (mut model, mut findings) = searching(Story::LeaderCrash);
     let late = findings.split_off(5);
     assert!(
         tune(&mut model, findings.into_iter().chain([Action::Stop])).contains(&Effect::StopTuning)

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::tuning::{MIN_HEARTBEAT_US, Options, Unsearchable, example_run};
+use lockstep_core::tuning::{MIN_HEARTBEAT_US, Options, Unsearchable, example_run_with};
 
 use crate::run::Run;
 use crate::tuning::{Action, DEFAULT_TRAFFIC, Opened, Request, Status, Tuning};
@@ -60,9 +60,7 @@ pub(crate) fn update(tuning: &mut Tuning, action: Action) -> Vec<Request> {
         Action::ToggleAll => tuning.shows_all = !tuning.shows_all,
         Action::OpenRun => request = open_run(tuning),
         Action::Apply => request = apply(tuning),
-        Action::Copy => {
-            request = tuning.selection().map(|(_, point)| Request::Copy(point.timeouts.fields()));
-        }
+        Action::Copy => request = tuning.selected_text().map(Request::Copy),
     }
     request.into_iter().collect()
 }
@@ -82,15 +80,15 @@ fn search(tuning: &mut Tuning, scenario: &Scenario) -> Request {
 
 fn open_run(tuning: &mut Tuning) -> Option<Request> {
     let (scenario, (_, point)) = (Scenario::decode(&tuning.link).ok()?, tuning.selection()?);
-    let (timeouts, example) = (point.timeouts, point.metrics().example);
-    let run = example_run(&scenario, &tuning.report()?.plan, timeouts, example);
+    let (setting, example) = (point.setting(), point.metrics().example);
+    let run = example_run_with(&scenario, &tuning.report()?.plan, setting, example);
     tuning.visited = identity(&run.open());
-    Some(Request::Open(Box::new(run), Opened { timeouts, example: Some(example) }))
+    Some(Request::Open(Box::new(run), Opened { setting, example: Some(example) }))
 }
 
 fn apply(tuning: &mut Tuning) -> Option<Request> {
-    let (scenario, timeouts) =
-        (Scenario::decode(&tuning.link).ok()?, tuning.selection()?.1.timeouts);
+    let (scenario, setting) =
+        (Scenario::decode(&tuning.link).ok()?, tuning.selection()?.1.setting());
     tuning.visited.clear();
-    Some(Request::Open(Box::new(timeouts.apply(&scenario)), Opened { timeouts, example: None }))
+    Some(Request::Open(Box::new(setting.apply(&scenario)), Opened { setting, example: None }))
 }

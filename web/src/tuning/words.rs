@@ -4,7 +4,8 @@ use lockstep_core::lab::Names;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 use lockstep_core::tuning::{
-    CRASHES, Crash, Metrics, Point, Report, ScriptUse, Stage, Timeouts, Unsearchable, Verdict,
+    CRASHES, Crash, Metrics, Objection, Plan, Point, Report, Setting, Stage, Timeouts,
+    Unsearchable, Verdict,
 };
 
 use crate::tuning::{Opened, Status};
@@ -37,6 +38,11 @@ pub(super) const RECOMMENDED: Text = Text("recommended", "disarankan");
 pub(super) const FRONT: Text = Text("Pareto front", "Pareto front");
 pub(super) const OTHERS: Text = Text("other settings", "setelan lain");
 pub(super) const THIN: Text = Text("thin margin", "margin tipis");
+pub(super) const TRADE_OFF: Text = Text("trade-off", "kompromi");
+pub(super) const WORSE: Text = Text("worse on your script", "lebih buruk di skrip Anda");
+pub(super) const NO_MAJORITY: Text =
+    Text("a majority may not elect", "mayoritas bisa gagal memilih");
+pub(super) const SCRIPT_COLUMN: Text = Text("Elections in your script", "Pemilihan di skrip Anda");
 pub(super) const NOT_FRESH: Text = Text("search seeds", "seed pencarian");
 pub(super) const X_AXIS: Text =
     Text("Outage after a leader crash", "Downtime setelah leader crash");
@@ -53,10 +59,6 @@ pub(super) const CAVEAT: Text = Text(
     "Pencarian hanya mengenal skenario Anda. Jika server asli tersendat atau kehilangan pesan, \
      tambahkan itu dahulu.",
 );
-const OFF_FRONT: Text = Text(
-    " The front is faster, but leaves too little margin for lost heartbeats.",
-    " Front lebih cepat, tetapi marginnya terlalu tipis bila heartbeat hilang.",
-);
 pub(super) const PLOT: Text = Text(
     "Plot of outage against needless elections. The table lists the same settings.",
     "Grafik downtime terhadap pemilihan tak perlu. Tabel memuat setelan yang sama.",
@@ -70,19 +72,30 @@ pub(super) fn milliseconds(time_us: u64) -> String {
 }
 
 /// Writes a setting's range of election timeouts and its heartbeat interval, exactly.
-pub(super) fn timeouts(language: Language, timeouts: Timeouts) -> [String; 2] {
+fn timeouts(language: Language, timeouts: Timeouts) -> [String; 2] {
     let Timeouts { election_min_us, election_max_us, heartbeat_us } = timeouts;
     let [min, max, heartbeat] = [election_min_us, election_max_us, heartbeat_us]
         .map(|time_us| language.decimal(&unscaled(time_us, 3)));
     [format!("{min}–{max}\u{a0}ms"), format!("{heartbeat}\u{a0}ms")]
 }
 
-fn setting(language: Language, setting: Timeouts) -> String {
-    let [range, heartbeat] = timeouts(language, setting);
+/// Lists a setting's switches, each after a comma.
+fn switches(language: Language, setting: Setting) -> String {
+    setting.switches.features().flat_map(|it| [", ", language.raft_setting(it)]).collect()
+}
+
+/// Writes a setting for a row of the table.
+pub(super) fn label(language: Language, setting: Setting) -> String {
+    timeouts(language, setting.timeouts).join(", ") + &switches(language, setting)
+}
+
+fn setting(language: Language, setting: Setting) -> String {
+    let [range, heartbeat] = timeouts(language, setting.timeouts);
+    let switches = switches(language, setting);
     say!(
         language,
-        "election timeout {range}, heartbeat {heartbeat}",
-        "timeout pemilihan {range}, heartbeat {heartbeat}",
+        "election timeout {range}, heartbeat {heartbeat}{switches}",
+        "timeout pemilihan {range}, heartbeat {heartbeat}{switches}",
     )
 }
 
@@ -130,14 +143,20 @@ pub(super) const fn unsearchable(why: Unsearchable) -> Text {
             "Timeout, heartbeat, dan round trip tidak boleh lebih dari satu menit.",
         ),
         Unsearchable::TooBusy => Text(
-            "One run takes too many steps. Lower the load or the heartbeat rate.",
-            "Simulasinya butuh terlalu banyak langkah. Kurangi beban atau laju heartbeat.",
+            "One run takes too many steps. Lower the load or the heartbeat rate, or shorten the \
+             script.",
+            "Simulasinya butuh terlalu banyak langkah. Kurangi beban atau laju heartbeat, atau \
+             perpendek skrip.",
         ),
     }
 }
 
-/// Returns the headline and a sentence on the search's state or verdict.
-pub(super) fn status(language: Language, status: Status, report: Option<&Report>) -> [String; 2] {
+/// Returns the headline and the paragraphs on the search's state or verdict.
+pub(super) fn status(
+    language: Language,
+    status: Status,
+    report: Option<&Report>,
+) -> (String, Vec<String>) {
     let texts = match (status, report.map(|it| (it, it.stage))) {
         (_, Some((report, Stage::Done(result)))) => return verdict(language, report, result),
         (Status::Running, Some((_, Stage::Confirming))) => [
@@ -170,64 +189,86 @@ pub(super) fn status(language: Language, status: Status, report: Option<&Report>
             ),
         ],
     };
-    texts.map(|text| text.of(language).to_owned())
+    let [headline, sentence] = texts.map(|text| text.of(language).to_owned());
+    (headline, vec![sentence])
 }
 
-fn verdict(language: Language, report: &Report, verdict: Verdict) -> [String; 2] {
-    let ([_, seeds], present) = (report.plan.seed_counts(), report.points[0].metrics());
-    let own = summary(language, present);
-    match verdict {
+fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Vec<String>) {
+    let own = summary(language, report.points[0].metrics());
+    let mut paragraphs = vec![say!(language, "Yours: {own}.", "Milik Anda: {own}.")];
+    let headline = match verdict {
         Verdict::Recommended(index) => {
             let point = &report.points[index];
-            let best = setting(language, point.timeouts);
-            let its = summary(language, point.metrics());
-            let mut sentence = say!(
-                language,
-                "On {seeds} seeds that the search never saw: {its}. Yours: {own}.",
-                "Pada {seeds} seed yang tidak dipakai pencarian: {its}. Milik Anda: {own}.",
-            );
-            let is_thin = |it: &Point| it.on_front && !report.plan.has_margin(it.timeouts);
-            if !point.on_front && report.points.iter().any(is_thin) {
-                sentence += OFF_FRONT.of(language);
-            }
-            [say!(language, "Recommended: {best}", "Disarankan: {best}"), sentence]
+            let (best, its) =
+                (setting(language, point.setting()), summary(language, point.metrics()));
+            paragraphs.insert(0, say!(language, "With it: {its}.", "Dengan ini: {its}."));
+            say!(language, "Recommended: {best}", "Disarankan: {best}")
         }
-        Verdict::KeepPresent => [
-            say!(language, "Keep yours: it is as good", "Pertahankan milik Anda: sama baiknya"),
-            say!(
-                language,
-                "On {seeds} fresh seeds, no setting with a safe margin beats it beyond noise \
-                 without being worse in the other metric. Yours: {own}.",
-                "Pada {seeds} seed baru, tidak ada setelan bermargin aman yang jelas lebih \
-                 baik tanpa memperburuk metrik lainnya. Milik Anda: {own}.",
-            ),
-        ],
-        Verdict::NoneElects => [
-            say!(language, "No recommendation", "Tidak ada saran"),
-            say!(
-                language,
-                "Yours: {own}. No other setting is clearly better.",
-                "Milik Anda: {own}. Tidak ada setelan lain yang jelas lebih baik.",
-            ),
-        ],
-    }
+        Verdict::KeepPresent => say!(
+            language,
+            "Found nothing better that is safe and costs nothing",
+            "Tidak ditemukan yang lebih baik, aman, dan tanpa kerugian",
+        ),
+        Verdict::NoneElects => say!(language, "No recommendation", "Tidak ada saran"),
+    };
+    paragraphs.extend(report.trade_off.map(|index| trade_off(language, report, index)));
+    (headline, paragraphs)
 }
 
-/// Sums up a setting's metrics.
-pub(super) fn summary(language: Language, metrics: &Metrics) -> String {
-    let Some(outage) = metrics.outage_us.map(milliseconds) else {
-        return no_leader(language, metrics);
+/// Names a setting that is steadier than the recommended or the present one, with its cost.
+fn trade_off(language: Language, report: &Report, index: usize) -> String {
+    let (point, other) = (&report.points[index], &report.points[report.recommended().unwrap_or(0)]);
+    let (named, its) = (setting(language, point.setting()), summary(language, point.metrics()));
+    let outages_us = point.metrics().outage_us.zip(other.metrics().outage_us);
+    let cost = match outages_us.and_then(|(own, other)| own.checked_sub(other)).map(milliseconds) {
+        Some(more) => say!(language, "for {more} more outage", "dengan tambahan downtime {more}"),
+        None => say!(language, "at a cost", "dengan kerugian lain"),
     };
-    let (needless, seconds) = (metrics.needless, metrics.watched_us / SECOND_US);
-    let plural = if needless == 1 { "" } else { "s" };
     say!(
         language,
-        "outage {outage}, {needless} needless election{plural} in {seconds}\u{a0}s",
-        "downtime {outage}, {needless} pemilihan tak perlu dalam {seconds}\u{a0}s",
+        "Steadier, {cost}: {named}. With it: {its}.",
+        "Lebih stabil, {cost}: {named}. Dengan ini: {its}.",
     )
 }
 
-/// Describes the longest outage of a setting, and warns of a thin margin.
+/// Sums up a setting's metrics: the watched runs, the whole script, and the slowest majority.
+fn summary(language: Language, metrics: &Metrics) -> String {
+    let (needless, seconds) = (metrics.needless, metrics.watched_us / SECOND_US);
+    let plural = if needless == 1 { "" } else { "s" };
+    let mut text = match metrics.outage_us.map(milliseconds) {
+        None => no_leader(language, metrics),
+        Some(outage) => say!(
+            language,
+            "outage {outage}, {needless} needless election{plural} in {seconds}\u{a0}s without \
+             faults",
+            "downtime {outage}, {needless} pemilihan tak perlu dalam {seconds}\u{a0}s tanpa \
+             gangguan",
+        ),
+    };
+    let Metrics { runs, majority_failed_runs: failed, .. } = *metrics;
+    if let Some(script) = metrics.script {
+        let [elections, timed_out] = [script.elections, script.timed_out]
+            .map(|total| language.tenths(script.tenths_per_run(total)));
+        let leaderless = milliseconds(script.leaderless_us / script.runs);
+        text += &say!(
+            language,
+            ". A run of your script averages {elections} elections, {leaderless} without a leader \
+             and {timed_out} timed-out requests",
+            ". Rata-rata skrip Anda: {elections} pemilihan, {leaderless} tanpa leader, dan \
+             {timed_out} permintaan timeout",
+        );
+    }
+    if failed > 0 {
+        text += &say!(
+            language,
+            ". The slowest majority elects nobody in {failed} of {runs} runs",
+            ". Mayoritas paling lambat gagal memilih pada {failed} dari {runs} simulasi",
+        );
+    }
+    text
+}
+
+/// Describes the metrics of a setting, and why it cannot be recommended.
 pub(super) fn remarks(language: Language, report: &Report, index: usize) -> String {
     let (point, margin) = (&report.points[index], report.plan.margin);
     let mut text = crate::words::capitalised(&summary(language, point.metrics())) + ".";
@@ -242,7 +283,21 @@ pub(super) fn remarks(language: Language, report: &Report, index: usize) -> Stri
             " Margin tipis: timeout kurang dari {margin} heartbeat, jadi tidak pernah disarankan.",
         );
     }
+    if lacks_time(point, &report.plan) {
+        let round_trip = milliseconds(report.plan.round_trip_us);
+        text += &say!(
+            language,
+            " A vote can take {round_trip}, which is longer than the shortest timeout.",
+            " Pemungutan suara bisa butuh {round_trip}, lebih lama dari timeout terpendek.",
+        );
+    }
     text
+}
+
+/// Tells whether a majority may not elect because a timer can expire before its votes arrive.
+fn lacks_time(point: &Point, plan: &Plan) -> bool {
+    point.objection == Some(Objection::Majority)
+        && point.timeouts.election_min_us < plan.round_trip_us
 }
 
 /// Says which seeds the plot shows.
@@ -266,22 +321,17 @@ pub(super) fn caption(language: Language, report: &Report) -> String {
     }
 }
 
-/// Says what the search has done with the scenario's script, if it has left anything out.
-pub(super) fn script(language: Language, script: ScriptUse) -> Option<String> {
-    let ScriptUse { kept, faults, run_specific, too_late } = script;
-    let reasons = [
-        (faults, Text("faults", "gangguan")),
-        (run_specific, Text("choices that fit only one run", "intervensi khusus satu simulasi")),
-        (too_late, Text("choices after the watched time", "intervensi setelah masa pengamatan")),
-    ];
-    let reasons = reasons.into_iter().filter(|(count, _)| *count > 0);
-    let reasons: Vec<_> =
-        reasons.map(|(count, text)| format!("{} ({count})", text.of(language))).collect();
-    let list = Some(reasons.join(", ")).filter(|list| !list.is_empty())?;
+/// Says how the scenario's script is run, unless it is empty.
+pub(super) fn script(language: Language, plan: &Plan) -> Option<String> {
+    let (length, kept) = (language.brief(plan.script_us?), plan.script.kept);
     Some(say!(
         language,
-        "Left out of your script: {list}. Kept: conditions and requests ({kept}).",
-        "Tidak dipakai dari skrip Anda: {list}. Dipakai: kondisi dan permintaan ({kept}).",
+        "Every setting also runs your whole script for {length} s on many seeds, and is not \
+         recommended if it does worse there. The watched runs keep only its conditions, short \
+         stalls and requests ({kept}).",
+        "Setiap setelan juga menjalankan seluruh skrip Anda selama {length} s pada banyak seed, \
+         dan tidak disarankan bila hasilnya lebih buruk. Simulasi yang diamati hanya memakai \
+         kondisi, jeda singkat, dan permintaannya ({kept}).",
     ))
 }
 
@@ -305,18 +355,20 @@ pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
         say!(
             language,
             "The Pareto front is the settings that no other beats in both metrics. A recommended \
-             setting beats yours on fresh seeds beyond noise, and its timeout spans at least \
-             {margin} heartbeats. Heartbeats are at least {heartbeat} apart.",
+             setting beats yours on fresh seeds beyond noise, lets the slowest majority elect, \
+             and its timeout spans at least {margin} heartbeats. Heartbeats are at least \
+             {heartbeat} apart.",
             "Pareto front berisi setelan yang tidak kalah pada kedua metrik sekaligus. \
-             Setelan yang disarankan jelas mengungguli milik Anda pada seed baru, dan \
-             timeout-nya sedikitnya {margin} heartbeat. Jarak heartbeat sedikitnya {heartbeat}.",
+             Setelan yang disarankan jelas mengungguli milik Anda pada seed baru, mayoritas \
+             paling lambat tetap bisa memilih, dan timeout-nya sedikitnya {margin} heartbeat. \
+             Jarak heartbeat sedikitnya {heartbeat}.",
         ),
     ]
 }
 
 /// Describes a run that the search has opened.
 pub(crate) fn opened(language: Language, names: Names, opened: Opened) -> String {
-    let setting = setting(language, opened.timeouts);
+    let setting = setting(language, opened.setting);
     let Some(example) = opened.example else {
         return say!(
             language,

@@ -1,4 +1,5 @@
-//! `lockstep tune`: searches for better election timeouts and heartbeats, and prints the result.
+//! `lockstep tune`: searches for better election timeouts, heartbeats and switches, and prints
+//! the result.
 
 mod json;
 mod table;
@@ -12,7 +13,7 @@ use lexopt::{Arg, Parser, ValueExt};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 use lockstep_core::tuning::{
-    Experiment, Job, Measurement, Options, Plan, Point, Search, example_run,
+    Experiment, Job, Measurement, Options, Plan, Point, Search, example_run_with,
 };
 
 use super::{Failure, HINT, cores, print, read, say, time_of};
@@ -87,5 +88,6 @@ fn measure(link: &str, plan: &Plan, jobs: &[Job], threads: usize) -> Vec<Measure
 
 /// Returns the link to a point's example run.
 fn link(scenario: &Scenario, plan: &Plan, point: &Point) -> String {
-    format!("#{}", example_run(scenario, plan, point.timeouts, point.metrics().example).encode())
+    let run = example_run_with(scenario, plan, point.setting(), point.metrics().example);
+    format!("#{}", run.encode())
 }

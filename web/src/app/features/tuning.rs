@@ -1,5 +1,6 @@
 //! The search for better settings on the page: its scenario, its dialog and its requests.
 
+use lockstep_core::scenario::gallery::{Incident, PlaceStory, Story};
 use yew::Html;
 
 use crate::app;
@@ -32,13 +33,31 @@ pub(crate) fn come_back(model: &mut Model) {
     }
 }
 
-/// Draws a story's way into the search, if its cluster can be searched.
+/// Draws a story's way into the search, if it is about timeouts and can be searched.
 pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
     let config = model.run.session.config();
     // A phone has room for it only at the end.
     let class = if telling.is_at_end(&model.run) { "" } else { "wide-only" };
-    let is_offered = config.lab().has_store() && config.servers >= 3;
+    // The subject of a user's own story is unknown, but a run without captions has none.
+    let fits = telling.story.map_or(model.run.captions.is_empty(), is_about_timeouts);
+    let is_offered = fits && config.lab().has_store() && config.servers >= 3;
     is_offered.then(|| tuning::view::way_in(&page.of(app::action::Action::Tuning), class))
+}
+
+/// Tells whether timeouts, pre-vote or check quorum decide how a story goes.
+const fn is_about_timeouts(story: Story) -> bool {
+    matches!(
+        story,
+        Story::FirstElection
+            | Story::SplitVote
+            | Story::LeaderCrash
+            | Story::DisruptiveServer
+            | Story::HungDisk
+            | Story::TunedCrash
+            | Story::TunedSlowdown
+            | Story::Places(PlaceStory::FiveContinents)
+            | Story::Happened(Incident::Cloudflare2020)
+    )
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {

@@ -36,13 +36,13 @@ pub(crate) fn dialog(tuning: &Tuning, page: &Page<Action>) -> Html {
     if let Some(Err(why)) = tuning.finding {
         return html! { <p role="status">{ words::unsearchable(why).of(page.language) }</p> };
     }
-    let [headline, sentence] = words::status(page.language, tuning.status, tuning.report());
+    let (headline, sentences) = words::status(page.language, tuning.status, tuning.report());
     html! {
         <>
             <div class="tuning-head">
                 <div role="status">
                     <h3>{ headline }</h3>
-                    <p>{ sentence }</p>
+                    { for sentences.into_iter().map(|text| html! { <p>{ text }</p> }) }
                 </div>
                 { controls(tuning, page) }
             </div>
@@ -86,7 +86,7 @@ fn controls(tuning: &Tuning, page: &Page<Action>) -> Html {
 }
 
 fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
-    let Some((selected, point)) = tuning.selection() else { return Html::default() };
+    let Some((selected, _)) = tuning.selection() else { return Html::default() };
     let language = page.language;
     let paragraph = |text: String| html! { <p>{ text }</p> };
     html! {
@@ -94,7 +94,7 @@ fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
             { plot::plot(report, selected, page) }
             <section class="tuning-selected" aria-label={words::SELECTED.of(language)}>
                 <div>
-                    <code>{ point.timeouts.fields() }</code>
+                    <code>{ tuning.selected_text() }</code>
                     <p>{ words::remarks(language, report, selected) }</p>
                 </div>
                 <div class="tuning-actions">
@@ -108,10 +108,10 @@ fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
             { table::table(report, selected, tuning.shows_all, page) }
             <div class="tuning-method">
                 <p>{ words::CAVEAT.of(language) }</p>
-                { for words::script(language, report.plan.script).map(paragraph) }
                 <details>
                     <summary>{ words::METHOD.of(language) }</summary>
                     { for words::method(language, report).map(paragraph) }
+                    { for words::script(language, &report.plan).map(paragraph) }
                 </details>
             </div>
         </div>

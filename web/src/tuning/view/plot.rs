@@ -96,11 +96,10 @@ pub(super) fn plot(report: &Report, selected: usize, page: &Page<Action>) -> Htm
     });
     let mark = |index: usize| {
         let (outage_us, rate) = costs(index)?;
-        let [range, heartbeat] = words::timeouts(language, points[index].timeouts);
         let onclick = page.on::<MouseEvent>(Action::Select(index));
         Some(html! {
             <svg x={x(outage_us)} y={y(rate)} class="tuning-mark" {onclick}>
-                <title>{ format!("{range}, {heartbeat}") }</title>
+                <title>{ words::label(language, points[index].setting()) }</title>
                 <circle r="9" class={if index == selected { "ring" } else { "reach" }} />
                 { shape(kind(report, index)) }
             </svg>

@@ -1,6 +1,6 @@
 //! The table of the front, which also serves keyboards and screen readers in place of the plot.
 
-use lockstep_core::tuning::Report;
+use lockstep_core::tuning::{Objection, Report};
 use yew::prelude::*;
 
 use crate::tuning::{Action, words};
@@ -18,7 +18,12 @@ pub(super) fn table(report: &Report, selected: usize, all: bool, page: &Page<Act
             <div class="tuning-rows">
                 <table>
                     <caption>{ words::caption(language, report) }</caption>
-                    <thead><tr>{ for words::COLUMNS.map(heading) }</tr></thead>
+                    <thead>
+                        <tr>
+                            { for words::COLUMNS.map(heading) }
+                            { for report.plan.script_us.map(|_| heading(words::SCRIPT_COLUMN)) }
+                        </tr>
+                    </thead>
                     <tbody>{ for rows }</tbody>
                 </table>
             </div>
@@ -32,13 +37,15 @@ pub(super) fn table(report: &Report, selected: usize, all: bool, page: &Page<Act
 
 fn row(report: &Report, index: usize, selected: usize, page: &Page<Action>) -> Html {
     let (language, point) = (page.language, &report.points[index]);
-    let (metrics, [range, heartbeat]) =
-        (point.metrics(), words::timeouts(language, point.timeouts));
+    let metrics = point.metrics();
     let tags = [
         (index == 0, "present", words::YOURS),
         (report.recommended() == Some(index), "recommended", words::RECOMMENDED),
+        (report.trade_off == Some(index), "recommended", words::TRADE_OFF),
         (point.on_front, "front", words::FRONT),
         (!report.plan.has_margin(point.timeouts), "", words::THIN),
+        (point.objection == Some(Objection::Majority), "", words::NO_MAJORITY),
+        (point.objection == Some(Objection::Script), "", words::WORSE),
         (point.fresh.is_none() && report.points[0].fresh.is_some(), "", words::NOT_FRESH),
     ];
     let tags = tags.into_iter().filter(|tag| tag.0).map(|(_, class, text)| {
@@ -51,7 +58,7 @@ fn row(report: &Report, index: usize, selected: usize, page: &Page<Action>) -> H
                     aria-pressed={(index == selected).to_string()}
                     onclick={page.on::<MouseEvent>(Action::Select(index))}
                 >
-                    <span>{ format!("{range}, {heartbeat}") }</span>
+                    <span>{ words::label(language, point.setting()) }</span>
                     { for tags }
                 </button>
             </th>
@@ -61,6 +68,9 @@ fn row(report: &Report, index: usize, selected: usize, page: &Page<Action>) -> H
                 <td>{ language.tenths(metrics.heartbeats_per_ten_seconds()) }</td>
             } else {
                 <td colspan="3" class="no-leader">{ words::no_leader(language, metrics) }</td>
+            }
+            if let Some(script) = metrics.script {
+                <td>{ language.tenths(script.tenths_per_run(script.elections)) }</td>
             }
         </tr>
     }

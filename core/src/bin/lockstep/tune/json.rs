@@ -16,6 +16,9 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
             "election_min_us": point.timeouts.election_min_us,
             "election_max_us": point.timeouts.election_max_us,
             "heartbeat_us": point.timeouts.heartbeat_us,
+            "switches": point.switches,
+            "etcd_flags": plan.etcd_flags(point.setting()),
+            "objection": point.objection,
             "front": point.on_front,
             "has_margin": plan.has_margin(point.timeouts),
             "search": metrics(&point.searched),
@@ -29,7 +32,7 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
         })
     };
     let recommended = report.recommended();
-    let tuned = |index: usize| format!("#{}", points[index].timeouts.apply(scenario).encode());
+    let tuned = |index: usize| format!("#{}", points[index].setting().apply(scenario).encode());
     json!({
         "type": "result",
         "verdict": match report.stage {
@@ -39,6 +42,7 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
         },
         "recommended": recommended,
         "link": recommended.map(tuned),
+        "trade_off": report.trade_off,
         "seeds": seeds(&plan.seeds),
         "fresh_seeds": seeds(&plan.fresh_seeds),
         "crashes_per_seed": CRASHES,
@@ -48,6 +52,7 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
         "margin": plan.margin,
         "steps": report.steps,
         "script": plan.script,
+        "script_us": plan.script_us,
         "points": points.iter().map(point).collect::<Vec<_>>(),
     })
 }
@@ -61,5 +66,7 @@ fn metrics(metrics: &Metrics) -> Value {
         "needless_elections": metrics.needless,
         "heartbeats": metrics.heartbeats,
         "watched_us": metrics.watched_us,
+        "majority_failed_runs": metrics.majority_failed_runs,
+        "script": metrics.script,
     })
 }

@@ -3,10 +3,12 @@
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::text::{duration, unscaled};
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
-use lockstep_core::tuning::{CRASHES, Metrics, Report, ScriptUse, Stage, Verdict};
+use lockstep_core::tuning::{CRASHES, Metrics, Objection, Point, Report, Stage, Verdict};
 
-const HEADINGS: [&str; 8] =
-    ["", "election timeout", "heartbeat", "outage", "longest", "needless/h", "heartbeats/s", ""];
+const HEADINGS: [&str; 7] =
+    ["", "election timeout", "heartbeat", "outage", "longest", "needless/h", "heartbeats/s"];
+/// The headings of the means over the runs of the whole script.
+const SCRIPT_HEADINGS: [&str; 3] = ["| elections", "no leader", "timed out"];
 
 const CAVEAT: &str =
     "The search knows only your scenario: add your real servers' stalls and lost messages first.";
@@ -15,29 +17,33 @@ const CAVEAT: &str =
 pub(super) fn table(scenario: &Scenario, report: &Report) -> String {
     let Report { plan, points, .. } = report;
     let ([seeds, fresh], indices) = (plan.seed_counts(), report.rows(false));
-    let ScriptUse { kept, faults, run_specific, too_late } = plan.script;
-    let mut lines = vec![
-        format!(
-            "Tried {} settings on {seeds} seeds, with heartbeats at least {} apart; {} failed to \
+    let mut lines = vec![format!(
+        "Tried {} settings on {seeds} seeds, with heartbeats at least {} apart; {} failed to \
              elect a leader.",
-            points.len(),
-            duration(plan.min_heartbeat_us),
-            report.failed(),
-        ),
-        format!(
-            "Scripted choices: {kept} kept. Left out: {faults} faults, {run_specific} that fit \
-             only one run, {too_late} too late."
-        ),
-        String::new(),
-        format!(
-            "On {fresh} fresh seeds, each with {CRASHES} leader crashes and {} without any:",
-            duration(plan.watch_us)
-        ),
-    ];
-    let mut rows = vec![HEADINGS.map(str::to_owned)];
-    rows.extend((1..).zip(&indices).map(|(number, index)| row(report, number, *index)));
-    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    for [cells @ .., notes] in &rows {
+        points.len(),
+        duration(plan.min_heartbeat_us),
+        report.failed(),
+    )];
+    if plan.is_etcd {
+        lines.push("The scenario is like etcd: only settings that etcd accepts were tried.".into());
+    }
+    let mut headings = HEADINGS.to_vec();
+    if let Some(script_us) = plan.script_us {
+        headings.extend(SCRIPT_HEADINGS);
+        lines.push(format!(
+            "Each also ran your whole script for {}; the last three columns are its means.",
+            duration(script_us)
+        ));
+    }
+    lines.push(format!(
+        "\nOn {fresh} fresh seeds, each with {CRASHES} leader crashes and {} without any:",
+        duration(plan.watch_us)
+    ));
+    let mut rows = vec![(headings.into_iter().map(str::to_owned).collect(), String::new())];
+    let numbered = (1..).zip(&indices);
+    rows.extend(numbered.map(|(number, at)| (cells(number, &points[*at]), notes(report, *at))));
+    let width = |column: usize| rows.iter().map(|row| row.0[column].len()).max().unwrap_or(0);
+    for (cells, notes) in &rows {
         let cells = cells.iter().enumerate().map(|(at, cell)| format!("{cell:>0$}  ", width(at)));
         lines.push((cells.collect::<String>() + notes).trim_end().to_owned());
     }
@@ -57,20 +63,10 @@ pub(super) fn table(scenario: &Scenario, report: &Report) -> String {
     lines.join("\n")
 }
 
-fn row(report: &Report, number: usize, index: usize) -> [String; 8] {
-    let point = &report.points[index];
+fn cells(number: usize, point: &Point) -> Vec<String> {
     let (timeouts, metrics) = (point.timeouts, point.metrics());
-    let failures = format!("no leader in {} of {} runs", metrics.failed_runs, metrics.runs);
-    let notes = [
-        (index == 0, "yours"),
-        (report.recommended() == Some(index), "recommended"),
-        (point.on_front, "front"),
-        (!report.plan.has_margin(timeouts), "thin margin"),
-        (metrics.failed_runs > 0, &failures),
-    ];
-    let notes: Vec<_> = notes.into_iter().filter(|note| note.0).map(|note| note.1).collect();
     let if_elected = |text: String| if metrics.failed_runs == 0 { text } else { "-".to_owned() };
-    [
+    let mut cells = vec![
         number.to_string(),
         format!("{} to {}", duration(timeouts.election_min_us), duration(timeouts.election_max_us)),
         duration(timeouts.heartbeat_us),
@@ -78,37 +74,98 @@ fn row(report: &Report, number: usize, index: usize) -> [String; 8] {
         if_elected(rounded(metrics.longest_outage_us)),
         if_elected(metrics.needless_per_hour().to_string()),
         if_elected(unscaled(metrics.heartbeats_per_ten_seconds(), 1)),
-        notes.join(", "),
-    ]
+    ];
+    cells.extend(script_means(metrics).into_iter().flatten());
+    cells
+}
+
+/// Writes the elections, the time without a leader and the timed-out requests of a mean run.
+fn script_means(metrics: &Metrics) -> Option<[String; 3]> {
+    let script = metrics.script?;
+    let mean = |total| unscaled(script.tenths_per_run(total), 1);
+    let leaderless = rounded(Some(script.leaderless_us / script.runs));
+    Some([mean(script.elections), leaderless, mean(script.timed_out)])
+}
+
+fn notes(report: &Report, index: usize) -> String {
+    let (point, metrics) = (&report.points[index], report.points[index].metrics());
+    let failures = format!("no leader in {} of {} runs", metrics.failed_runs, metrics.runs);
+    let notes = [
+        (point.switches.pre_vote, "with pre_vote"),
+        (point.switches.check_quorum, "with check_quorum"),
+        (index == 0, "yours"),
+        (report.recommended() == Some(index), "recommended"),
+        (report.trade_off == Some(index), "trade-off"),
+        (point.on_front, "front"),
+        (!report.plan.has_margin(point.timeouts), "thin margin"),
+        (point.objection == Some(Objection::Majority), "a majority may not elect"),
+        (point.objection == Some(Objection::Script), "worse on your script"),
+        (metrics.failed_runs > 0, &failures),
+    ];
+    let notes: Vec<_> = notes.into_iter().filter(|note| note.0).map(|note| note.1).collect();
+    notes.join(", ")
 }
 
 fn rounded(time_us: Option<u64>) -> String {
     format!("{}ms", (time_us.unwrap_or(0) + MILLISECOND_US / 2) / MILLISECOND_US)
 }
 
-fn verdict(report: &Report) -> String {
-    let summary = |metrics: &Metrics| match metrics.outage_us {
-        None => format!("no leader in {} of {} runs", metrics.failed_runs, metrics.runs),
+/// Sums up a setting's metrics, with a line for each kind of run.
+fn summary(point: &Point) -> String {
+    let metrics @ Metrics { runs, majority_failed_runs, .. } = point.metrics();
+    let mut lines = vec![match metrics.outage_us {
+        None => format!("no leader in {} of {runs} runs", metrics.failed_runs),
         outage_us => format!(
             "outage {}; needless elections: {} in {}s",
             rounded(outage_us),
             metrics.needless,
             metrics.watched_us / SECOND_US
         ),
-    };
-    let present = summary(report.points[0].metrics());
-    match report.stage {
-        Stage::Done(Verdict::Recommended(index)) => {
-            let point = &report.points[index];
-            let (fields, metrics) = (point.timeouts.fields(), summary(point.metrics()));
-            format!("Recommended: {fields}\n  with it: {metrics}\n  yours:   {present}\n{CAVEAT}")
-        }
-        Stage::Done(Verdict::NoneElects) => {
-            format!("No recommendation: yours has {present}, and no setting is clearly better.")
-        }
-        _ => format!(
-            "Keep yours: it is as good. No setting with a margin beats it beyond noise in one \
-             metric\nwithout being worse in the other.\n  yours: {present}"
-        ),
+    }];
+    lines.extend(script_means(metrics).map(|[elections, leaderless, timed_out]| {
+        format!(
+            "a run of your script: elections: {elections}; no leader for {leaderless}; \
+             timed-out requests: {timed_out}"
+        )
+    }));
+    if *majority_failed_runs > 0 {
+        lines.push(format!(
+            "the slowest majority elects nobody in {majority_failed_runs} of {runs} runs"
+        ));
     }
+    lines.join("\n           ")
+}
+
+/// Writes a setting under a label, with its flags and metrics.
+fn proposal(label: &str, report: &Report, index: usize) -> String {
+    let point = &report.points[index];
+    let flags = report.plan.etcd_flags(point.setting());
+    let flags = flags.map(|flags| format!("\n  etcd:    {flags}")).unwrap_or_default();
+    format!("{label}: {}{flags}\n  with it: {}", point.setting().fields(), summary(point))
+}
+
+fn verdict(report: &Report) -> String {
+    let headline = match report.stage {
+        Stage::Done(Verdict::Recommended(index)) => proposal("Recommended", report, index),
+        Stage::Done(Verdict::NoneElects) => {
+            "No recommendation: yours fails to elect, and no setting is better at no cost.".into()
+        }
+        _ => "Found nothing better: no safe setting beats yours beyond noise without being worse \
+              in another metric."
+            .into(),
+    };
+    let mut lines = vec![headline, format!("  yours:   {}", summary(&report.points[0]))];
+    lines.extend(report.trade_off.map(|index| {
+        let outage = |at: usize| report.points[at].metrics().outage_us;
+        let other_us = outage(report.recommended().unwrap_or(0));
+        let cost = match outage(index).zip(other_us).and_then(|(own, it)| own.checked_sub(it)) {
+            Some(more_us) => format!("{} more outage", rounded(Some(more_us))),
+            None => "a cost".to_owned(),
+        };
+        proposal(&format!("Steadier, for {cost}"), report, index)
+    }));
+    if report.recommended().or(report.trade_off).is_some() {
+        lines.push(CAVEAT.to_owned());
+    }
+    lines.join("\n")
 }
