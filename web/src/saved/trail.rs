@@ -293,7 +293,7 @@ mod tests {
     #[test]
     fn a_reload_shows_an_edited_story_at_the_same_moment_and_keeps_a_changed_run() {
         let story = Story::LeaderCrash;
-        let cursor = Some(Cursor { branch: 0, at: Moment::after(1_442_000) });
+        let cursor = Some(Cursor { branch: 0, at: Moment::before(1_442_000) });
         let mut before_edit = Scenario { cursor, ..story.scenario() };
         before_edit.captions.pop();
         let place = Place::of(&before_edit, Origin::Gallery(story));
