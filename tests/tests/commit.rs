@@ -234,7 +234,7 @@ fn a_duel_that_ends_late_stays_excused_while_the_decision_is_on_its_way() {
     let scenario = Scenario::from_json(file).expect("the file is valid");
     let ends_late = |seed: &u64| {
         let session = played(&Scenario { seed: *seed, ..scenario.clone() });
-        excuses(&session) == ["network_slow"] && session.answer("in_doubt") == "nobody"
+        excuses(&session) == ["disks_slow"] && session.answer("in_doubt") == "nobody"
     };
     assert_ne!((0..200).filter(ends_late).count(), 0);
 }

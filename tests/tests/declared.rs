@@ -191,9 +191,9 @@ fn a_liveness_check_waits_for_the_end_of_faults() {
         r#", {"at": "11ms", "partition": [["c1"], ["n1", "n2", "n3"]]}"#,
     );
     let healed = format!(r#"{cut}, {{"at": "1s", "heal": "all"}}"#);
-    assert_eq!(verdict("", cut), "not reached");
+    assert_eq!(verdict("", cut), "nodes_failed");
     assert_eq!(verdict("", &healed), "holds");
-    assert_eq!(verdict(bug, cut), "not reached");
+    assert_eq!(verdict(bug, cut), "nodes_failed");
     assert_eq!(verdict(bug, &healed), "fails");
     let crashes = r#", {"at": "11ms", "crash": "n1"}, {"at": "11ms", "crash": "n2"}"#;
     assert_eq!(verdict("", crashes), "too_many_faults");

@@ -44,8 +44,12 @@ fn no_check_fails_in_any_lab_while_a_disk_is_faulty_or_after_it_recovers() {
 }
 
 #[test]
-fn liveness_is_not_applicable_while_a_disk_hangs() {
-    let session = played(Lab::Raft, "12s", "choices: [{ at: 0, disk: 'n1', sync: 'hung' }]");
+fn liveness_is_not_applicable_while_the_disks_of_a_majority_hang() {
+    let hung = |node| format!("{{ at: 0, disk: '{node}', sync: 'hung' }}");
+    let session = played(Lab::Raft, "12s", &format!("choices: [{}]", hung("n1")));
+    assert_eq!(verdict(&session, "majority_suffices"), Verdict::Holds);
+    let majority = ["n1", "n2", "n3"].map(hung).join(", ");
+    let session = played(Lab::Raft, "12s", &format!("choices: [{majority}]"));
     assert_eq!(verdict(&session, "liveness").assumption(), Some(Assumption::DisksSlow));
 }
 

@@ -41,10 +41,10 @@ fn a_check_that_has_become_void_is_excused_in_expectations_and_captions() {
     assert_eq!(mismatches(&link, Origin::Versioned), [vec![], vec!["answered", "no_unexpected"]]);
     assert_eq!(link.untrue(link.end()), []);
 
-    // Engine 2 already had the change.
+    // Engine 2 already had the change. Only `answered` has become void in more runs since.
     let later = link.by_rules(Rules::of(2));
-    assert_eq!(mismatches(&later, Origin::Versioned), [vec!["answered", "no_unexpected"], vec![]]);
-    assert_eq!(later.untrue(later.end()).len(), 2);
+    assert_eq!(mismatches(&later, Origin::Versioned), [["no_unexpected"], ["answered"]]);
+    assert_eq!(later.untrue(later.end()).len(), 1);
 }
 
 #[test]

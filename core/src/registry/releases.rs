@@ -44,6 +44,8 @@ pub(crate) struct Release {
     protocols: &'static [(u16, usize, usize)],
     /// The checks that changed between this release and the next one, or today.
     changed: &'static [Changed],
+    /// The same for the checks of declared labs, by name.
+    changed_declared: &'static [(&'static str, Change)],
 }
 
 /// All releases, the oldest first.
@@ -59,6 +61,7 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Check::Lock(LockCheck::DeadlockBroken), Stricter, None),
             (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
         ],
+        changed_declared: &[],
     },
     Release {
         engine: 1,
@@ -117,6 +120,7 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Check::Detector(DetectorCheck::NewerRevives), Stricter, None),
             (Check::Detector(DetectorCheck::StaysForgotten), Stricter, None),
         ],
+        changed_declared: &[],
     },
     Release {
         engine: 2,
@@ -144,6 +148,7 @@ pub(crate) static RELEASES: [Release; 4] = [
             // The check also counts an incarnation that was sent and never written.
             (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
         ],
+        changed_declared: &[],
     },
     Release {
         engine: 3,
@@ -165,6 +170,27 @@ pub(crate) static RELEASES: [Release; 4] = [
             // It applies while a link has a detour, and is void once an exempt order is late.
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
             (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
+            // Overdue work voids a progress check, or leaves it not reached.
+            (Check::Raft(RaftCheck::Liveness), VoidMoreOften, None),
+            (Check::Raft(RaftCheck::RequestsAnswered), VoidMoreOften, None),
+            (Check::Raft(RaftCheck::MajoritySuffices), VoidMoreOften, None),
+            (Check::Lock(LockCheck::ClientsAgree), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+            (Check::Broker(BrokerCheck::ClientsAnswered), VoidMoreOften, None),
+            (Check::Broker(BrokerCheck::DeliveredAgain), VoidMoreOften, None),
+            // A member that is paused, stalled or partitioned off is absent, like a crashed one.
+            (Check::Raft(RaftCheck::MajoritySuffices), Stricter, None),
+            (Check::Raft(RaftCheck::Liveness), Stricter, None),
+            (Check::Raft(RaftCheck::Liveness), Relaxed, None),
+        ],
+        changed_declared: &[
+            // Overdue work voids these too.
+            ("progress", VoidMoreOften),
+            ("doubt_resolved", VoidMoreOften),
+            ("requests_served", VoidMoreOften),
+            // They are judged while a minority of the servers is stopped.
+            ("progress", Stricter),
+            ("requests_served", Stricter),
         ],
     },
 ];
@@ -192,9 +218,11 @@ impl Release {
 
     /// Lists how a check changed in a lab between this release and the next one.
     pub(crate) fn changes(&self, check: Check, lab: Lab) -> impl Iterator<Item = Change> {
-        self.changed.iter().filter_map(move |&(changed, change, only_in)| {
+        let typed = self.changed.iter().filter_map(move |&(changed, change, only_in)| {
             (changed == check && only_in.is_none_or(|only_in| only_in == lab)).then_some(change)
-        })
+        });
+        let declared = self.changed_declared.iter().filter(move |(name, _)| *name == check.name());
+        typed.chain(declared.map(|(_, change)| *change))
     }
 }
 

@@ -33,7 +33,7 @@ pub use log::log_line;
 pub use question::{
     ANSWERS, Answer, LONGEST_ANSWER, LONGEST_QUESTION, LONGEST_TITLE, Question, Wording, Words,
 };
-pub use report::{RunResult, event_json, result_json, untrue_json};
+pub use report::{RunResult, event_json, ignored_text, result_json, untrue_json};
 pub use source::{Date, Source};
 
 pub use crate::compat::scenario::*;

@@ -641,3 +641,29 @@ fn the_released_paths_of_stories_still_open() {
     }
     assert!(complaint(&["link", "mine/leader-crash.json"]).contains("no file of that name"));
 }
+
+#[test]
+fn a_choice_without_effect_gets_a_warning_with_its_reason() {
+    let choices = json!([{ "at": "40ms", "timeout": "coordinator" }]);
+    let path = file("ignored.json", &json!({ "lockstep": 1, "lab": "commit", "choices": choices }));
+    for command in ["run", "metrics"] {
+        let output = run(&[command, &path]);
+        let warning = "lockstep: warning: the choice {\"timeout\":\"coordinator\"} at 40ms has no \
+                       effect: that timer is not running\n";
+        assert_eq!((code(&output), text(&output.stderr)), (Some(0), warning));
+    }
+}
+
+#[test]
+fn crashes_alone_destroy_no_disk() {
+    let choices =
+        json!([{ "at": "10ms", "client": "c1", "spread": { "from": "n1", "amount": 30 } }]);
+    let path =
+        file("transfer.json", &json!({ "lockstep": 1, "lab": "commit", "choices": choices }));
+    let search = |faults| {
+        let goal = ["--of", "outcome 1 is split", "--from", "1", "--seeds", "1000", "--text"];
+        run(&[&["random", &path, "--faults", faults], &goal[..]].concat())
+    };
+    assert!(!text(&search("crashes").stdout).contains("destroy_disk"));
+    assert!(text(&search("crashes,disks").stdout).contains("destroy_disk"));
+}

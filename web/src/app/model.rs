@@ -3,9 +3,11 @@
 //! The run itself is a [`Session`] of the core; what is drawn of it is a [`Scene`]. Both change in
 //! [`update`](crate::app::update) and nowhere else.
 
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::{Cursor, Problem, Scenario};
+use lockstep_core::sim::choice::Ignored;
 
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
@@ -182,6 +184,8 @@ pub enum Notice {
         /// Whether the run goes by older rules, too.
         is_older: bool,
     },
+    /// The run has passed a choice that had no effect.
+    Ignored(Ignored<Ask>),
     /// A handout is printed once futures have answered its questions.
     Counting,
     /// What a search or a breakpoint has to say.
@@ -202,6 +206,7 @@ impl Notice {
             self,
             Self::Broken
                 | Self::OlderRules
+                | Self::Ignored(_)
                 | Self::Counting
                 | Self::Received(_)
                 | Self::Tuning(_)
@@ -226,6 +231,7 @@ impl Notice {
             | Self::CannotDo(_)
             | Self::Branched
             | Self::Broken
+            | Self::Ignored(_)
             | Self::OlderRules
             | Self::Counting
             | Self::Received(_)

@@ -32,6 +32,10 @@ impl Language {
             ),
             Notice::Search(finding) => self.finding(lab, names, finding),
             Notice::Received(changes) => self.received(names, changes),
+            Notice::Ignored(ignored) => {
+                let time = self.seconds(ignored.time_us);
+                format!("{time} · {}", self.ignored(names, &ignored.choice, ignored.refusal))
+            }
             Notice::CannotDo(reason) => self.reason(*reason).to_owned(),
             Notice::BadLink(problem) => {
                 let problem = self.problem(problem);

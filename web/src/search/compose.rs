@@ -129,7 +129,7 @@ pub(crate) fn fields(draft: &Condition, run: &Run, page: &Page<Edit>) -> Html {
 fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit>) -> Html {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let scope = run.session.scope();
-    let asked = topics(lab).into_iter().filter_map(|topic| {
+    let asked = scope.topics().into_iter().filter_map(|topic| {
         let open = format!("{}{}", topic.word, " …".repeat(topic.about.len()));
         let query = first_query(topic, subjects, &scope);
         let own = match &draft.occasion {

@@ -466,6 +466,11 @@ impl Language {
                 "Two nodes could not reach each other, not even through a machine.",
                 "Dua node tidak bisa saling menjangkau, bahkan lewat mesin lain.",
             ),
+            Assumption::ClientsImpatient => choose!(
+                self,
+                "The request timeout is too short: clients give up before they can be served.",
+                "Timeout permintaan terlalu singkat: klien menyerah sebelum sempat dilayani.",
+            ),
             Assumption::OffRing => choose!(
                 self,
                 "Only brokers that were off the ring knew about the message.",

@@ -55,12 +55,7 @@ impl Language {
                 "Data yang ditulis {node} sudah tersimpan di disk.",
             ),
             What::Chosen(choice) => self.choice(names, choice),
-            What::Ignored(choice, refusal) => {
-                let choice = self.choice(names, choice);
-                let choice = choice.trim_end_matches('.');
-                let why = self.refusal(*refusal);
-                say!(self, "Ignored ({why}): {choice}.", "Diabaikan ({why}): {choice}.")
-            }
+            What::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
             What::Sent { .. } | What::Persisted => return None,
             What::Noted(note) => self.note(names, event.node, note),
             What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => {
@@ -409,6 +404,13 @@ impl Language {
                 choose!(self, "the connection is broken", "koneksinya putus")
             }
         }
+    }
+
+    /// Says that a choice had no effect, and why.
+    pub(crate) fn ignored(self, names: Names, choice: &Choice, refusal: Refusal) -> String {
+        let choice = self.choice(names, choice);
+        let (choice, why) = (choice.trim_end_matches('.'), self.refusal(refusal));
+        say!(self, "Ignored ({why}): {choice}.", "Diabaikan ({why}): {choice}.")
     }
 
     const fn refusal(self, refusal: Refusal) -> &'static str {

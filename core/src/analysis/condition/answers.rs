@@ -6,7 +6,7 @@ use crate::format::text::parse_duration;
 use crate::format::word::{instead, shortened};
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::Lab;
-use crate::lab::query::{MORE, NOBODY, NOTHING, Subject, Topic, Values, one_of};
+use crate::lab::query::{MORE, NOBODY, NOTHING, Question, Subject, Topic, Values, one_of};
 
 /// The precision of answers that are times, in microseconds.
 const TENTH_US: u64 = 100_000;
@@ -42,7 +42,14 @@ impl Scope<'_> {
                 let around = [tenths, tenths + 1].map(|it| format!("{}.{} s", it / 10, it % 10));
                 if time_us == Some(tenths * TENTH_US) { Ok(()) } else { Err(around.into()) }
             }
-            Values::Words(words) => one_of(answer, words),
+            Values::Words(words) => {
+                let node = query.split(' ').nth(1).and_then(|name| name.parse().ok());
+                let can_come = |word: &&&str| {
+                    let question = Question { word: topic.word, node, answer: Some(word) };
+                    owner.setup().can_answer(self.config, question)
+                };
+                one_of(answer, words.iter().filter(can_come))
+            }
             Values::SmallCount => one_of(answer, ["0", "1", "2", MORE]),
             Values::Server | Values::Client => one_of(answer, self.node_answers(topic)),
             Values::Servers | Values::Clients => self.check_nodes(topic, answer),

@@ -13,7 +13,7 @@ use crate::check::Check;
 use crate::format::word::{instead, shortened};
 use crate::format::{Must, Problem, Wrong};
 use crate::lab::LabConfig;
-use crate::lab::query::{LONGEST_QUERY, Subject, Topic, one_of, topics};
+use crate::lab::query::{LONGEST_QUERY, Question, Subject, Topic, one_of, topics};
 use crate::lab::session::watched;
 use crate::lab::{Lab, NodeName, Session, Timed};
 
@@ -207,6 +207,15 @@ impl<'a> Scope<'a> {
         Err(refusal(Wrong::NeverHappens(text), "", &possible))
     }
 
+    /// Lists the topics that a run with this configuration can answer.
+    #[must_use]
+    pub fn topics(&self) -> Vec<&'static Topic> {
+        let (lab, mut topics) = (self.config.lab(), topics(self.config.lab()));
+        let question = |topic: &Topic| Question { word: topic.word, node: None, answer: None };
+        topics.retain(|topic| lab.setup().can_answer(self.config, question(topic)));
+        topics
+    }
+
     /// Lists the topics that have a query's word and number of subjects, each with the lab that
     /// answers it. In a lab that is made of layers, several may.
     fn candidates(&self, query: &str) -> impl Iterator<Item = (Lab, &'static Topic)> {
@@ -215,7 +224,7 @@ impl<'a> Scope<'a> {
         let of_layer =
             |layer: &Lab| layer.setup().topics().into_iter().zip([*layer].into_iter().cycle());
         let layered: Vec<_> = lab.layers().iter().flat_map(of_layer).collect();
-        let mut own = topics(lab);
+        let mut own = self.topics();
         own.retain(|topic| layered.iter().all(|(other, _)| other != topic));
         let all = own.into_iter().map(move |topic| (topic, lab)).chain(layered);
         all.filter(move |(topic, _)| Some(topic.word) == word && topic.about.len() == subjects)
@@ -260,7 +269,7 @@ impl<'a> Scope<'a> {
                 refusal(Wrong::NoSuchName(shortened(about[place])), about[place], &possible)
             }
             None => {
-                let forms = topics(lab).iter().map(|topic| topic.form()).collect();
+                let forms = self.topics().iter().map(|topic| topic.form()).collect();
                 Problem::new("", Wrong::NoSuchName(shortened(query))).instead(forms)
             }
         })
@@ -276,7 +285,12 @@ impl<'a> Scope<'a> {
     ) -> Result<(), Vec<String>> {
         match subject {
             Subject::Server | Subject::Client | Subject::Caller => {
-                one_of(name, self.nodes(subject))
+                let (word, answer) = (topic.word, None);
+                let has_answer = |node: &NodeName| {
+                    let question = Question { word, node: Some(*node), answer };
+                    owner.setup().can_answer(self.config, question)
+                };
+                one_of(name, self.nodes(subject).filter(has_answer))
             }
             Subject::Check => one_of(name, watched(self.config.lab()).map(Check::name)),
             Subject::Request if name.parse::<u64>().is_ok_and(|request| request > 0) => Ok(()),

@@ -16,9 +16,10 @@
 //! [`settled`](super::settled); a lossy network may still depose a leader, and another election may
 //! take as long.
 //!
-//! Where members are down and the others are a majority, the same is due among these (§2: "fully
-//! functional as long as any majority of the servers are operational"), unless members are being
-//! changed. That is a check of its own, [`RaftCheck::MajoritySuffices`].
+//! Members that are down, paused, stalled on a hung disk or partitioned off are *absent*. If the
+//! others are a majority, the same is due among these (§2: "fully functional as long as any
+//! majority of the servers are operational"), unless members are being changed. That is a check of
+//! its own, [`RaftCheck::MajoritySuffices`].
 //!
 //! The promise rests on clocks, and on a network, disks and timeouts that give elections a chance.
 //! The line is drawn by the slowest link between members and the slowest write:
@@ -33,7 +34,7 @@ use super::Findings;
 use super::RaftCheck;
 use super::circumstances::Circumstances;
 use super::settled::{Course, Kept, Network, Settled, Silences};
-use crate::check::Assumption;
+use crate::check::{Assumption, outage};
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Log, Term};
@@ -62,7 +63,7 @@ struct FaultFree {
     /// When the last message from before it has arrived, in microseconds.
     quiet_us: u64,
     network: Network,
-    /// The members that are down.
+    /// The members that are absent.
     absent: NodeSet,
 }
 
@@ -83,9 +84,15 @@ pub(super) struct Liveness {
     /// A fault-free period in which the cluster has settled, and the requirements that follow.
     settled: Option<(FaultFree, Settled)>,
     kept: Kept,
-    /// Whether it has settled while members were down.
+    /// Whether it has settled while members were absent.
     suffices: bool,
     silences: Silences,
+    /// The members whose disk hangs, and that have not written since.
+    about_to_stall: NodeSet,
+    /// The time since which the members that can work together are no majority.
+    no_majority_since_us: Option<u64>,
+    /// The broken assumption about clocks, network, disks and timeouts, if any.
+    obstacle: Option<Assumption>,
 }
 
 impl Liveness {
@@ -99,7 +106,27 @@ impl Liveness {
             kept: Kept::default(),
             suffices: false,
             silences: Silences::default(),
+            about_to_stall: NodeSet::EMPTY,
+            no_majority_since_us: None,
+            obstacle: None,
         }
+    }
+
+    pub(super) const fn no_majority_since_us(&self) -> Option<u64> {
+        self.no_majority_since_us
+    }
+
+    pub(super) const fn obstacle(&self) -> Option<Assumption> {
+        self.obstacle
+    }
+
+    /// Tells whether a node has just made its first write to a hung disk, which makes it absent.
+    pub(super) const fn has_stalled<S: StateMachine>(
+        &self,
+        id: NodeId,
+        node: &Node<Participant<S>>,
+    ) -> bool {
+        self.about_to_stall.contains(id) && node.disk.is_behind()
     }
 
     /// Whether a cluster that was left in peace, with all assumptions, has settled at least once.
@@ -107,7 +134,7 @@ impl Liveness {
         self.reached
     }
 
-    /// Whether it has done so while members were down.
+    /// Whether it has done so while members were absent.
     pub(super) const fn suffices(&self) -> bool {
         self.suffices
     }
@@ -138,21 +165,31 @@ impl Liveness {
         (configuration, committed): (&Configuration, Index),
         circumstances: &Circumstances,
     ) {
-        let absent =
-            configuration.members().iter().filter(|member| !world.node(*member).up).collect();
-        let members = configuration.members().minus(absent);
+        let all = configuration.members();
+        let working = outage::working(world, all);
+        let members =
+            working.unwrap_or_else(|| all.iter().filter(|id| world.node(*id).up).collect());
+        let (absent, stalled) = (all.minus(members), outage::stalled(world, all));
+        self.about_to_stall = outage::hung(world, all).minus(stalled);
+        let since_us = self.no_majority_since_us.unwrap_or(world.now_us());
+        self.no_majority_since_us = (!configuration.reached(members)).then_some(since_us);
+        let settings = settings(world);
+        // Timed heartbeats do not wait for the disk, so a stalled leader can keep its followers.
+        let is_heard = circumstances.features.tuned_timeouts && !stalled.is_empty();
+        self.obstacle = (circumstances.stray())
+            .or(is_heard.then_some(Assumption::DisksSlow))
+            .or_else(|| obstacle(world, (members, absent), settings?));
         self.settled = None;
         let is_fault_free = !world.is_stream_held()
+            && working.is_some()
             && (absent.is_empty() || configuration.reached(members))
             && is_in_peace(world, (self.watched, absent), (members, committed), circumstances);
         self.fault_free = is_fault_free.then(|| {
-            let settings = settings(world);
             let bound_us = settings.map_or(0, |settings| BOUND * settings.election_max_us);
             // What was sent before may yet disturb.
             let flights = world.flights().filter(|flight| flight.held_us.is_none());
             let since_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
-            let obstacle = settings.and_then(|settings| obstacle(world, members, settings));
-            let missing = circumstances.stray().or(obstacle);
+            let missing = self.obstacle;
             let quiet_us = since_us.max(world.now_us()).max(world.connections_settle_us());
             let network = settings.map(|settings| Network::of(world, (members, absent), settings));
             let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
@@ -171,16 +208,17 @@ impl Liveness {
         let fault_free =
             self.fault_free.as_ref().or(self.settled.as_ref().map(|(fault_free, _)| fault_free));
         let absent = fault_free.map_or(NodeSet::EMPTY, |fault_free| fault_free.absent);
-        let members = configuration.members().minus(absent);
+        let (members, present) =
+            (configuration.members().minus(absent), self.watched.minus(absent));
         self.observe_settled(world, (members, committed), circumstances, findings);
         let Some(fault_free) = &mut self.fault_free else { return };
-        if has_settled(fault_free, world, (self.watched, members)) {
+        if has_settled(fault_free, world, (present, members)) {
             let fault_free = *fault_free;
             self.reached |= fault_free.missing.is_none() && absent.is_empty();
             self.suffices |= fault_free.missing.is_none() && !absent.is_empty();
             self.fault_free = None;
             let goes_on = fault_free.missing.is_none() && fault_free.network.is_regular;
-            self.settled = leader_of(world, self.watched).filter(|_| goes_on).map(|leader| {
+            self.settled = leader_of(world, present).filter(|_| goes_on).map(|leader| {
                 let times = (world.now_us(), fault_free.quiet_us);
                 (
                     fault_free,
@@ -190,13 +228,13 @@ impl Liveness {
         } else if world.now_us() <= fault_free.until_us {
             // It has time left.
         } else if !is_in_peace(world, (self.watched, absent), (members, committed), circumstances)
-            || leaves_somebody_out(world, self.watched, members)
+            || leaves_somebody_out(world, present, members)
         {
             // A leader began a change meanwhile, and whom it removes disturbs the others, or hears
             // nothing more.
             self.fault_free = None;
         } else {
-            let leader = leader_of(world, self.watched);
+            let leader = leader_of(world, present);
             let (term, place) = (leader.map(Server::current_term), fault_free.missing);
             let stray = |member: &NodeId| leader.is_none_or(|of| !follows(world, *member, of));
             let nodes: Vec<NodeId> = members.iter().filter(stray).collect();
@@ -214,7 +252,7 @@ impl Liveness {
         findings: &mut Findings,
     ) {
         let Some((fault_free, settled)) = &mut self.settled else { return };
-        let whom = (self.watched, in_force.0);
+        let whom = (self.watched.minus(fault_free.absent), in_force.0);
         let is_in_peace =
             || is_in_peace(world, (self.watched, fault_free.absent), in_force, circumstances);
         // The other checks speak of a cluster in which every member runs.
@@ -278,7 +316,7 @@ fn is_in_peace<S: StateMachine>(
     }
     let needed = members.union(coming(world, members, committed));
     let staying = members.minus(leaving(world, members, committed));
-    is_fault_free(world, (watched.minus(staying), needed), circumstances)
+    is_fault_free(world, (watched.minus(staying).minus(absent), needed), circumstances)
 }
 
 /// Whether a leader goes by a change that removes a member, and cannot commit it: it has no entry
@@ -355,11 +393,11 @@ fn is_fault_free<S: StateMachine>(
 /// Returns what can keep elections from succeeding, if the network, the disks or the timeouts can.
 fn obstacle<S: StateMachine>(
     world: &World<Participant<S>>,
-    members: NodeSet,
+    (members, absent): (NodeSet, NodeSet),
     settings: &Settings,
 ) -> Option<Assumption> {
     let Settings { election_min_us, election_max_us, heartbeat_us, .. } = *settings;
-    let sync_us = world.max_sync_us();
+    let sync_us = outage::max_sync_us(world, members.union(absent));
     let rarely = |chance: Probability| chance.parts() * RARELY <= 1 << 32;
     let links = || members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
     let links = || links().filter(|(from, to)| from != to).map(|ends| world.link(ends.0, ends.1));
@@ -458,7 +496,8 @@ fn catching_up_us<S: StateMachine>(
     let links = members.iter().map(|member| world.link(leader.id(), member).settings.delay_max_us);
     let back = members.iter().map(|member| world.link(member, leader.id()).settings.delay_max_us);
     let delay_us = links.chain(back).max().unwrap_or(0);
-    let a_batch_us = 2 * (delay_us + world.max_sync_us()) + heartbeat_us;
+    let sync_us = outage::max_sync_us(world, leader.configuration().members());
+    let a_batch_us = 2 * (delay_us + sync_us) + heartbeat_us;
     BOUND * election_max_us + 2 * batches * a_batch_us
 }
 

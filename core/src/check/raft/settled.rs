@@ -14,7 +14,7 @@
 //! - whoever asks is answered, if the client's patience is long enough to find the leader, and to
 //!   have an entry stored.
 //!
-//! While members are down, a client may ask each of them in vain, but then comes to one that runs.
+//! While members are absent, a client may ask each of them in vain, but then comes to another.
 //! Whatever is broken then counts against [`RaftCheck::MajoritySuffices`].
 //!
 //! Tuned timeouts leave no such margin: a follower may suspect a healthy leader at any time. With
@@ -26,7 +26,7 @@
 use super::Findings;
 use super::RaftCheck;
 use super::liveness::{BOUND, agree, leader_of};
-use crate::check::Assumption;
+use crate::check::{Assumption, outage};
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Term};
@@ -75,12 +75,19 @@ impl Network {
         let delay_us = |(from, to)| link(from, to).settings.delay_max_us;
         let Settings { heartbeat_us, election_min_us, .. } = *settings;
         // A write may have to wait for the one before it.
-        let write_us = 2 * world.max_sync_us();
+        let write_us = 2 * outage::max_sync_us(world, members.union(absent));
         let round_us = 2 * (longest_us(&mut within().map(delay_us)) + write_us);
         // A tenth is for clocks that run at different rates.
         let is_regular = !within().any(|(from, to)| loses(from, to))
             && (heartbeat_us + round_us) * 10 < election_min_us * 9;
+        // An absent server that clients still hear may send them to another one, again and again.
+        let is_silent = |server: NodeId| {
+            !world.node(server).runs()
+                || nodes().all(|node| outage::are_apart(world, server, node))
+                || !outage::stalled(world, NodeSet::of(server)).is_empty()
+        };
         let is_open = nodes().all(|node| world.node(node).runs())
+            && absent.iter().all(is_silent)
             && nodes().all(|node| {
                 world.node(node).process.server().is_none_or(|server| members.contains(server.id()))
             })
@@ -115,7 +122,7 @@ pub(super) struct Settled {
     stored: NodeSet,
     applied_us: u64,
     network: Network,
-    /// The members that are down.
+    /// The members that are absent.
     absent: NodeSet,
     /// From when on nothing from before explains anything, in microseconds.
     firm_us: u64,

@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 
 use super::config::own;
 use super::monitor::Monitor;
-use super::{Checker, Packet, Protocol, TraceEvent, Value, Values, store};
+use super::{Packet, Protocol, TraceEvent, Value, Values, store};
 use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
@@ -135,7 +135,7 @@ impl<P: Protocol> Part for Adapter<P> {
     }
 
     fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
-        Some(Box::new(Monitor::<P>::new(P::Checker::new(config.names(), own(config)))))
+        Some(Box::new(Monitor::<P>::new(config)))
     }
 
     fn meter(&self) -> Option<Box<dyn Meter>> {

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 use super::timing::{Timing, is_at_rest};
 use super::{Manifest, Protocol};
 use crate::check::findings::Findings;
-use crate::check::{Assumption, Check, Now};
+use crate::check::{Assumption, Check, Kind, Now, outage};
 use crate::lab::Node;
 use crate::lab::machine::{Machine, Payload};
 use crate::raft::client::Client;
@@ -20,7 +20,7 @@ use crate::sim::world::{self, World};
 #[derive(Debug)]
 pub struct Observed<'a, P> {
     pub(super) world: &'a World<Node>,
-    pub(super) timing: Timing,
+    pub(super) timing: &'a Timing,
     /// The only node that the step can have changed, if there is one.
     pub(super) stepped: Option<NodeId>,
     pub(super) protocol: PhantomData<P>,
@@ -142,6 +142,14 @@ impl<'a, P: Protocol> Observed<'a, P> {
         self.timing.fault_free_since_us
     }
 
+    /// Tells whether a node is up and not *stopped*. In a [replicated](Manifest::is_replicated)
+    /// lab, a server is stopped while it is paused, stalled on a hung disk or partitioned off from
+    /// the largest group. Progress is then due without it, as if it had crashed.
+    #[must_use]
+    pub fn takes_part(&self, id: NodeId) -> bool {
+        self.world.node(id).up && !self.timing.stopped.contains(id)
+    }
+
     /// Returns the servers that have lied at any time. [`Self::node`] shows a split server's first
     /// copy.
     #[must_use]
@@ -166,6 +174,12 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub const fn max_write_us(&self) -> u64 {
         2 * self.world.max_sync_us()
+    }
+
+    /// Returns the same for the nodes that [take part](Self::takes_part).
+    #[must_use]
+    pub fn max_working_write_us(&self) -> u64 {
+        2 * outage::max_sync_us(self.world, self.timing.replicas)
     }
 
     /// Returns the first broken assumption of the synchronous model, if any: a message was lost,
@@ -200,7 +214,7 @@ pub(super) struct Progress {
 pub struct Report<'a> {
     pub(super) manifest: &'static Manifest,
     pub(super) world: &'a World<Node>,
-    pub(super) fault_free_since_us: Option<u64>,
+    pub(super) timing: &'a Timing,
     pub(super) findings: &'a mut Findings<Check>,
     pub(super) progress: &'a mut Progress,
 }
@@ -220,6 +234,11 @@ impl Report<'_> {
         nodes: Vec<NodeId>,
     ) {
         let (check, now) = (self.check(check), Now::from(self.world));
+        // Nothing is promised while too many servers are stopped, and they may yet come back. If
+        // they do not, the work becomes overdue.
+        if broken.is_some() && check.kind() == Kind::Within && !self.timing.stopped.is_empty() {
+            return;
+        }
         self.findings.fail_unless(broken, check, nodes, (None, None), now);
     }
 
@@ -238,9 +257,10 @@ impl Report<'_> {
     /// fault-free and nothing is left to happen. A random run goes on until then.
     ///
     /// A run is fault-free while no link is cut or lossy, no message is held, no node is paused and
-    /// no clock drifts. Nodes may be down. Every intervention and request restarts the period.
+    /// no clock drifts. Nodes may be down or [stopped](Observed::takes_part). Every intervention
+    /// and request restarts the period.
     pub fn is_due(&mut self, bound_us: u64) -> bool {
-        let Some(since_us) = self.fault_free_since_us else { return false };
+        let Some(since_us) = self.timing.fault_free_since_us else { return false };
         let is_due = self.world.now_us() >= since_us + bound_us || is_at_rest(self.world);
         self.progress.is_settling |= !is_due;
         is_due

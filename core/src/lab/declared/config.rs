@@ -173,6 +173,10 @@ impl Setup for Manifest {
         (self.check_answer)(config, word, answer)
     }
 
+    fn can_answer(&self, config: &LabConfig, question: super::Question<'_>) -> bool {
+        (self.can_answer)(config, question)
+    }
+
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         within("servers", config.servers.into(), self.servers.bounds())?;
         within("clients", config.clients.into(), self.clients.bounds())?;

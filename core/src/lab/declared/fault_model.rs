@@ -58,12 +58,17 @@ fn coordinator(nemesis: &mut Nemesis) -> Option<NodeId> {
 }
 
 impl Manifest {
-    /// Returns the longest that a fault lasts: long enough for the protocol's timeouts to expire.
-    fn longest_fault_us(&self, config: &Config) -> u64 {
+    /// Returns the longest time among a run's parameters and settings.
+    pub(super) fn longest_timeout_us(&self, config: &Config) -> u64 {
         let parameters = self.parameters.iter().zip(&config.parameters);
         let values = parameters.chain(self.settings.iter().zip(&config.settings));
         let times_ms = values.filter(|(row, _)| row.is_time).map(|(_, value)| *value);
-        (4 * times_ms.max().unwrap_or(0) * MILLISECOND_US).max(10 * self.delay_us.high)
+        times_ms.max().map_or(self.delay_us.high, |time_ms| time_ms * MILLISECOND_US)
+    }
+
+    /// Returns the longest that a fault lasts: long enough for the protocol's timeouts to expire.
+    fn longest_fault_us(&self, config: &Config) -> u64 {
+        (4 * self.longest_timeout_us(config)).max(10 * self.delay_us.high)
     }
 
     /// Injects [`RIVALRY`].
@@ -195,7 +200,11 @@ impl FaultModel for Manifest {
     }
 
     fn family(&self, fault: u8) -> Option<Family> {
-        matches!(Fault::Own(fault), CRASH_OTHER | DESTROY_OTHER).then_some(Family::Crashes)
+        match Fault::Own(fault) {
+            CRASH_OTHER => Some(Family::Crashes),
+            DESTROY_OTHER => Some(Family::Disks),
+            _ => None,
+        }
     }
 
     fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {

@@ -10,6 +10,7 @@ use super::looks::{Label, Shape, Tone};
 use crate::check::{Check, Kind};
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
+use crate::lab::query::Question;
 use crate::lab::query::Topic;
 use crate::lab::{Lab, LabConfig, Names};
 use crate::raft::participant::Timer;
@@ -38,6 +39,10 @@ pub struct Manifest {
     /// Whether the servers replicate the key-value store. The clients are then those of the Raft
     /// lab, and their history is checked for linearizability. `requests` apply only without them.
     pub has_store: bool,
+    /// Whether the protocol promises progress without some of its servers. Its progress checks are
+    /// then due while servers are [stopped](super::Observed::takes_part), and random runs leave a
+    /// server stopped.
+    pub is_replicated: bool,
     /// Whether nodes write to disk.
     pub has_disks: bool,
     /// Whether servers can be made to [lie](crate::sim::liar). The checks must then judge only the
@@ -69,6 +74,8 @@ pub struct Manifest {
     /// Checks the answer that a condition expects of a query with [`Values::Name`](super::Values).
     /// It gets the query's word and the answer. The error lists valid answers, or examples.
     pub check_answer: AnswerCheck,
+    /// Tells whether a configuration has a query, where not all do. See [`Question`].
+    pub can_answer: fn(&LabConfig, Question<'_>) -> bool,
     /// The metrics of each node, each with the name of the field that it samples.
     pub gauges: &'static [(Metric, &'static str)],
     /// The names of the lab's stories.
@@ -98,6 +105,7 @@ impl Manifest {
             names: |names, _| names,
             narrow: |_, _, _| None,
             has_store: false,
+            is_replicated: false,
             has_disks: false,
             can_lie: false,
             edits: &[],
@@ -112,6 +120,7 @@ impl Manifest {
             states: &[],
             queries: &[],
             check_answer: |_, _, _| Ok(()),
+            can_answer: |_, _| true,
             gauges: &[],
             stories: Stories { questions: &[], bugs: &[] },
             quiz: |_, _, _| {},

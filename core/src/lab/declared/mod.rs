@@ -37,7 +37,7 @@ pub use store::BoxedCaller;
 pub use view::{NodeView, Picture, View};
 
 pub use super::metrics::Metric;
-pub use super::query::{Answers, Subject, Topic, Values};
+pub use super::query::{Answers, Question, Subject, Topic, Values};
 pub use super::{Lab, Names};
 pub use crate::check::Assumption;
 pub use crate::sim::liar::Edit;
@@ -143,4 +143,16 @@ pub trait Checker<P: Protocol>: Clone + 'static {
 
     /// Called at the start of the run and after every step.
     fn observe(&mut self, world: &Observed<'_, P>, report: &mut Report<'_>);
+
+    /// Returns the start of the oldest unfinished work that the progress check with this index
+    /// promises. The check does not hold while that work is [overdue](crate::check::Overdue). The
+    /// framework itself watches the requests of the store's clients.
+    fn waiting_since_us(&self, _check: usize, _world: &Observed<'_, P>) -> Option<u64> {
+        None
+    }
+
+    /// Returns the broken assumption of the protocol's own that explains overdue work, if any.
+    fn obstacle(&self, _world: &Observed<'_, P>) -> Option<Assumption> {
+        None
+    }
 }

@@ -3,16 +3,19 @@
 use std::marker::PhantomData;
 
 use super::checking::Progress;
+use super::config::own;
 use super::timing::Timing;
 use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report, Value, View, store};
 use crate::check::findings::Findings;
-use crate::check::{Check, Failure, Kind, Verdict};
+use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::{Choice, LabView, Names, Node};
+use crate::lab::progress::unserved_client;
+use crate::lab::{Choice, LabConfig, LabView, Names, Node};
 use crate::raft::message::Message;
 use crate::registry::OwnView;
 use crate::sim::monitor::Coming;
+use crate::sim::node_set::NodeSet;
 use crate::sim::world::{Stepped, World};
 
 /// The monitor of the lab whose protocol is `P`.
@@ -22,16 +25,24 @@ pub(super) struct Monitor<P: Protocol> {
     timing: Timing,
     findings: Findings<Check>,
     progress: Progress,
+    /// The time after which unfinished work is overdue.
+    patience_us: u64,
 }
 
 impl<P: Protocol> Monitor<P> {
-    pub(super) fn new(checker: P::Checker) -> Self {
-        let (timing, findings, progress) = Default::default();
-        Self { checker, timing, findings, progress }
+    pub(super) fn new(config: &LabConfig) -> Self {
+        let replicas = if P::MANIFEST.is_replicated { config.servers } else { 0 };
+        Self {
+            checker: P::Checker::new(config.names(), own(config)),
+            timing: Timing::new(NodeSet::first(replicas)),
+            findings: Findings::default(),
+            progress: Progress::default(),
+            patience_us: OVERDUE_TIMEOUTS * P::MANIFEST.longest_timeout_us(own(config)),
+        }
     }
 
-    const fn observed<'a>(&self, world: &'a World<Node>) -> Observed<'a, P> {
-        Observed { world, timing: self.timing, stepped: None, protocol: PhantomData }
+    const fn observed<'a>(&'a self, world: &'a World<Node>) -> Observed<'a, P> {
+        Observed { world, timing: &self.timing, stepped: None, protocol: PhantomData }
     }
 
     /// Evaluates a query of the lab's table. Returns `None` if the run has no answer.
@@ -65,7 +76,7 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
     fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
             Coming::Choice(choice) => {
-                self.timing.foresee(choice);
+                self.timing.foresee(choice, world.now_us());
                 if let Choice::Operate { node, operation } = choice
                     && world.node(*node).up
                     && !world.node(*node).paused
@@ -90,12 +101,11 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
     }
 
     fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
-        let Self { checker, timing, findings, progress } = self;
+        let Self { checker, timing, findings, progress, .. } = self;
         timing.observe(world);
         progress.is_settling = false;
-        let (manifest, fault_free_since_us) = (P::MANIFEST, timing.fault_free_since_us);
-        let mut report = Report { manifest, world, fault_free_since_us, findings, progress };
-        let (timing, stepped) = (*timing, stepped.node);
+        let mut report = Report { manifest: P::MANIFEST, world, timing, findings, progress };
+        let (timing, stepped) = (&*timing, stepped.node);
         checker.observe(&Observed { world, timing, stepped, protocol: PhantomData }, &mut report);
     }
 
@@ -105,6 +115,19 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         };
         let is_reached = check.kind() == Kind::Always || self.progress.reached >> index & 1 == 1;
         self.findings.verdict(check, is_reached)
+    }
+
+    fn overdue(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
+        let (index, observed) =
+            (P::MANIFEST.all_checks().position(|own| own == check)?, self.observed(world));
+        let since_us = self.checker.waiting_since_us(index, &observed);
+        let cause = self.checker.obstacle(&observed);
+        let without_quorum = cause == Some(Assumption::TooManyFaults);
+        let (bound_us, changed_us) = (self.patience_us, self.timing.changed_us);
+        let overdue = since_us
+            .and_then(|since_us| Overdue::after(since_us, bound_us, world.now_us()))
+            .or_else(|| unserved_client(world, bound_us, changed_us, without_quorum))?;
+        Some(Overdue { cause, ..overdue })
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -1,11 +1,12 @@
 //! Tracks whether a run keeps the timing assumptions that checks commonly need.
 
-use crate::check::{Assumption, MAX_DRIFT_PPM};
+use crate::check::{Assumption, MAX_DRIFT_PPM, outage};
 use crate::lab::{Choice, Node};
 use crate::raft::client::Client;
 use crate::raft::participant::Timer;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::random::Probability;
 use crate::sim::world::World;
@@ -22,14 +23,32 @@ pub(super) struct Timing {
     pub(super) fault_free_since_us: Option<u64>,
     /// The longest that any link has delayed messages, by its settings.
     pub(super) max_delay_us: u64,
+    /// The time of the last intervention other than a request.
+    pub(super) changed_us: u64,
+    /// The servers that the protocol can do without: all or none, by [`Manifest::is_replicated`].
+    ///
+    /// [`Manifest::is_replicated`]: super::Manifest::is_replicated
+    pub(super) replicas: NodeSet,
+    /// The replicas that are up, but paused, stalled on a hung disk or partitioned off.
+    pub(super) stopped: NodeSet,
+    /// The replicas whose disk hangs, and that have not written since.
+    about_to_stall: NodeSet,
     /// Whether the world has been surveyed since the last intervention.
     is_surveyed: bool,
 }
 
 impl Timing {
+    /// Creates the timing of a run whose protocol can do without some of `replicas`.
+    pub(super) fn new(replicas: NodeSet) -> Self {
+        Self { replicas, ..Self::default() }
+    }
+
     /// Records an intervention that is about to be made.
-    pub(super) fn foresee(&mut self, choice: &Choice) {
+    pub(super) fn foresee(&mut self, choice: &Choice, now_us: u64) {
         self.is_surveyed = false;
+        if !matches!(choice, Choice::Operate { .. } | Choice::Luck(_)) {
+            self.changed_us = now_us;
+        }
         let broken = match choice {
             Choice::Pause(_) => Assumption::NodesFailed,
             _ if choice.cuts() => Assumption::NodesFailed,
@@ -48,11 +67,17 @@ impl Timing {
         self.asynchrony.get_or_insert(broken);
     }
 
-    /// Surveys the world, if this is the start of the run or the step after an intervention.
+    /// Surveys the world at the start of the run, after an intervention, and when a replica stalls.
     pub(super) fn observe(&mut self, world: &World<Node>) {
-        if std::mem::replace(&mut self.is_surveyed, true) {
-            return;
+        if !self.is_surveyed || self.about_to_stall.iter().any(|id| world.node(id).disk.is_behind())
+        {
+            self.survey(world);
         }
+    }
+
+    #[cold]
+    fn survey(&mut self, world: &World<Node>) {
+        self.is_surveyed = true;
         let ids = || (0..).map(NodeId).take(world.nodes().len());
         let pairs = || ids().flat_map(|from| ids().map(move |to| (from, to)));
         let links = || pairs().map(|(from, to)| world.link(from, to));
@@ -70,10 +95,16 @@ impl Timing {
         {
             self.asynchrony.get_or_insert(Assumption::NodesFailed);
         }
+        let replicas = self.replicas;
+        self.about_to_stall = outage::hung(world, replicas).minus(outage::stalled(world, replicas));
+        let absent = outage::working(world, replicas).map(|working| replicas.minus(working));
+        let absent = absent.unwrap_or_default();
+        self.stopped = absent.iter().filter(|id| world.node(*id).up).collect();
         let is_fault_free = !is_lossy
-            && links().all(|link| link.up)
+            && outage::are_connected(world, outage::all_nodes(world).minus(self.stopped))
             && world.flights().all(|flight| flight.held_us.is_none())
-            && world.nodes().iter().all(|node| !node.paused && !node.clock.drifts(MAX_DRIFT_PPM));
+            && ids().all(|id| !world.node(id).paused || self.stopped.contains(id))
+            && world.nodes().iter().all(|node| !node.clock.drifts(MAX_DRIFT_PPM));
         // The period starts once everything that the faults may have delayed has happened.
         let arrivals = world.flights().map(|flight| flight.due_us);
         let pending = arrivals.chain(expiries_us(world));

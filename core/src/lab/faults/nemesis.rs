@@ -323,9 +323,25 @@ impl Nemesis {
         if self.profile.aim.loses_one
             && let Some(node) = self.profile.config.lab().fault_model().dispensable(self, run)
         {
-            self.act(run, Choice::Crash(node));
+            self.stop_for_good(run, node);
         }
         self.settle(run);
+    }
+
+    /// Crashes a node. A replica may instead be paused, be isolated, or have its disk hang.
+    fn stop_for_good(&mut self, run: &mut Run, node: NodeId) {
+        let lab = self.profile.config.lab();
+        let is_replica = lab.setup().manifest().map_or(lab.has_store(), |it| it.is_replicated);
+        match if is_replica { self.rng.between(0, 5) } else { 0 } {
+            3 => self.act(run, Choice::Pause(node)),
+            4 => self.act(run, Choice::Disk { node, speed: DiskSpeed::Hung }),
+            5 => {
+                for to in (0..self.nodes()).map(NodeId).filter(|other| *other != node) {
+                    self.act(run, Choice::Cut { from: node, to, both_ways: true });
+                }
+            }
+            _ => self.act(run, Choice::Crash(node)),
+        }
     }
 
     /// Advances the run until the cluster has settled or failed to, and then for `rests_us` more.

@@ -2,7 +2,7 @@
 
 use super::party::file;
 use super::view::{QueueView, queue_view};
-use crate::check::{Check, Failure, Verdict};
+use crate::check::{Check, Failure, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::Names;
 use crate::lab::machine::{Machine, Payload};
@@ -55,6 +55,11 @@ impl OwnMonitor for BrokerMonitor {
             Check::Broker(check) => Self::verdict(self, check),
             _ => Verdict::NotReached,
         }
+    }
+
+    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let Check::Broker(check) = check else { return None };
+        Self::overdue(self, check, world, Participant::own::<Node>)
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

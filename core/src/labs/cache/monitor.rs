@@ -4,13 +4,13 @@ use super::CacheConfig;
 use super::messages::{CoherenceView, Travelling};
 use super::tally::Tally;
 use super::view::{CacheView, cache_view};
-use crate::check::{Check, Failure, Verdict};
+use crate::check::{Check, Failure, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::Machine;
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::view::{MessageView, OwnView};
 use crate::lab::{LabMonitor, Names, NodeName};
-use crate::labs::cache::checks::CacheMonitor;
+use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::raft::Participant;
 use crate::registry::messages::OwnMessageView;
 use crate::sim::network::Transport;
@@ -79,6 +79,10 @@ impl OwnMonitor for CacheWatch {
             Check::Cache(check) => self.checks.verdict(check),
             _ => Verdict::NotReached,
         }
+    }
+
+    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        self.checks.overdue(world.now_us()).filter(|_| check == CacheCheck::Answered)
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -215,6 +215,7 @@ pub static MANIFEST: Manifest = Manifest {
     messages: MessageKind::ROWS,
     states: State::ROWS,
     queries: queries::TOPICS,
+    can_answer: queries::can_answer,
     gauges: &[
         (
             Metric::level("commit_balance", "A participant's balance.").by_node().additive(),

@@ -1,12 +1,12 @@
 //! The lab's queries, and its facts about a whole run.
 
-use super::State;
 use super::checks::Checks;
 use super::fields::account_state;
 use super::picture::{CoordinatorView, Money, participants};
-use super::protocol::{Answer, Disk, Node, Outcome, TransactionId};
-use crate::lab::NodeName;
-use crate::lab::declared::{Answers, Fields, Observed, Subject, Topic, Value, Values};
+use super::protocol::{Answer, Disk, Node, Outcome, TransactionId, Variant};
+use super::{State, variant};
+use crate::lab::declared::{Answers, Fields, Observed, Question, Subject, Topic, Value, Values};
+use crate::lab::{LabConfig, NodeName};
 use crate::sim::node_set::NodeSet;
 
 const YES_NO: Answers = Answers::OneOf(&["yes", "no"]);
@@ -35,6 +35,27 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::new("total", &[], Answers::Open),
     Topic::new("adds_up", &[], YES_NO),
 ];
+
+/// Tells whether a query fits the role of its node, and the run's protocol.
+pub(super) fn can_answer(
+    config: &LabConfig,
+    Question { word, node, answer }: Question<'_>,
+) -> bool {
+    let variant = config.declared().map(variant);
+    let is_participant = matches!(node, None | Some(NodeName::Server(_)));
+    let is_acceptor = matches!(node, Some(NodeName::Acceptor(_)));
+    match (word, answer) {
+        ("vote", _) => variant == Some(Variant::Replicated) && (node.is_none() || is_acceptor),
+        ("disk" | "balance" | "locked" | "refused", _) if !is_participant => false,
+        ("state", Some(state)) if is_acceptor => state == State::Idle.name(),
+        ("state" | "disk", Some("waiting")) => !is_participant,
+        ("state" | "disk", Some("prepared")) => is_participant,
+        ("state" | "disk", Some("precommitted")) => {
+            is_participant && variant == Some(Variant::ThreePhase)
+        }
+        _ => true,
+    }
+}
 
 pub(super) fn facts(checks: &Checks, world: &Observed<'_, Node>) -> Fields {
     let locked = participants(world).filter(|(_, participant)| participant.account.lock.is_some());

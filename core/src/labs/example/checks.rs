@@ -11,12 +11,15 @@ pub struct Checks {
     servers: usize,
     client: NodeId,
     retry_us: u64,
+    /// The time since which the client has been writing.
+    writing_us: Option<u64>,
 }
 
 impl Checker<Node> for Checks {
     fn new(names: Names, config: &Config) -> Self {
         let retry_us = config.parameter_us(Parameter::Retry);
-        Self { servers: names.servers.into(), client: NodeId(names.servers), retry_us }
+        let (servers, client) = (names.servers.into(), NodeId(names.servers));
+        Self { servers, client, retry_us, writing_us: None }
     }
 
     fn observe(&mut self, world: &Observed<'_, Node>, report: &mut Report<'_>) {
@@ -28,6 +31,7 @@ impl Checker<Node> for Checks {
             report.fail_unless(world.disk_loss(), Check::Durable, vec![self.client]);
         }
 
+        self.writing_us = client.acks.map(|_| self.writing_us.unwrap_or(world.now_us()));
         // One retry and one round trip, with a write to disk at each end.
         let bound_us = self.retry_us + 2 * (world.max_delay_us() + world.max_write_us());
         if client.acks.is_none() && client.finished > 0 {
@@ -38,5 +42,9 @@ impl Checker<Node> for Checks {
             let broken = (!has_quorum).then_some(Assumption::TooManyFaults);
             report.fail_unless(broken, Check::Finishes, vec![self.client]);
         }
+    }
+
+    fn waiting_since_us(&self, _: usize, _: &Observed<'_, Node>) -> Option<u64> {
+        self.writing_us
     }
 }

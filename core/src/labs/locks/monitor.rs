@@ -1,13 +1,15 @@
 //! Shows the lock manager's monitor what has changed in a world of the laboratory.
 
 use super::view::{LocksView, locks_view};
-use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, Verdict};
+use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::view::OwnView;
 use crate::lab::{Choice, LabMonitor, Names};
-use crate::labs::locks::checks::{Asker, Circumstances, Entry, Leader, LockMonitor, Look, Peace};
+use crate::labs::locks::checks::{
+    Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Look, Peace,
+};
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::setting::Features;
@@ -62,6 +64,7 @@ impl OwnMonitor for LockMonitor {
                     request, reply: Reply::Applied(Answer::Lock(answer)), ..
                 } => {
                     if let Some(client) = client(flight.id.to) {
+                        self.waits.on_answer(flight.id.to);
                         self.foresee_answer(
                             (flight.id.to, client),
                             flight.id.from,
@@ -70,6 +73,7 @@ impl OwnMonitor for LockMonitor {
                     }
                 }
                 Message::Parcel(Payload::Lock(payload)) => {
+                    self.waits.on_answer(flight.id.to);
                     self.foresee_payload(
                         (flight.id, flight.sent_by().step()),
                         payload,
@@ -117,6 +121,13 @@ impl OwnMonitor for LockMonitor {
         }
     }
 
+    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let since_us = self.waits.oldest_us().filter(|_| check == LockCheck::ClientsAgree)?;
+        let timeouts_us =
+            askers(world).into_iter().map(|it| it.client.settings().request_timeout_us);
+        Overdue::after(since_us, OVERDUE_TIMEOUTS * timeouts_us.max()?, world.now_us())
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         Self::failures(self).map(|(check, failure)| (Check::Lock(check), failure)).collect()
     }
@@ -141,6 +152,7 @@ fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<M
         locks.observe_vault((id, vault), world.into());
     } else if let Some(client) = party.and_then(|party| party.client()) {
         let renews = || !node.runs() || world.timer(id, Timer::Renewal).is_some();
+        locks.waits.observe(id, node.runs().then_some(client), world.now_us());
         locks.observe_client((id, client), renews, world.into());
     }
 }

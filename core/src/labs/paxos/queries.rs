@@ -3,7 +3,7 @@
 use super::State;
 use super::protocol::Letter;
 use crate::lab::LabConfig;
-use crate::lab::declared::{Answers, Subject, Topic, Values};
+use crate::lab::declared::{Answers, Question, Subject, Topic, Values};
 use crate::lab::query::one_of;
 
 /// The answer that there is no such value.
@@ -34,6 +34,17 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::new("applied", SERVER, Answers::Open).optional(),
     Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
 ];
+
+/// Tells whether a query belongs to the run's mode: a single decree, or a log.
+pub(super) fn can_answer(config: &LabConfig, Question { word, answer, .. }: Question<'_>) -> bool {
+    match (word, answer) {
+        ("chosen" | "learned" | "voted" | "proposed" | "informed" | "voted_in", _)
+        | ("state", Some("waiting")) => !config.asks_store(),
+        ("log_length" | "entries" | "applied" | "value" | "told" | "answered", _)
+        | ("slot_kind", Some("no-op")) => config.asks_store(),
+        _ => true,
+    }
+}
 
 /// Checks an answer that is a ballot, or the value of a slot.
 pub(super) fn check_answer(

@@ -4,8 +4,9 @@ use super::checks::Checks;
 use super::picture::{Tag, round};
 use super::protocol::{Client, Replica};
 use super::{FORGED, NONE, NULL, SEVERAL};
-use crate::lab::NodeName;
 use crate::lab::declared::{Observed, Value};
+use crate::lab::query::one_of;
+use crate::lab::{LabConfig, NodeName};
 use crate::raft::session::Seen;
 use crate::sim::node_set::NodeSet;
 
@@ -54,6 +55,15 @@ pub(super) fn answer(
         "value" => oracle.value(oracle.prefix(), subject).map(|value| &**value).into(),
         _ => return None,
     })
+}
+
+/// Checks an answer that [names](name) a request.
+pub(super) fn check_answer(_: &LabConfig, word: &str, answer: &str) -> Result<(), Vec<String>> {
+    if matches!(answer.as_bytes(), [b'A'..=b'Z']) {
+        return Ok(());
+    }
+    let several = (word == "number").then_some(SEVERAL);
+    one_of(answer, ["A", "B", "C", NULL, FORGED, NONE].into_iter().chain(several))
 }
 
 /// Names a request by its letter.

@@ -226,6 +226,10 @@ impl OwnMonitor for SystemMonitor {
         verdict
     }
 
+    fn overdue(&self, check: Check, world: &World<Node>) -> Option<crate::check::Overdue> {
+        self.all().into_iter().find_map(|layer| layer.overdue(check, world))
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         let of_shop = self.shop.failures().map(|(check, failure)| (check.into(), failure));
         self.all().into_iter().flat_map(OwnMonitor::failures).chain(of_shop).collect()

@@ -56,6 +56,7 @@ pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
     if let Some(problem) = model.run.player.limit.take() {
         model.notice = Some(Notice::AtLimit(problem));
     }
+    warn_of_ignored(model);
     let is_asked = |effect: &Effect| matches!(effect, Effect::NextFrame | Effect::LaterFrame(_));
     if !model.is_moving() || effects.iter().any(is_asked) {
         return;
@@ -66,4 +67,17 @@ pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
         true => Effect::LaterFrame(story::TIMERS_FRAME_MS),
         false => Effect::NextFrame,
     });
+}
+
+/// Shows the first choice without effect that the run has passed since the last warning. A story
+/// explains such a choice in its caption.
+fn warn_of_ignored(model: &mut Model) {
+    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.player.warned);
+    if model.notice.is_none()
+        && model.story.is_none()
+        && let Some(first) = ignored.get(*warned)
+    {
+        model.notice = Some(Notice::Ignored(first.clone()));
+        *warned = ignored.len();
+    }
 }

@@ -462,3 +462,22 @@ fn an_older_run_is_said_to_be_one_and_can_be_seen_by_todays_rules() {
     assert_eq!((model.notice.clone(), model.run.scene.moment), (None, moment));
     assert_eq!(model.scenario().config.rules, Rules::TODAY);
 }
+
+#[test]
+fn a_choice_without_effect_gets_one_note() {
+    let file = r#"{ "lockstep": 1, "lab": "raft", "choices": [{ "at": "1s", "restart": "n2" }] }"#;
+    let mut model = page();
+    act(
+        &mut model,
+        [Action::Open(Open::Link(Scenario::from_json(file).expect("a file").encode()))],
+    );
+    settle(&mut model);
+    seek(&mut model, 900_000);
+    assert_eq!(model.notice, None);
+    seek(&mut model, 1_100_000);
+    let notice = model.notice.take().expect("a note");
+    let said = Language::English.notice(Lab::Raft, model.run.session.names(), &notice);
+    assert!(said.contains("Ignored (the node is up)") && said.contains("n2"), "{said}");
+    seek(&mut model, 1_200_000);
+    assert_eq!(model.notice, None);
+}

@@ -150,9 +150,7 @@ impl FaultFree {
         now_us: u64,
     ) {
         let others_us = SECOND_US.max(2 * WRITES * sync_us);
-        let usual_us = |features: &Features| {
-            features.grace_us + 2 * features.visibility_us + features.rest_us + others_us
-        };
+        let usual_us = |features: &Features| usual_span_us(features) + others_us;
         self.sync_us = sync_us;
         self.span_us = features.map_or(0, usual_us);
         self.rest_us = features.map_or(0, |features| features.rest_us + features.visibility_us);
@@ -194,6 +192,11 @@ impl FaultFree {
         let awaits = || self.before.iter().flat_map(|look| &look.putting).any(Putting::is_open);
         self.next_us.is_some() && (!self.was_judged || awaits())
     }
+}
+
+/// Returns the part of a span that the queue's timeouts take.
+pub(super) const fn usual_span_us(features: &Features) -> u64 {
+    features.grace_us + 2 * features.visibility_us + features.rest_us
 }
 
 /// Returns the obstacle to a fault-free period, or `None` if all required nodes run and all links

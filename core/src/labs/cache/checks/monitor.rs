@@ -141,6 +141,12 @@ impl CacheMonitor {
         &self.lines[line.index()].words
     }
 
+    /// Returns the oldest operation of a cache that is up, if it is overdue.
+    pub(crate) fn overdue(&self, now_us: u64) -> Option<crate::check::Overdue> {
+        let since_us = self.waits.iter().flatten().min()?;
+        crate::check::Overdue::after(*since_us, self.progress.bound_us(), now_us)
+    }
+
     /// The checks that failed, each with its first failure.
     pub fn failures(&self) -> impl Iterator<Item = (CacheCheck, &Failure)> {
         self.findings.failures()

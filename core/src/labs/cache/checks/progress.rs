@@ -66,6 +66,11 @@ impl Progress {
         now_us >= self.look_us
     }
 
+    /// Returns the time within which an operation is answered while the network is whole.
+    pub(super) const fn bound_us(&self) -> u64 {
+        self.bound_us
+    }
+
     /// Whether the network is whole.
     pub(super) const fn is_fault_free(&self) -> bool {
         self.fault_free_us.is_some()

@@ -222,4 +222,14 @@ impl Checker<Node> for Checks {
         self.delivery = None;
         self.check_progress(judge);
     }
+
+    fn waiting_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {
+        // `commits_unhindered` promises nothing to a transaction that has met a fault.
+        if check != usize::from(Check::Resolved) {
+            return None;
+        }
+        let running = self.setup.participants.iter().filter(|id| world.node(*id).up);
+        let ledgers = running.map(|id| &self.ledgers[id.index()]);
+        ledgers.filter(|it| it.lock.is_some()).map(|it| it.in_doubt_since_us).min()
+    }
 }

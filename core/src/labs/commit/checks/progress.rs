@@ -70,6 +70,8 @@ impl Checks {
         let members = transaction.participants();
         let ledgers = || members.intersection(up).iter().map(|peer| &self.ledgers[peer.index()]);
         let is_slow = |delays: u64| self.setup.decision_timeout_us <= delays * judge.hop_us();
+        let is_disk_slower = judge.world.max_write_us() > judge.world.max_delay_us();
+        let slow = if is_disk_slower { Assumption::DisksSlow } else { Assumption::NetworkSlow };
         let excuse = match self.setup.variant {
             Variant::TwoPhase => {
                 (!up.contains(self.setup.coordinator)).then_some(Assumption::CoordinatorDown)
@@ -77,13 +79,13 @@ impl Checks {
             Variant::ThreePhase
                 if members.minus(up).is_empty() || ledgers().any(|it| !it.has_crashed) =>
             {
-                is_slow(2).then_some(Assumption::NetworkSlow)
+                is_slow(2).then_some(slow)
             }
             Variant::Replicated
                 if judge.is_majority(self.setup.acceptors.intersection(up).len() as usize) =>
             {
                 // Proposers can preempt each other unless each can run a ballot in one timeout.
-                is_slow(BALLOT_DELAYS * u64::from(members.len())).then_some(Assumption::NetworkSlow)
+                is_slow(BALLOT_DELAYS * u64::from(members.len())).then_some(slow)
             }
             _ => Some(Assumption::TooManyFaults),
         };
@@ -92,7 +94,7 @@ impl Checks {
         let can_help = |peer: &Ledger| {
             let is_recent = judge.world.now_us() <= peer.released_us + judge.hop_us();
             peer.lock.is_none_or(|lock| lock.transaction != transaction)
-                && !(is_recent && excuse == Some(Assumption::NetworkSlow))
+                && !(is_recent && excuse == Some(slow))
         };
         let asks_peers = self.setup.variant == Variant::ThreePhase
             || judge.world.node(node).process().setup.is_cooperative;

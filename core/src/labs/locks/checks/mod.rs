@@ -29,6 +29,7 @@ mod reasons;
 mod shadow;
 mod times;
 mod vault;
+mod waits;
 
 pub use audit::MAX_OVERTAKEN;
 pub use cycles::{Broken, ROUNDS};

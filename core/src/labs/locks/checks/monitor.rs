@@ -221,6 +221,7 @@ pub struct LockMonitor {
     /// Whether somebody else than the youngest ever had to give way.
     ignored_age: bool,
     fault_free: FaultFree,
+    pub(crate) waits: super::waits::Waits,
     /// Whether something may have changed since the last step that was no choice.
     changed: bool,
     findings: Findings,
@@ -245,6 +246,7 @@ impl LockMonitor {
             strayed: false,
             ignored_age: false,
             fault_free: FaultFree::default(),
+            waits: super::waits::Waits::default(),
             changed: true,
             findings: Findings::default(),
         }

@@ -330,7 +330,7 @@ impl Checker<Server> for Checks {
             }
             Message::Client(Exchange::Request { request, ref operation, .. }) => {
                 self.oracle.add_request(from, request, operation);
-                self.progress.on_request(from, request);
+                self.progress.on_request(from, to, request);
             }
             Message::Client(Exchange::Answer { request, ref reply, .. }) => {
                 if let Reply::Applied(answer) = reply {
@@ -387,5 +387,13 @@ impl Checker<Server> for Checks {
             report.fail_unless(broken, check, nodes.iter().collect());
         }
         self.progress.observe((&self.cluster, &self.ledger), world, report);
+    }
+
+    fn waiting_since_us(&self, _: usize, _: &Observed<'_, Server>) -> Option<u64> {
+        self.progress.asked_us
+    }
+
+    fn obstacle(&self, world: &Observed<'_, Server>) -> Option<Assumption> {
+        progress::excuse(&self.cluster, true, world)
     }
 }

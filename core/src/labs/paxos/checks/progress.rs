@@ -1,12 +1,12 @@
-//! The liveness check: once faults stop, proposers finish, and a leader serves its clients.
+//! The liveness check: while a quorum can work, proposers finish, and a leader serves its clients.
 
 use std::collections::BTreeMap;
 
-use super::{Ledger, leader};
+use super::Ledger;
 use crate::lab::declared::{Assumption, Observed, Report};
 use crate::labs::paxos::Check;
 use crate::labs::paxos::protocol::synod::Ballot;
-use crate::labs::paxos::protocol::{Cluster, Server, Slot};
+use crate::labs::paxos::protocol::{Cluster, Role, Server, Slot};
 use crate::raft::message::Reply;
 use crate::raft::store::Answer;
 use crate::sim::node_set::NodeSet;
@@ -28,6 +28,8 @@ struct Probe {
     target: Slot,
     /// The number of slots that each server has applied.
     applied: Vec<Slot>,
+    /// The servers that take part.
+    servers: NodeSet,
     /// The request that each client is waiting for.
     waiting: BTreeMap<NodeId, u64>,
 }
@@ -37,6 +39,8 @@ struct Probe {
 pub(super) struct Progress {
     /// The servers that were asked to propose, and have not crashed since.
     asked: NodeSet,
+    /// The time since which a server that was asked has not learned a value.
+    pub(super) asked_us: Option<u64>,
     has_crashed: bool,
     /// The last time at which several servers were trying to get a single decree chosen.
     rivalry_us: Option<u64>,
@@ -62,8 +66,9 @@ impl Progress {
     }
 
     /// Records that a client's request reaches a server.
-    pub(super) fn on_request(&mut self, client: NodeId, number: u64) {
-        if self.probe.is_some() && self.answered.get(&client).is_none_or(|last| *last < number) {
+    pub(super) fn on_request(&mut self, client: NodeId, server: NodeId, number: u64) {
+        let takes_part = self.probe.as_ref().is_some_and(|probe| probe.servers.contains(server));
+        if takes_part && self.answered.get(&client).is_none_or(|last| *last < number) {
             self.waiting.entry(client).or_insert(number);
         }
     }
@@ -103,6 +108,8 @@ impl Progress {
         if !self.answered.is_empty() || self.asked.iter().any(has_learned) {
             report.reach(Check::Progress);
         }
+        let is_waiting = !self.asked.iter().all(has_learned);
+        self.asked_us = is_waiting.then(|| self.asked_us.unwrap_or(world.now_us()));
         if !cluster.has_log && self.asked.len() > 1 {
             let wanting = world.nodes().filter(|node| node.up && node.process().wants.is_some());
             self.rivalry_us = (wanting.count() > 1).then(|| world.now_us()).or(self.rivalry_us);
@@ -135,7 +142,8 @@ impl Progress {
         let all_must_know =
             !self.asked.is_empty() && !self.has_crashed && world.asynchrony().is_none();
         let obliged = world.nodes().filter(|node| {
-            all_must_know || self.asked.contains(node.id) && node.disks_destroyed() == 0
+            let is_asked = self.asked.contains(node.id) && world.takes_part(node.id);
+            all_must_know || is_asked && node.disks_destroyed() == 0
         });
         let is_done = |it: &Server| it.learner.applied() > 0 && it.role.ballot().is_none();
         obliged.filter(|node| !is_done(node.process())).map(|node| node.id).collect()
@@ -143,19 +151,24 @@ impl Progress {
 
     /// Probes the cluster, and returns the nodes that have been stuck since the last probe.
     fn probe_log(&mut self, ledger: &Ledger, world: &Observed<'_, Server>) -> NodeSet {
-        let leader = leader(world);
+        let servers: NodeSet =
+            world.nodes().map(|node| node.id).filter(|id| world.takes_part(*id)).collect();
+        let roles = servers.iter().map(|id| &world.node(id).process().role);
+        let leading = roles.filter(|role| matches!(role, Role::Leading(_)));
+        let leader = leading.filter_map(Role::ballot).max();
         let proposed = leader.and_then(|ballot| ledger.ballots.get(&ballot));
         let now = Probe {
             leader,
             target: ledger.last_chosen().max(proposed.map_or(0, |record| record.last)),
             applied: world.nodes().map(|node| node.process().learner.applied()).collect(),
+            servers,
             waiting: self.waiting.clone(),
         };
         let Some(before) = self.probe.replace(now) else { return NodeSet::EMPTY };
         let has_one_leader = leader.is_some() && leader == before.leader;
         let servers = world.nodes().zip(before.applied).filter(|(node, applied)| {
             let is_stuck = *applied < before.target && node.process().learner.applied() == *applied;
-            node.up && (is_stuck || !has_one_leader)
+            servers.contains(node.id) && (is_stuck || !has_one_leader)
         });
         let clients = before.waiting.iter().filter(|(id, it)| self.waiting.get(id) == Some(it));
         servers.map(|(node, _)| node.id).chain(clients.map(|(id, _)| *id)).collect()
@@ -163,11 +176,15 @@ impl Progress {
 }
 
 /// Returns the first broken assumption of progress, if any.
-fn excuse(cluster: &Cluster, can_duel: bool, world: &Observed<'_, Server>) -> Option<Assumption> {
-    let up = || world.nodes().filter(|node| node.up);
+pub(super) fn excuse(
+    cluster: &Cluster,
+    can_duel: bool,
+    world: &Observed<'_, Server>,
+) -> Option<Assumption> {
+    let up = || world.nodes().filter(|node| world.takes_part(node.id));
     let voters: NodeSet = up().filter(|it| it.disks_destroyed() == 0).map(|it| it.id).collect();
     let is_slow = |delay_us| DELAYS_PER_TIMEOUT * delay_us > cluster.timeout_us;
-    let (delay_us, write_us) = (world.max_delay_us(), world.max_write_us());
+    let (delay_us, write_us) = (world.max_delay_us(), world.max_working_write_us());
     let broken = [
         (voters.len() < cluster.quorums.phase1, Assumption::TooManyFaults),
         (voters.len() < cluster.quorums.phase2, Assumption::TooManyFaults),

@@ -341,4 +341,8 @@ impl Checker<Replica> for Checks {
             report.fail_unless(broken, check, nodes.iter().collect());
         }
     }
+
+    fn obstacle(&self, world: &Observed<'_, Replica>) -> Option<Assumption> {
+        self.hindrance(world)
+    }
 }

@@ -1,4 +1,4 @@
-//! The liveness check: once faults stop, clients are answered, even while up to f replicas lie.
+//! The liveness check: clients are answered, even while up to f replicas lie or are stopped.
 //!
 //! A lying primary can behave for any time and then stall. So the bound applies to each wait of a
 //! client, not once to the fault-free period.
@@ -32,7 +32,7 @@ pub(super) struct Wait {
 /// Returns the time that one view takes besides its timeout. Delays are cut off where they would
 /// make the check void.
 fn overhead_us(cluster: &Cluster, world: &Observed<'_, Replica>) -> u64 {
-    let delay_us = world.max_delay_us() + world.max_write_us();
+    let delay_us = world.max_delay_us() + world.max_working_write_us();
     let delay_us = delay_us.min(cluster.view_timeout_us / DELAYS_PER_TIMEOUT);
     2 * cluster.resend_us + DELAYS_PER_VIEW * delay_us
 }
@@ -97,7 +97,9 @@ impl Checks {
         if self.excuse(world).is_some() {
             return 0;
         }
-        let sound = || world.nodes().filter(|node| node.up && !self.faulty.contains(node.id));
+        let sound = || {
+            world.nodes().filter(|node| world.takes_part(node.id) && !self.faulty.contains(node.id))
+        };
         let first_us = sound().map(|node| node.process().view_timeout_us()).max().unwrap_or(0);
         let longest_us = self.cluster.timeout_after_us(u64::MAX);
         let unsound = self.cluster.replicas().minus(sound().map(|node| node.id).collect());
@@ -106,12 +108,22 @@ impl Checks {
         (0..unsound.len() + HONEST_VIEWS).map(view_us).sum()
     }
 
+    /// Returns the broken assumption that explains why a client is not served, if any.
+    pub(super) fn hindrance(&self, world: &Observed<'_, Replica>) -> Option<Assumption> {
+        let patience_us = patience_us(&self.cluster, world);
+        let mut clients = world.store_clients();
+        let is_impatient = clients.any(|(_, client)| client.request_timeout_us() < patience_us);
+        self.excuse(world).or(is_impatient.then_some(Assumption::ClientsImpatient))
+    }
+
     /// Returns the first broken assumption of progress, if any.
     fn excuse(&self, world: &Observed<'_, Replica>) -> Option<Assumption> {
         let Cluster { quorum, view_timeout_us, resend_us, .. } = self.cluster;
-        let sound = world.nodes().filter(|node| node.up && !self.faulty.contains(node.id));
+        let sound = world
+            .nodes()
+            .filter(|node| world.takes_part(node.id) && !self.faulty.contains(node.id));
         let is_slow = |delay_us| resend_us + DELAYS_PER_TIMEOUT * delay_us > view_timeout_us;
-        let (delay_us, write_us) = (world.max_delay_us(), world.max_write_us());
+        let (delay_us, write_us) = (world.max_delay_us(), world.max_working_write_us());
         let broken = [
             (sound.count() < quorum as usize, Assumption::TooManyFaults),
             (is_slow(0), Assumption::TimeoutsTight),

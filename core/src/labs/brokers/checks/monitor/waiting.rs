@@ -2,13 +2,13 @@
 
 use super::BrokerMonitor;
 use super::reviewing::Nodes;
-use crate::check::{Assumption, Now};
+use crate::check::{Assumption, Now, Overdue};
 use crate::labs::brokers::checks::BrokerCheck;
-use crate::labs::brokers::checks::fault_free::{Look, Putting, is_connected};
+use crate::labs::brokers::checks::fault_free::{Look, Putting, is_connected, usual_span_us};
 use crate::labs::brokers::checks::message::Message;
 use crate::labs::brokers::protocol::member::Broker;
 use crate::labs::brokers::protocol::node::Node;
-use crate::labs::brokers::protocol::record::Id;
+use crate::labs::brokers::protocol::record::{Id, State};
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;
 use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
 use crate::sim::process::{NodeId, Process};
@@ -40,6 +40,37 @@ impl BrokerMonitor {
     /// disk.
     pub(super) const fn outlasts_grace(&self, write_us: u64) -> bool {
         write_us > self.features.grace_us + HEARTBEAT_US
+    }
+
+    /// Returns the overdue work of a progress check: a put that is not answered, or a message that
+    /// is not delivered though all consumers are idle.
+    pub(crate) fn overdue<P: Process>(
+        &self,
+        check: BrokerCheck,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) -> Option<Overdue> {
+        let running = world.nodes().iter().filter(|node| node.runs());
+        let nodes = running.filter_map(|node| of(&node.process));
+        let since_us = match check {
+            BrokerCheck::ClientsAnswered => {
+                let producers = nodes.filter_map(Node::producer);
+                let putting = producers.filter(|producer| producer.pending().is_some());
+                putting.filter_map(|producer| Some(producer.puts().last()?.began_us)).min()?
+            }
+            BrokerCheck::DeliveredAgain => {
+                let consumers: Vec<_> = nodes.filter_map(Node::consumer).collect();
+                let has_work = consumers.iter().any(|it| it.prefetched().len() > 0);
+                if has_work || !consumers.iter().any(|it| it.is_subscribed()) {
+                    return None;
+                }
+                let is_due = |it: &&Message| it.is_promised && it.state == State::Waiting;
+                let oldest = self.undone().map(|(_, message)| message).find(is_due)?;
+                oldest.lent.map_or(oldest.since_us, |lent| lent.delivered_us)
+            }
+            _ => return None,
+        };
+        Overdue::after(since_us, 2 * (usual_span_us(&self.features) + SECOND_US), world.now_us())
     }
 
     /// Runs the checks that are due after a span of a fault-free period.

@@ -1,0 +1,126 @@
+//! Lasting faults, as progress checks see them: the servers that can still work together, and the
+//! reason why work cannot be done.
+
+use super::{Assumption, MAX_DRIFT_PPM};
+use crate::sim::disk::DiskSpeed;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, Process};
+use crate::sim::random::Probability;
+use crate::sim::time::LONGEST_RUN_US;
+use crate::sim::world::World;
+
+/// The number of a protocol's longest timeouts after which unfinished work is overdue.
+pub const OVERDUE_TIMEOUTS: u64 = 10;
+
+/// Work that a progress check promises, and that has waited for too long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Overdue {
+    /// A time at which the work was already waiting, in microseconds.
+    pub since_us: u64,
+    /// A broken assumption of the protocol's own, such as timeouts that do not fit the network.
+    pub cause: Option<Assumption>,
+}
+
+impl Overdue {
+    /// Returns the work that has waited since `since_us`, if that is longer ago than `bound_us`.
+    #[must_use]
+    pub fn after(since_us: u64, bound_us: u64, now_us: u64) -> Option<Self> {
+        (now_us.saturating_sub(since_us) > bound_us).then_some(Self { since_us, cause: None })
+    }
+}
+
+/// Lists all nodes of a world.
+pub(crate) fn all_nodes<P: Process>(world: &World<P>) -> NodeSet {
+    (0..).map(NodeId).take(world.nodes().len()).collect()
+}
+
+/// Lists those of `nodes` that are up and have a hung disk.
+pub(crate) fn hung<P: Process>(world: &World<P>, nodes: NodeSet) -> NodeSet {
+    let is_hung =
+        |id: &NodeId| world.node(*id).up && world.node(*id).disk.speed() == DiskSpeed::Hung;
+    nodes.iter().filter(is_hung).collect()
+}
+
+/// Lists those of `nodes` that wait for a hung disk. Such a node sends nothing more, whereas one
+/// that has not written since its disk hung still works.
+pub(crate) fn stalled<P: Process>(world: &World<P>, nodes: NodeSet) -> NodeSet {
+    hung(world, nodes).iter().filter(|id| world.node(*id).disk.is_behind()).collect()
+}
+
+/// Tells whether the links between two nodes are cut in both directions, without a detour.
+pub(crate) fn are_apart<P: Process>(world: &World<P>, one: NodeId, other: NodeId) -> bool {
+    !world.link(one, other).up && !world.link(other, one).up && !world.has_route(one, other)
+}
+
+/// Returns the largest group of `servers` that run, are not stalled, and reach each other but no
+/// other such server. To this group, the others are as good as crashed. Returns `None` if a
+/// partial partition leaves no such groups.
+pub(crate) fn working<P: Process>(world: &World<P>, servers: NodeSet) -> Option<NodeSet> {
+    let running: NodeSet = servers.iter().filter(|id| world.node(*id).runs()).collect();
+    let running = running.minus(stalled(world, servers));
+    let mut largest = NodeSet::EMPTY;
+    for server in running.iter() {
+        let is_linked = |other: &NodeId| *other == server || !are_apart(world, server, *other);
+        let group: NodeSet = running.iter().filter(is_linked).collect();
+        if !are_connected(world, group) {
+            return None;
+        }
+        if group.len() > largest.len() {
+            largest = group;
+        }
+    }
+    Some(largest)
+}
+
+/// Tells whether all links between `nodes` are up.
+pub(crate) fn are_connected<P: Process>(world: &World<P>, nodes: NodeSet) -> bool {
+    nodes.iter().all(|from| nodes.without(from).iter().all(|to| world.link(from, to).up))
+}
+
+/// Returns the longest that a sync can take, like [`World::max_sync_us`], but without the hung
+/// disks of `servers`: see [`stalled`].
+pub(crate) fn max_sync_us<P: Process>(world: &World<P>, servers: NodeSet) -> u64 {
+    if world.max_sync_us() < LONGEST_RUN_US {
+        return world.max_sync_us();
+    }
+    let sync_us = |id: NodeId| match world.node(id).disk.speed() {
+        DiskSpeed::Slow(sync_us) => sync_us,
+        DiskSpeed::Hung if !servers.contains(id) => LONGEST_RUN_US,
+        DiskSpeed::Hung | DiskSpeed::Normal => 0,
+    };
+    let up = all_nodes(world).iter().filter(|id| world.node(*id).up);
+    up.map(sync_us).fold(world.surroundings().sync_max_us, u64::max)
+}
+
+/// Returns a fault in force that stops messages: it explains overdue work before any other.
+pub(crate) fn blocking_fault<P: Process>(world: &World<P>) -> Option<Assumption> {
+    let all = all_nodes(world);
+    let is_paused = world.nodes().iter().any(|node| node.paused);
+    let loses =
+        |from| all.iter().any(|to| world.link(from, to).settings.loss != Probability::NEVER);
+    if !stalled(world, all).is_empty() {
+        Some(Assumption::DisksSlow)
+    } else if is_paused || !are_connected(world, all) {
+        Some(Assumption::NodesFailed)
+    } else if world.flights().any(|flight| flight.held_us.is_some()) {
+        Some(Assumption::NetworkSlow)
+    } else {
+        all.iter().any(loses).then_some(Assumption::NetworkLossy)
+    }
+}
+
+/// Returns any fault in force, the gravest first.
+pub(crate) fn any_fault<P: Process>(world: &World<P>) -> Option<Assumption> {
+    let nodes = || world.nodes().iter();
+    let others = [
+        (nodes().any(|node| !node.up), Assumption::NodesFailed),
+        (nodes().any(|node| node.disk.speed() != DiskSpeed::Normal), Assumption::DisksSlow),
+        (nodes().any(|node| node.clock.drifts(MAX_DRIFT_PPM)), Assumption::ClocksStray),
+    ];
+    blocking_fault(world).or_else(|| first_broken(&others))
+}
+
+/// Returns the first assumption that is marked as broken.
+pub(crate) fn first_broken(assumptions: &[(bool, Assumption)]) -> Option<Assumption> {
+    assumptions.iter().find_map(|(is_broken, assumption)| is_broken.then_some(*assumption))
+}

@@ -1,0 +1,76 @@
+//! The rule that all progress checks share: a run with overdue work does not pass.
+//!
+//! A check judges the periods in which its assumptions hold. On its own it would go on holding
+//! through a fault that never ends, on the strength of an earlier period. So each monitor also
+//! names the work that is [overdue](Overdue) at the moment of a verdict, and the verdict then names
+//! the fault that explains it. This rule never makes a check fail.
+
+use super::Node;
+use crate::check::outage::{any_fault, blocking_fault};
+use crate::check::{Assumption, Overdue, Verdict, Void};
+use crate::raft::client::Outcome;
+use crate::sim::world::World;
+
+/// The faults of a run, as far as they can explain overdue work.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Faults {
+    /// The gravest fault in force.
+    present: Option<Assumption>,
+    /// The last fault that has ended, and the time of its end.
+    past: Option<(Assumption, u64)>,
+}
+
+impl Faults {
+    /// Surveys the world after an intervention.
+    #[cold]
+    pub(super) fn survey(&mut self, world: &World<Node>) {
+        let before = std::mem::replace(&mut self.present, any_fault(world));
+        if let Some(fault) = before.filter(|_| self.present != before) {
+            self.past = Some((fault, world.now_us()));
+        }
+    }
+
+    /// Returns the verdict of a check that has not failed, but has `overdue` work.
+    pub(super) fn verdict(&self, overdue: Overdue, world: &World<Node>) -> Verdict {
+        let past = self.past.filter(|(_, ended_us)| *ended_us > overdue.since_us);
+        let cause = blocking_fault(world).or(overdue.cause).or(past.map(|(fault, _)| fault));
+        match cause.or(self.present) {
+            Some(assumption) => Verdict::AssumptionVoid(Void { assumption, failure: None }),
+            // No fault explains the wait, and the check's own bound has not passed yet.
+            None => Verdict::NotReached,
+        }
+    }
+}
+
+/// Finds a client of the store that has waited for longer than `bound_us` without an answer. The
+/// wait can span several requests that the client has given up. A client that has stopped asking
+/// waits on if the servers are `without_quorum`, unless the world has changed since (`changed_us`).
+pub(super) fn unserved_client(
+    world: &World<Node>,
+    bound_us: u64,
+    changed_us: u64,
+    without_quorum: bool,
+) -> Option<Overdue> {
+    let running = world.nodes().iter().filter(|node| node.runs());
+    running.filter_map(|node| node.process.client()).find_map(|client| {
+        let record = client.record();
+        if record.last()?.completed_us.is_some_and(|ended_us| ended_us < changed_us) {
+            return None;
+        }
+        let mut waited_us = 0;
+        for operated in (0..record.len()).rev().filter_map(|index| record.get(index)) {
+            let ended_us = match operated.outcome {
+                Outcome::Ok(_) => return None,
+                Outcome::Pending => world.now_us(),
+                Outcome::Unknown if without_quorum && waited_us == 0 => world.now_us(),
+                // A request that a crash of the client has ended has no time of completion.
+                Outcome::Unknown => operated.completed_us?,
+            };
+            waited_us += ended_us - operated.invoked_us;
+            if waited_us > bound_us {
+                return Some(Overdue { since_us: operated.invoked_us, cause: None });
+            }
+        }
+        None
+    })
+}

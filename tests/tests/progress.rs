@@ -1,0 +1,213 @@
+//! Progress verdicts mean the same in every lab: a run with overdue work never holds, and a
+//! protocol is judged during the faults that it tolerates.
+
+use lockstep_core::check::{Check, Kind, Verdict};
+use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::lab::{Choice, Lab, Session};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::disk::DiskSpeed;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{Moment, SECOND_US};
+
+/// The progress checks that promise something other than answers to requests. All others must
+/// notice unanswered requests, and so must those of a new lab.
+const OF_OTHER_WORK: [&str; 14] = [
+    "leader_stays",
+    "change_finished",
+    "all_apply",
+    "deadlock_broken",
+    "dead_freed",
+    "session_kept",
+    "dead_given_up",
+    "delivered_again",
+    "in_place",
+    "down_found",
+    "living_trusted",
+    "one_view",
+    "sold_is_shipped",
+    "commits_unhindered",
+];
+
+/// Lists the checks of requests that hold.
+fn holding(session: &Session) -> Vec<&'static str> {
+    let reports = session.checks().into_iter().filter(|it| it.verdict == Verdict::Holds);
+    let checks = reports.map(|report| report.check).filter(|check| check.kind() == Kind::Within);
+    checks.map(Check::name).filter(|name| !OF_OTHER_WORK.contains(name)).collect()
+}
+
+fn pass(session: &mut Session, duration_us: u64) {
+    session.go(Goal::Moment(Moment::after(session.moment().time_us + duration_us)));
+}
+
+fn played(file: &str) -> Session {
+    let scenario = Scenario::from_json(file).expect("a scenario");
+    let mut session = scenario.open();
+    session.go(Goal::Moment(scenario.end()));
+    session
+}
+
+/// Returns a check's verdict, or the broken assumption if it is void.
+fn verdict(session: &Session, check: &str) -> &'static str {
+    let report = session.checks().into_iter().find(|it| it.check.name() == check).expect(check);
+    assert_eq!(session.answer(&format!("check {check}")), report.verdict.name());
+    report.verdict.assumption().map_or(report.verdict.name(), |assumption| assumption.name())
+}
+
+#[test]
+fn no_lab_holds_once_its_clients_are_cut_off_for_good() {
+    for lab in Lab::ALL {
+        // The lab's first story with requests, without its faults. Paxos needs one with a log.
+        let stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let scenarios = stories.map(Story::scenario).filter_map(|mut scenario| {
+            scenario.choices.retain(|(_, choice)| matches!(choice, Choice::Operate { .. }));
+            (!scenario.choices.is_empty()).then_some(scenario)
+        });
+        let Some(mut scenario) = scenarios.min_by_key(|it| !it.config.asks_store()) else {
+            continue;
+        };
+        (scenario.cursor, scenario.branches) = (None, Vec::new());
+        let mut session = scenario.open();
+        pass(&mut session, 20 * SECOND_US);
+        let before = holding(&session);
+        if before.is_empty() {
+            assert!(matches!(lab, Lab::Generals | Lab::Detectors), "{lab:?} serves no request");
+            continue;
+        }
+
+        // Each request gets a moment to begin, so that it leaves work behind.
+        for (_, request) in &scenario.choices {
+            session.act(request.clone());
+        }
+        pass(&mut session, if lab == Lab::Commit { 100_000 } else { 0 });
+        let nodes = || (0..session.names().count()).map(NodeId);
+        let pairs: Vec<_> = nodes().flat_map(|from| nodes().map(move |to| (from, to))).collect();
+        for (from, to) in pairs.into_iter().filter(|(from, to)| from < to) {
+            session.act(Choice::Cut { from, to, both_ways: true });
+        }
+        pass(&mut session, 120 * SECOND_US);
+        // In a lab of layers, a request that is stuck in one layer never reaches the others.
+        let mut after = holding(&session);
+        after.retain(|name| Check::named(name).is_some_and(|it| !lab.layers().contains(&it.lab())));
+        assert_eq!(after, [""; 0], "{lab:?}, where {before:?} held");
+    }
+}
+
+#[test]
+fn verdicts_agree_with_the_records_of_the_stores_clients() {
+    for lab in [Lab::Raft, Lab::Paxos, Lab::Pbft] {
+        let mut stuck_runs = 0;
+        let trials = (0..).map(|seed| draw(seed, Demand { lab, wild: false, bug: None }).trial);
+        for mut trial in trials.filter(|trial| trial.config.asks_store()).take(30) {
+            // The first half of a random run's faults, which then stay.
+            trial.choices.truncate(trial.choices.len() / 2);
+            trial.config.load_us = Some(SECOND_US / 10);
+            let seed = trial.seed;
+            let mut session = Session::open(&trial.config, trial.seed, trial.choices);
+            pass(&mut session, 40 * SECOND_US);
+            let since_us = 10 * SECOND_US;
+            let mut recent = session.operations();
+            recent.retain(|operation| operation.invoked_us > since_us);
+            let is_unserved = |client| {
+                let own = recent.iter().filter(|operation| operation.client == client);
+                let waits = own.map(|it| {
+                    let ended_us = it.completed_us.unwrap_or(session.moment().time_us);
+                    (it.outcome != OutcomeView::Ok).then_some(ended_us - it.invoked_us)
+                });
+                waits.sum::<Option<u64>>().is_some_and(|waited_us| waited_us > 15 * SECOND_US)
+            };
+            if recent.iter().any(|operation| is_unserved(operation.client)) {
+                stuck_runs += 1;
+                assert_eq!(holding(&session), [""; 0], "{lab:?}, seed {seed}");
+            }
+        }
+        assert!(stuck_runs > 0, "{lab:?} was never stuck");
+    }
+}
+
+/// The replicated labs, each with its configuration and its check during a tolerated fault.
+const REPLICATED: [(&str, &str, &str); 3] = [
+    ("raft", "'servers': 3", "majority_suffices"),
+    ("paxos", "'servers': 3, 'log': true", "progress"),
+    ("pbft", "'servers': 4", "requests_served"),
+];
+
+fn under_load(lab: &str, config: &str, choices: &str) -> Session {
+    played(&format!(
+        "{{ lockstep: 1, lab: '{lab}', until: '40s', choices: [{choices}],
+            config: {{ {config}, load: {{ every: '300ms' }} }} }}"
+    ))
+}
+
+#[test]
+fn a_stopped_minority_is_tolerated_and_a_stopped_majority_is_named() {
+    let faults = [
+        ("{ at: '2s', disk: 'NODE', sync: 'hung' }", "disks_slow"),
+        ("{ at: '2s', pause: 'NODE' }", "nodes_failed"),
+        ("{ at: '2s', crash: 'NODE' }", "too_many_faults"),
+    ];
+    for (lab, config, check) in REPLICATED {
+        for (fault, cause) in faults {
+            for node in ["n1", "n2", "n3"] {
+                let session = under_load(lab, config, &fault.replace("NODE", node));
+                assert_eq!(verdict(&session, check), "holds", "{lab}: {fault} of {node}");
+            }
+            let two = ["n1", "n2"].map(|node| fault.replace("NODE", node)).join(",");
+            let session = under_load(lab, config, &two);
+            assert_eq!(verdict(&session, check), cause, "{lab}: two of {fault}");
+            assert_eq!(holding(&session), [""; 0], "{lab}: two of {fault}");
+        }
+    }
+}
+
+#[test]
+fn a_leader_that_waits_for_all_fails_while_a_follower_is_stopped() {
+    for fault in
+        [Choice::Pause(NodeId(2)), Choice::Disk { node: NodeId(2), speed: DiskSpeed::Hung }]
+    {
+        let mut session = played(
+            "{ lockstep: 1, lab: 'raft', until: '2s', choices: [{ at: '0ms', timeout: 'n1' }],
+               config: { servers: 3, bugs: ['waits_for_all'], load: { every: '100ms' } } }",
+        );
+        session.act(fault.clone());
+        pass(&mut session, 60 * SECOND_US);
+        assert_eq!(verdict(&session, "majority_suffices"), "fails", "{fault:?}");
+    }
+}
+
+#[test]
+fn pbft_does_not_hold_while_impatient_clients_go_unanswered() {
+    let faults = "{ at: '1s', crash: 'n1' }, { at: '1s', partition: [['n2'], ['n3'], ['n4']] },
+                  { at: '4s', heal: 'all' }";
+    let session =
+        under_load("pbft", "view_timeout: '700ms', bugs: ['view_change_sent_once']", faults);
+    assert_eq!(verdict(&session, "requests_served"), "clients_impatient");
+}
+
+#[test]
+fn participants_in_doubt_name_the_disks_that_keep_them_there() {
+    let transfer =
+        |at| format!("{{ at: '{at}', client: 'c1', spread: {{ from: 'n1', amount: 30 }} }}");
+    let (first, second) = (transfer("10ms"), transfer("1010ms"));
+    let hung = played(&format!(
+        "{{ lockstep: 1, lab: 'commit', until: '60s',
+            choices: [{first}, {{ at: '1s', disk: 'coordinator', sync: 'hung' }}, {second}] }}"
+    ));
+    assert_eq!(verdict(&hung, "doubt_resolved"), "disks_slow");
+    let slow = played(&format!(
+        "{{ lockstep: 1, lab: 'commit', until: '60s', choices: [{first}],
+            config: {{ protocol: 'replicated', disk: {{ sync: ['600ms', '600ms'] }} }} }}"
+    ));
+    assert_eq!(verdict(&slow, "doubt_resolved"), "disks_slow");
+}
+
+#[test]
+fn a_check_holds_again_once_the_fault_has_ended_and_the_clients_are_served() {
+    for (lab, config, _) in REPLICATED {
+        let faults = "{ at: '2s', pause: 'n1' }, { at: '2s', pause: 'n2' },
+                      { at: '20s', resume: 'n1' }, { at: '20s', resume: 'n2' }";
+        assert!(!holding(&under_load(lab, config, faults)).is_empty(), "{lab}");
+    }
+}
