@@ -13,6 +13,7 @@ use super::setting::{Setting, Switches};
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits};
 use super::{etcd, majority, replay};
+use crate::lab::session::MAX_STEPS;
 use crate::lab::{Choice, LabConfig, Timed};
 use crate::scenario::Scenario;
 use crate::sim::random::Probability;
@@ -39,8 +40,6 @@ const LONGEST_WATCH_US: u64 = 120 * SECOND_US;
 pub(super) const LONGEST_TIME_US: u64 = 60 * SECOND_US;
 /// The most steps of the pilot run.
 const PILOT_STEPS: u64 = 200_000;
-/// The most steps of the pilot's run of the whole script, unless the budget affords more.
-const SCRIPT_STEPS: u64 = 500_000;
 /// The most runs of the whole script for each fresh seed, and the most steps that they should take.
 /// One run shows few faults, so a small loss needs many runs to stand out from noise.
 const FRESH_REPLAYS: (u64, u64) = (4, 60_000);
@@ -161,10 +160,9 @@ impl Plan {
         let limits = Limits { watch_us: SECOND_US, round_trip_us, steps: PILOT_STEPS };
         let piloted = pilot.configure(config);
         let pilot = trial::run(&piloted, &script, 0, limits);
-        let most_steps = SCRIPT_STEPS.max(options.steps / 16);
-        let whole = script::whole(scenario, most_steps);
+        let whole = script::whole(scenario, MAX_STEPS);
         let script_steps = whole.as_ref().map_or(0, |it| replay::run(&piloted, it, 0).steps);
-        if pilot.steps >= PILOT_STEPS || script_steps >= most_steps {
+        if pilot.steps >= PILOT_STEPS || script_steps >= MAX_STEPS {
             return Err(Unsearchable::TooBusy);
         }
 

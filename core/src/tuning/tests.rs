@@ -220,9 +220,9 @@ fn a_short_script_runs_four_times_for_each_fresh_seed() {
 }
 
 #[test]
-fn a_script_that_is_too_long_to_try_is_refused() {
-    let scenario = scenario("heartbeat: '10ms'", "{ at: '3000s', crash: 'n1' }");
-    assert_eq!(Plan::new(&scenario, SMALL), Err(Unsearchable::TooBusy));
+fn a_long_script_is_tried_whole() {
+    let scenario = scenario("heartbeat: '10ms'", "{ at: '1000s', crash: 'n1' }");
+    assert!(Plan::new(&scenario, SMALL).unwrap().script_us > Some(1_000_000 * MILLISECOND_US));
 }
 
 #[test]
