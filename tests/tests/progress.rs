@@ -14,14 +14,13 @@ use lockstep_core::sim::time::{Moment, SECOND_US};
 
 /// The progress checks that promise something other than answers to requests. All others must
 /// notice unanswered requests, and so must those of a new lab.
-const OF_OTHER_WORK: [&str; 14] = [
+const OF_OTHER_WORK: [&str; 13] = [
     "leader_stays",
     "change_finished",
     "all_apply",
     "deadlock_broken",
     "dead_freed",
     "session_kept",
-    "dead_given_up",
     "delivered_again",
     "in_place",
     "down_found",
@@ -210,4 +209,25 @@ fn a_check_holds_again_once_the_fault_has_ended_and_the_clients_are_served() {
                       { at: '20s', resume: 'n1' }, { at: '20s', resume: 'n2' }";
         assert!(!holding(&under_load(lab, config, faults)).is_empty(), "{lab}");
     }
+}
+
+#[test]
+fn a_cache_that_waits_for_a_paused_home_is_not_served_though_a_dead_one_was_given_up() {
+    let session = played(
+        "{ lockstep: 1, lab: 'cache', until: '20s',
+           config: { caches: 3, features: { cache_lease: 200 },
+                     workload: { pattern: 'uniform', think: '100ms' } },
+           choices: [{ at: '2s', crash: 'n3' }, { at: '8s', pause: 'h1' }] }",
+    );
+    assert_eq!(verdict(&session, "dead_given_up"), "nodes_failed");
+}
+
+#[test]
+fn a_sold_order_that_became_a_dead_letter_is_not_shipped() {
+    let order = "client: 'c1', run: 'lock book x; ask price book; write below 10; ask send'";
+    let session = played(&format!(
+        "{{ lockstep: 1, lab: 'system', until: '60s', choices: [
+            {{ at: '1s', {order} }}, {{ at: '10s', crash: 'post' }}, {{ at: '11s', {order} }}] }}"
+    ));
+    assert_eq!(verdict(&session, "sold_is_shipped"), "dead_letter");
 }

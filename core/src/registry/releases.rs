@@ -176,6 +176,8 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Check::Raft(RaftCheck::MajoritySuffices), VoidMoreOften, None),
             (Check::Lock(LockCheck::ClientsAgree), VoidMoreOften, None),
             (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::DeadGivenUp), VoidMoreOften, None),
+            (Check::Shop(ShopCheck::SoldIsShipped), VoidMoreOften, None),
             (Check::Broker(BrokerCheck::ClientsAnswered), VoidMoreOften, None),
             (Check::Broker(BrokerCheck::DeliveredAgain), VoidMoreOften, None),
             // A member that is paused, stalled or partitioned off is absent, like a crashed one.

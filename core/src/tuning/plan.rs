@@ -121,6 +121,8 @@ pub struct Plan {
     pub is_etcd: bool,
     /// The number of runs of the whole script for each fresh seed.
     pub(super) fresh_replays: u64,
+    /// The longest scripted stall that the present timeouts always outlast, in microseconds.
+    pub(super) survived_stall_us: u64,
     /// Whether the scenario tunes its timeouts, which etcd cannot do.
     pub(super) is_tuned: bool,
     /// The number of steps after which a run of the whole script is given up.
@@ -195,6 +197,7 @@ impl Plan {
             switches: Switches::off_in(config),
             is_etcd,
             fresh_replays: (FRESH_REPLAYS.1 / script_steps.max(1)).clamp(1, FRESH_REPLAYS.0),
+            survived_stall_us: script::survived_stall_us(scenario),
             is_tuned: config.features.tuned_timeouts,
             max_script_steps: PILOT_STEPS + 10 * script_steps,
             max_run_steps: PILOT_STEPS + 10 * pilot.watched_steps * watch_us / SECOND_US,

@@ -115,6 +115,22 @@ pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse
     (kept, counts)
 }
 
+/// Returns the longest stall of a server in the script that the scenario's own timeouts outlast at
+/// any phase of the heartbeat, or 0.
+pub(super) fn survived_stall_us(scenario: &Scenario) -> u64 {
+    let (session, config) = (scenario.open(), &scenario.config);
+    let choices = session.choices();
+    let stalls_us = choices.iter().enumerate().filter_map(|(index, (at, choice))| match choice {
+        Choice::Pause(node) | Choice::Disk { node, speed: DiskSpeed::Hung }
+            if node.0 < config.servers =>
+        {
+            Some(stall_end_us(choices, index)? - at.time_us)
+        }
+        _ => None,
+    });
+    stalls_us.filter(|it| it + config.heartbeat_us <= config.election_min_us).max().unwrap_or(0)
+}
+
 /// Returns the end of the stall that the choice at `index` begins or ends, if it is part of one.
 fn stall_end_us(choices: &[Timed], index: usize) -> Option<u64> {
     let find = |wanted: Choice| move |timed: &&Timed| timed.1 == wanted;

@@ -50,6 +50,12 @@ pub(super) fn objection(plan: &Plan, result: &Measurement, present: &[Trial]) ->
     if total(trials, MAJORITY_FAILED) > 0 || is_too_short(plan, result.setting.timeouts, present) {
         return Some(Objection::Majority);
     }
+    // A scripted stall can meet the same phase of the heartbeat on every seed. At the worst phase,
+    // a follower has already waited for a whole interval when it begins.
+    let Timeouts { election_min_us, heartbeat_us, .. } = result.setting.timeouts;
+    if election_min_us < plan.survived_stall_us + heartbeat_us && plan.survived_stall_us > 0 {
+        return Some(Objection::Script);
+    }
     // Timeouts that elect at all may have to be longer, and then the first election is too.
     let must_wait = is_lower(trials, present, FAILED);
     let leaderless = if must_wait { LEADERLESS_AFTER_START } else { LEADERLESS };

@@ -667,3 +667,13 @@ fn crashes_alone_destroy_no_disk() {
     assert!(!text(&search("crashes").stdout).contains("destroy_disk"));
     assert!(text(&search("crashes,disks").stdout).contains("destroy_disk"));
 }
+
+#[test]
+fn a_choice_after_the_end_gets_a_warning() {
+    let choices = json!([{ "at": "2s", "crash": "n1" }]);
+    let scenario = json!({ "lockstep": 1, "lab": "raft", "until": "1s", "choices": choices });
+    let path = file("too-late.json", &scenario);
+    let warning = "lockstep: warning: choices after `until` (1s) are not made: 1\n";
+    assert_eq!(text(&run(&["run", &path]).stderr), warning);
+    assert_eq!(text(&run(&["run", &path, "--until", "3s"]).stderr), "");
+}

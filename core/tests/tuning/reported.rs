@@ -56,6 +56,20 @@ fn timeouts_under_which_a_majority_elects_nobody_are_reported_with_a_cure() {
 }
 
 #[test]
+fn advice_outlasts_a_stall_at_any_phase_of_the_heartbeat() {
+    let own = raft(
+        "until: '6s', config: { servers: 3, election_timeout: ['1s', '2s'], heartbeat: '100ms' },
+         choices: [{ at: 0, timeout: 'n1' },
+                   { at: '4s', pause: 'n1' }, { at: '4.8s', resume: 'n1' }]",
+    );
+    let report = search(&own, STEPS);
+    let is_exposed = |it: &&Point| it.timeouts.election_min_us < 800_000 + it.timeouts.heartbeat_us;
+    let exposed: Vec<_> = report.points.iter().filter(is_exposed).collect();
+    assert!(exposed.iter().any(|point| point.timeouts.election_min_us > 800_000));
+    assert!(exposed.iter().all(|point| point.objection.is_some()), "{exposed:?}");
+}
+
+#[test]
 fn advice_does_not_turn_short_disk_stalls_into_elections() {
     let own = case("short-disk-stalls");
     assert!(oracle::harms(&own, &hasty(&own)).contains(&"more elections"));

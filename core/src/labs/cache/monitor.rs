@@ -82,7 +82,8 @@ impl OwnMonitor for CacheWatch {
     }
 
     fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
-        self.checks.overdue(world.now_us()).filter(|_| check == CacheCheck::Answered)
+        let is_own = check == CacheCheck::Answered || check == CacheCheck::DeadGivenUp;
+        self.checks.overdue(world.now_us()).filter(|_| is_own)
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -227,6 +227,9 @@ impl OwnMonitor for SystemMonitor {
     }
 
     fn overdue(&self, check: Check, world: &World<Node>) -> Option<crate::check::Overdue> {
+        if check == Check::Shop(ShopCheck::SoldIsShipped) {
+            return self.shop.overdue(&self.queue, world.now_us());
+        }
         self.all().into_iter().find_map(|layer| layer.overdue(check, world))
     }
 

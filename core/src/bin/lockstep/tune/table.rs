@@ -150,8 +150,8 @@ fn verdict(report: &Report) -> String {
         Stage::Done(Verdict::NoneElects) => {
             "No recommendation: yours fails to elect, and no setting is better at no cost.".into()
         }
-        _ => "Found nothing better: no safe setting beats yours beyond noise without being worse \
-              in another metric."
+        _ => "Found nothing better: no safe setting that ran on fresh seeds beats yours beyond \
+              noise at no cost. More --steps may find one."
             .into(),
     };
     let mut lines = vec![headline, format!("  yours:   {}", summary(&report.points[0]))];

@@ -1,12 +1,12 @@
 //! Watches the shop: it reads what is new in each record, and keeps what became of each order.
 
 use super::ShopCheck;
-use super::deadline::{Deadlines, MAX_BACKLOG};
+use super::deadline::{DEADLINE_US, Deadlines, MAX_BACKLOG};
 use super::joins::Removals;
 use super::orders::Counter;
 use super::prices::Prices;
 use crate::check::findings::Findings;
-use crate::check::{Assumption, Failure, Now, Verdict};
+use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::labs::cache::protocol::address::{Line, Word};
@@ -213,6 +213,18 @@ impl ShopMonitor {
             (now.moment.time_us, queue.fault_free_due_us());
     }
 
+    /// Returns the oldest sold order that is neither shipped nor in the queue, if it is overdue.
+    pub(crate) fn overdue(&self, queue: &BrokerMonitor, now_us: u64) -> Option<Overdue> {
+        let mut late =
+            self.owed.iter().filter(|(_, us)| now_us > **us + 2 * DEADLINE_US).peekable();
+        late.peek()?;
+        let waiting = queued_orders(queue);
+        let lost = late.filter(|(id, _)| !waiting.contains(&Some(**id)));
+        let since_us = lost.map(|(_, sold_us)| *sold_us).min()?;
+        let cause = (queue.totals().dead > 0).then_some(Assumption::DeadLetter);
+        Some(Overdue { since_us, cause })
+    }
+
     /// Looks for orders that were sold before the fault-free period and will never be shipped. An
     /// order that waits in the queue is left to the queue's checks: it may be behind many others.
     fn judge_fault_free<'a>(
@@ -222,10 +234,7 @@ impl ShopMonitor {
         now: Now,
     ) {
         self.was_fault_free = true;
-        let mut waiting = SharedSet::default();
-        for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
-            waiting.insert(OrderId::of_message(&message.content.draft.body));
-        }
+        let waiting = queued_orders(queue);
         let check = ShopCheck::SoldIsShipped;
         let of_queue = self.missing[check as usize]
             .or_else(|| queue.verdict(BrokerCheck::Kept).assumption())
@@ -246,6 +255,15 @@ impl ShopMonitor {
             self.owed.remove(id);
         }
     }
+}
+
+/// Lists the orders whose message is stored in the queue, and not done.
+fn queued_orders(queue: &BrokerMonitor) -> SharedSet<Option<OrderId>> {
+    let mut orders = SharedSet::default();
+    for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
+        orders.insert(OrderId::of_message(&message.content.draft.body));
+    }
+    orders
 }
 
 /// What a record has past the entries that were read, which count as read from now on.
