@@ -57,6 +57,7 @@ test("changed faults give a new table, which a reload brings back", () =>
     // An edit or a reload ends the figures' web worker. Its first figures show that no download is cut short.
     await figures(page).waitFor();
     await time.fill("1.8");
+    await figures(page).waitFor();
     await page.getByRole("combobox", { name: "Machines" }).selectOption("3");
     const stops = picture(page).getByText("needs 2 of the 3");
     await stops.first().waitFor();
