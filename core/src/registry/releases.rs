@@ -170,6 +170,8 @@ pub(crate) static RELEASES: [Release; 4] = [
             // It applies while a link has a detour, and is void once an exempt order is late.
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
             (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
+            // It allows for a connection that breaks as a fault-free period begins.
+            (Check::Lock(LockCheck::HolderServed), Relaxed, None),
             // Overdue work voids a progress check, or leaves it not reached.
             (Check::Raft(RaftCheck::Liveness), VoidMoreOften, None),
             (Check::Raft(RaftCheck::RequestsAnswered), VoidMoreOften, None),

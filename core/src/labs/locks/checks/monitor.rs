@@ -578,10 +578,10 @@ impl LockMonitor {
             let call = audit.call;
             let growth = audit.close();
             let now_us = look.now.moment.time_us;
-            let peace = self
-                .circumstances
-                .peace
-                .filter(|peace| now_us >= peace.since_us && self.circumstances.has_vault);
+            // A stream that gives up on its last old message needs two round trips to reconnect.
+            let has_begun = |peace: &Peace| now_us >= peace.since_us + 2 * peace.round_us;
+            let peace =
+                self.circumstances.peace.filter(has_begun).filter(|_| self.circumstances.has_vault);
             if let (Some((holder, Meant::Renewal)), Some(peace)) = (call, peace) {
                 for (place, token) in group.shadow.held_by(holder) {
                     let resource = &look.table.resources()[usize::from(place)];
