@@ -34,7 +34,7 @@ impl Language {
             Notice::Received(changes) => self.received(names, changes),
             Notice::Ignored(ignored) => {
                 let time = self.seconds(ignored.time_us);
-                format!("{time} · {}", self.ignored(names, &ignored.choice, ignored.refusal))
+                format!("{time} s · {}", self.ignored(names, &ignored.choice, ignored.refusal))
             }
             Notice::CannotDo(reason) => self.reason(*reason).to_owned(),
             Notice::BadLink(problem) => {
