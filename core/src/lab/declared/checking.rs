@@ -176,7 +176,8 @@ impl<'a, P: Protocol> Observed<'a, P> {
         2 * self.world.max_sync_us()
     }
 
-    /// Returns the same for the nodes that [take part](Self::takes_part).
+    /// Returns [`Self::max_write_us`] without the hung disks of a replicated lab's servers. A
+    /// server that waits for such a disk does not [take part](Self::takes_part).
     #[must_use]
     pub fn max_working_write_us(&self) -> u64 {
         2 * outage::max_sync_us(self.world, self.timing.replicas)

@@ -74,7 +74,7 @@ pub struct Manifest {
     /// Checks the answer that a condition expects of a query with [`Values::Name`](super::Values).
     /// It gets the query's word and the answer. The error lists valid answers, or examples.
     pub check_answer: AnswerCheck,
-    /// Tells whether a configuration has a query, where not all do. See [`Question`].
+    /// Tells whether a run with this configuration can give the answer to a [`Question`].
     pub can_answer: fn(&LabConfig, Question<'_>) -> bool,
     /// The metrics of each node, each with the name of the field that it samples.
     pub gauges: &'static [(Metric, &'static str)],
@@ -209,7 +209,7 @@ impl Property {
         Self { name, kind: Kind::Always }
     }
 
-    /// Creates a liveness property: it must hold within a bound once faults stop.
+    /// Creates a liveness property: it must hold within a bound, under tolerated faults.
     #[must_use]
     pub const fn within(name: &'static str) -> Self {
         Self { name, kind: Kind::Within }

@@ -84,7 +84,7 @@ declare! {
         LearnedWasChosen = Property::always("learned_was_chosen"),
         /// Each answer results from applying the chosen commands in order, without a gap.
         AppliedInOrder = Property::always("applied_in_order"),
-        /// Once faults stop, proposers finish, and one leader serves the clients.
+        /// While a quorum can work, proposers finish, and one leader serves the clients.
         Progress = Property::within("progress"),
         /// Each server's store results from applying the chosen commands up to its last slot.
         StoresAgree = Property::always("stores_agree"),

@@ -79,7 +79,7 @@ declare! {
         ViewTimer = Property::always("view_timer"),
         /// A client accepts only the right result, and only from enough replicas.
         ResultRight = Property::always("result_right"),
-        /// Once faults stop, clients are answered, even while up to f replicas lie.
+        /// Clients are answered, even while up to f replicas lie or are stopped.
         RequestsServed = Property::within("requests_served"),
     }
     /// A replica's timer.
