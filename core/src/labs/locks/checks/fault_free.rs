@@ -163,15 +163,18 @@ impl FaultFree {
             let (node, what) = *pending;
             let (check, table) = match what {
                 Pending::Question(Question { group, .. }) => (LockCheck::ClientsAgree, group),
-                Pending::Unknown(table, _) => (LockCheck::ClientsAgree, Some(table)),
-                Pending::InVain(_) => (LockCheck::ClientsAgree, None),
-                Pending::Locked(_) if !detects => continue,
-                Pending::Locked(_) => (LockCheck::DeadlockBroken, None),
-                Pending::Left(table, _) | Pending::Queued(table, _)
+                // A lock that a restarted client has forgotten is also freed by its lease.
+                Pending::Unknown(table, _)
+                | Pending::Left(table, _)
+                | Pending::Queued(table, _)
                     if before.leaders[table].has_backlog =>
                 {
                     continue;
                 }
+                Pending::Unknown(table, _) => (LockCheck::ClientsAgree, Some(table)),
+                Pending::InVain(_) => (LockCheck::ClientsAgree, None),
+                Pending::Locked(_) if !detects => continue,
+                Pending::Locked(_) => (LockCheck::DeadlockBroken, None),
                 Pending::Left(table, _) | Pending::Queued(table, _) => {
                     (LockCheck::DeadFreed, Some(table))
                 }
