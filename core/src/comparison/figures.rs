@@ -56,6 +56,8 @@ pub struct Spread {
     pub median: u64,
     /// The largest value.
     pub max: u64,
+    /// The number of values: of the seeds that have such a figure.
+    pub seeds: u64,
 }
 
 impl Spread {
@@ -63,7 +65,8 @@ impl Spread {
         let mut values: Vec<u64> = values.collect();
         values.sort_unstable();
         let last = values.len().checked_sub(1)?;
-        Some(Self { min: values[0], median: values[last / 2], max: values[last] })
+        let seeds = values.len() as u64;
+        Some(Self { min: values[0], median: values[last / 2], max: values[last], seeds })
     }
 }
 

@@ -36,6 +36,23 @@ fn the_table_has_a_row_for_each_protocol_and_ends_in_a_link_to_the_same_runs() {
 }
 
 #[test]
+fn a_figure_that_only_some_seeds_have_says_how_many() {
+    // The followers depose this leader only with some seeds.
+    let faults = serde_json::json!([{ "at": "1s", "slow": "leader", "by": "120ms" }]);
+    let script = serde_json::json!({ "comparison": 1, "duration": "4s", "faults": faults });
+    let path = format!("{}/sometimes-deposed.json", env!("CARGO_TARGET_TMPDIR"));
+    fs::write(&path, script.to_string()).unwrap();
+    let result = json(&["compare", &path, "--json", "--seeds", "8"]);
+    let phases = result["runs"].as_array().unwrap().iter().flat_map(|run| run["phases"].as_array());
+    let figures = phases.flatten().flat_map(|phase| phase["figures"].as_object().unwrap().values());
+    let counts: Vec<u64> = figures.filter_map(|figure| figure["seeds"].as_u64()).collect();
+    let partial = counts.iter().filter(|seeds| **seeds < 8).count();
+    let (table, ..) = lockstep(&["compare", &path, "--seeds", "8"]);
+    assert!(0 < partial && partial < counts.len(), "{counts:?}");
+    assert_eq!(table.matches(" n=").count(), partial, "{table}");
+}
+
+#[test]
 fn the_table_and_the_json_give_the_time_to_a_new_leader_beside_the_gap() {
     let result = json(&["compare", "slow-leader", "--json", "--seeds", "1"]);
     let crash = &result["runs"][0]["phases"][3];

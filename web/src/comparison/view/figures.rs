@@ -17,8 +17,8 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
     );
     let about = choose!(
         language,
-        "The table counts each verdict, and gives medians over all seeds with their range.",
-        "Tabel menghitung tiap hasil, dan memberi median dari semua seed beserta rentangnya.",
+        "The table counts each verdict, and gives medians over the seeds with their range.",
+        "Tabel menghitung tiap hasil, dan memberi median dari seed-seed itu beserta rentangnya.",
     );
     html! {
         <section aria-labelledby="seeds">
@@ -91,8 +91,19 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
             </li>
         }
     };
-    let count = |count: u64| count.to_string();
-    let time = |time_us| words::duration(language, time_us);
+    let count = &|count: u64| count.to_string();
+    let time = &|time_us| words::duration(language, time_us);
+    let spread = |spread: Option<Spread>, write: &dyn Fn(u64) -> String| {
+        let (figure, count) = (median_and_range(spread?, write), spread?.seeds);
+        Some(match count == seeds {
+            true => figure,
+            false => say!(
+                language,
+                "{figure}, in {count} of {seeds}",
+                "{figure}, pada {count} dari {seeds}"
+            ),
+        })
+    };
     let facts = [
         (
             choose!(language, "Messages per write", "Pesan per penulisan"),
@@ -113,11 +124,13 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
 }
 
 /// Writes the median, and the range if there is one.
-fn spread(spread: Option<Spread>, write: impl Fn(u64) -> String) -> Option<String> {
-    let Spread { min, median, max } = spread?;
+fn median_and_range(
+    Spread { min, median, max, .. }: Spread,
+    write: &dyn Fn(u64) -> String,
+) -> String {
     let [min, median, max] = [min, median, max].map(write);
     // A common unit is written once.
     let low = min.split_once('\u{a0}').filter(|(_, unit)| max.ends_with(&format!("\u{a0}{unit}")));
     let low = low.map_or(&*min, |(number, _)| number);
-    Some(if min == max { median } else { format!("{median} ({low}–{max})") })
+    if min == max { median } else { format!("{median} ({low}–{max})") }
 }

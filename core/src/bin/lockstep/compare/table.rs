@@ -55,11 +55,11 @@ fn row(run: &Run, phase: usize, summary: &Summary, seeds: u64) -> [String; 8] {
         run.contender.title.to_owned(),
         verdict_text(verdict, run.scenario.config.names()),
         format!("{}/{seeds}", summary.seeds_with(verdict.kind())),
-        spread(summary.new_leader_us, MILLISECOND_US),
-        spread(summary.gap_us, MILLISECOND_US),
-        spread(summary.messages, 1),
-        spread(summary.delays, 1),
-        spread(summary.latency_us, MILLISECOND_US),
+        spread(summary.new_leader_us, MILLISECOND_US, seeds),
+        spread(summary.gap_us, MILLISECOND_US, seeds),
+        spread(summary.messages, 1, seeds),
+        spread(summary.delays, 1, seeds),
+        spread(summary.latency_us, MILLISECOND_US, seeds),
     ]
 }
 
@@ -76,11 +76,13 @@ fn verdict_text(verdict: Verdict, names: Names) -> String {
     }
 }
 
-/// Writes the median, and the range unless all values are equal.
-fn spread(spread: Option<Spread>, unit: u64) -> String {
-    let Some(Spread { min, median, max }) = spread else { return "-".to_owned() };
+/// Writes the median, the range unless all values are equal, and the number of seeds that have the
+/// figure unless all do.
+fn spread(spread: Option<Spread>, unit: u64, all_seeds: u64) -> String {
+    let Some(Spread { min, median, max, seeds }) = spread else { return "-".to_owned() };
     let [min, median, max] = [min, median, max].map(|value| (value + unit / 2) / unit);
-    if min == max { median.to_string() } else { format!("{median} ({min}-{max})") }
+    let figure = if min == max { median.to_string() } else { format!("{median} ({min}-{max})") };
+    if seeds == all_seeds { figure } else { format!("{figure} n={seeds}") }
 }
 
 /// Describes a fault, with the servers that its roles have hit.
@@ -127,8 +129,9 @@ fn disagreement(Disagreement { at_us, position, applied }: &Disagreement, names:
 fn conditions(script: &Script, seeds: u64) -> String {
     format!(
         "Verdicts are those of seed {seed}; \"seeds\" counts the seeds with the same verdict.\n\
-         Figures are medians (and ranges) over {seeds} {unit}. Costs are per write, without \
-         heartbeats.\n\
+         Figures are medians (and ranges) over {seeds} {unit}, or over the n seeds that have \
+         them.\n\
+         Costs are per write, without heartbeats.\n\
          A new leader is timed from the fault. A gap is a client's wait, with its own timeout.\n\
          Equal for all: {machines} servers; {clients} clients that each write every {interval} and \
          time out after {request};\n\
