@@ -127,6 +127,7 @@ impl fmt::Display for Wrong {
             Self::NoSuchName(name) => write!(formatter, "unknown name {name:?}"),
             Self::NeverAnswered(answer) => write!(formatter, "the answer is never {answer:?}"),
             Self::NeverHappens(event) => write!(formatter, "{event:?} never happens in this lab"),
+            Self::AlreadySo => formatter.write_str("has no effect: it is already so"),
             Self::NotComparable(query) => {
                 write!(formatter, "the answer to {query:?} is not a number")
             }

@@ -78,6 +78,8 @@ pub enum Wrong {
     NotComparable(String),
     /// This text follows a whole condition.
     AfterCondition(String),
+    /// A choice plants a bug that is planted, or mends one that is not.
+    AlreadySo,
 }
 
 /// What keeps a text from being JSON.

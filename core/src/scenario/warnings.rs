@@ -1,13 +1,14 @@
-//! Finds the conditions and queries in a scenario that cannot be meant.
+//! Finds the conditions, queries and changes of bugs in a scenario that cannot be meant.
 //!
 //! Typed on the command line or in the page, they are refused. A file or a link that holds one
 //! still opens, and the reader is warned.
 
-use super::{Answer, Caption, Problem, Scenario};
+use super::{Answer, Caption, Problem, Scenario, Wrong};
 use crate::analysis::condition::scope::Scope;
 use crate::analysis::condition::{Fact, Relation};
 use crate::analysis::message_clocks::ClockQuery;
-use crate::lab::Names;
+use crate::lab::numbered::AnyBug;
+use crate::lab::{Choice, Names};
 
 impl Scenario {
     /// Returns the scope in which conditions on any of its branches are read.
@@ -17,7 +18,8 @@ impl Scenario {
         Scope::new(&self.config, self.choices.iter().chain(of_branches))
     }
 
-    /// Lists what cannot be meant in its breakpoints and captions. The lab must be loaded.
+    /// Lists what cannot be meant in its breakpoints, captions and choices. The lab must be
+    /// loaded.
     #[must_use]
     pub fn warnings(&self) -> Vec<Problem> {
         let (scope, names) = (self.scope(), self.config.names());
@@ -30,6 +32,15 @@ impl Scenario {
             for (field, problem) in of_caption(&scope, names, caption) {
                 warnings.push(problem.within(format!("captions[{place}].{field}")));
             }
+        }
+        let mut planted: Vec<u16> = self.config.all_bugs().map(AnyBug::number).collect();
+        for (place, (_, choice)) in self.choices.iter().enumerate() {
+            let Choice::Plant { bug, planted: is_wanted } = *choice else { continue };
+            if planted.contains(&bug) == is_wanted {
+                warnings.push(Problem::new(format!("choices[{place}]"), Wrong::AlreadySo));
+            }
+            planted.retain(|other| *other != bug);
+            planted.extend(is_wanted.then_some(bug));
         }
         warnings
     }

@@ -655,6 +655,34 @@ fn a_choice_without_effect_gets_a_warning_with_its_reason() {
 }
 
 #[test]
+fn a_choice_that_changes_nothing_gets_a_warning() {
+    let warnings = |name, choices| {
+        let path = file(name, &json!({ "lockstep": 1, "lab": "raft", "choices": choices }));
+        text(&run(&["run", &path]).stderr).matches("it is already so").count()
+    };
+    let idle = json!([
+        { "at": "1ms", "heal": ["n1", "n2"] },
+        { "at": "2ms", "heal": "all" },
+        { "at": "3ms", "disk": "n2", "sync": "normal" },
+        { "at": "4ms", "cut": ["n1", "n2"] },
+        { "at": "5ms", "cut": ["n2", "n1"] },
+        { "at": "6ms", "mend": "vote_twice" },
+        { "at": "7ms", "plant": "vote_twice" },
+        { "at": "8ms", "plant": "vote_twice" },
+    ]);
+    assert_eq!(warnings("idle.json", idle), 6);
+    let undone = json!([
+        { "at": "1ms", "cut": ["n1", "n2"] },
+        { "at": "2ms", "heal": "all" },
+        { "at": "3ms", "disk": "n2", "sync": "hung" },
+        { "at": "4ms", "disk": "n2", "sync": "normal" },
+        { "at": "5ms", "plant": "vote_twice" },
+        { "at": "6ms", "mend": "vote_twice" },
+    ]);
+    assert_eq!(warnings("undone.json", undone), 0);
+}
+
+#[test]
 fn crashes_alone_destroy_no_disk() {
     let choices =
         json!([{ "at": "10ms", "client": "c1", "spread": { "from": "n1", "amount": 30 } }]);

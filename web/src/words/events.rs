@@ -446,6 +446,7 @@ impl Language {
                 "the round trip to another node's place is unknown",
                 "waktu pulang-pergi ke tempat node lain tidak diketahui",
             ),
+            Refusal::AlreadySo => choose!(self, "it is already so", "keadaannya sudah begitu"),
             Refusal::Honest => {
                 choose!(self, "the node is not lying", "node tidak sedang berbohong")
             }

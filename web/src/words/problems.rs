@@ -84,6 +84,10 @@ impl Language {
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::Newer => {
                 self.broken_link(wrong).to_owned()
             }
+            Wrong::AlreadySo => {
+                choose!(self, "has no effect: it is already so", "tidak berpengaruh: sudah begitu")
+                    .to_owned()
+            }
             // No link says any of these: the page does without the words.
             Wrong::NotText(_)
             | Wrong::NotJson(_)
