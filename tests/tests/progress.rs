@@ -7,10 +7,12 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::result_json;
 use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
+use serde_json::Value;
 
 /// The progress checks that promise something other than answers to requests. All others must
 /// notice unanswered requests, and so must those of a new lab.
@@ -126,6 +128,97 @@ fn verdicts_agree_with_the_records_of_the_stores_clients() {
     }
 }
 
+/// Describes the requests for which running nodes wait, as the lab's result records them. A place
+/// in a lock's queue is an answer.
+fn waiting(session: &Session) -> Vec<String> {
+    let state = &result_json(session)["state"];
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    let running = |nodes: &Value| {
+        list(nodes).into_iter().filter(|node| node["up"] == true && node["paused"] == false)
+    };
+    let describe = |node: Value, fields: &[&str]| {
+        let values = fields.iter().map(|field| node[field].to_string());
+        (!node[fields[0]].is_null())
+            .then(|| format!("{}: {}", node["name"], values.collect::<String>()))
+    };
+    let locks = &state["locks"];
+    let queued: Vec<Value> =
+        list(&locks["resources"]).iter().flat_map(|it| list(&it["queue"])).collect();
+    let clients = running(&locks["clients"])
+        .filter(|client| queued.iter().all(|place| place["client"] != client["name"]))
+        .filter_map(|client| describe(client, &["waits", "transaction", "attempt"]));
+    let caches = running(&state["cache"]["caches"]).filter_map(|it| describe(it, &["operation"]));
+    let producers = running(&state["queue"]["producers"])
+        .filter_map(|producer| Some(producer["putting"][0].as_str()?.to_owned()));
+    let servers = (1..=session.config().servers).filter(|_| session.config().lab() == Lab::Commit);
+    let doubters = servers.map(|number| format!("state n{number}"));
+    let doubters = doubters.filter(|query| session.answer(query) == "prepared");
+    clients.chain(caches).chain(producers).chain(doubters).collect()
+}
+
+#[test]
+fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
+    for lab in [Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Commit] {
+        let mut stuck_runs = 0;
+        for seed in 0..20 {
+            let mut trial = draw(seed, Demand { lab, wild: false, bug: None }).trial;
+            // All requests of a random run, and the first half of its faults. Then one node is
+            // cut off for good.
+            let later = trial.choices.split_off(trial.choices.len() / 2).into_iter();
+            let middle = trial.choices.last().map_or(Moment::START, |(at, _)| *at);
+            let count = trial.config.names().count();
+            let is_alone = |node: &NodeId| u64::from(node.0) == seed % u64::from(count);
+            let (alone, others) = (0..count).map(NodeId).partition(is_alone);
+            trial.choices.push((middle, Choice::Partition(vec![alone, others])));
+            trial.choices.extend(later.filter(|(_, it)| matches!(it, Choice::Operate { .. })));
+            let last_us = trial.choices.last().map_or(0, |(at, _)| at.time_us);
+            let mut session = Session::open(&trial.config, trial.seed, trial.choices);
+            pass(&mut session, last_us + SECOND_US);
+            let before = waiting(&session);
+            if before.is_empty() {
+                continue;
+            }
+            pass(&mut session, 60 * SECOND_US);
+            if let Some(stuck) = waiting(&session).iter().find(|it| before.contains(it)) {
+                stuck_runs += 1;
+                // The lock table's Raft cluster may be well while a client cannot reach it.
+                let mut held = holding(&session);
+                held.retain(|name| !matches!(Check::named(name), Some(Check::Raft(_))));
+                assert_eq!(held, [""; 0], "{lab:?}, seed {seed}, {stuck}");
+            }
+        }
+        assert!(stuck_runs > 0, "{lab:?} was never stuck");
+    }
+}
+
+#[test]
+fn detectors_do_not_hold_while_a_partition_keeps_their_opinions_wrong() {
+    let split = "{ at: '30s', partition: [['n1'], ['n2', 'n3']] }";
+    let run = |choices: &str| {
+        played(&format!(
+            "{{ lockstep: 1, lab: 'detectors', until: '90s', choices: [{choices}],
+                config: {{ nodes: 3, features: {{ swim: true }} }} }}"
+        ))
+    };
+    let (lasting, healed) = (run(split), run(&format!("{split}, {{ at: '50s', heal: 'all' }}")));
+    assert_eq!(verdict(&lasting, "living_trusted"), "nodes_failed");
+    assert_eq!(verdict(&lasting, "down_found"), "holds");
+    assert_eq!(verdict(&healed, "living_trusted"), "holds");
+}
+
+#[test]
+fn a_message_is_not_in_place_while_its_brokers_cannot_reach_each_other() {
+    let run = |fault: &str| {
+        played(&format!(
+            "{{ lockstep: 1, lab: 'queue', until: '90s', config: {{ consumers: 1 }}, choices: [
+                {{ at: '1s', crash: 'c1' }}, {{ at: '2s', client: 'p1', put: 'a' }},
+                {{ at: '30s', crash: 'n3' }}, {fault}] }}"
+        ))
+    };
+    assert_eq!(verdict(&run(""), "in_place"), "holds");
+    assert_eq!(verdict(&run("{ at: '30s', cut: ['n1', 'n2'] }"), "in_place"), "nodes_failed");
+}
+
 /// The replicated labs, each with its configuration and its check during a tolerated fault.
 const REPLICATED: [(&str, &str, &str); 3] = [
     ("raft", "'servers': 3", "majority_suffices"),
@@ -174,6 +267,14 @@ fn a_leader_that_waits_for_all_fails_while_a_follower_is_stopped() {
         pass(&mut session, 60 * SECOND_US);
         assert_eq!(verdict(&session, "majority_suffices"), "fails", "{fault:?}");
     }
+}
+
+#[test]
+fn paxos_fails_if_a_bug_stops_it_while_the_old_leaders_disk_hangs() {
+    let config = "servers: 3, log: true, bugs: ['votes_counted_by_value']";
+    assert_eq!(verdict(&under_load("paxos", config, ""), "progress"), "holds");
+    let hung = under_load("paxos", config, "{ at: '2s', disk: 'n1', sync: 'hung' }");
+    assert_eq!(verdict(&hung, "progress"), "fails");
 }
 
 #[test]

@@ -172,6 +172,8 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
             // It allows for a connection that breaks as a fault-free period begins.
             (Check::Lock(LockCheck::HolderServed), Relaxed, None),
+            // It waits for a forgotten lock's lease, which begins when the leader first commits.
+            (Check::Lock(LockCheck::ClientsAgree), Relaxed, None),
             // Overdue work voids a progress check, or leaves it not reached.
             (Check::Raft(RaftCheck::Liveness), VoidMoreOften, None),
             (Check::Raft(RaftCheck::RequestsAnswered), VoidMoreOften, None),
@@ -182,6 +184,10 @@ pub(crate) static RELEASES: [Release; 4] = [
             (Check::Shop(ShopCheck::SoldIsShipped), VoidMoreOften, None),
             (Check::Broker(BrokerCheck::ClientsAnswered), VoidMoreOften, None),
             (Check::Broker(BrokerCheck::DeliveredAgain), VoidMoreOften, None),
+            (Check::Broker(BrokerCheck::InPlace), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::DownFound), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::LivingTrusted), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::OneView), VoidMoreOften, None),
             // A member that is paused, stalled or partitioned off is absent, like a crashed one.
             (Check::Raft(RaftCheck::MajoritySuffices), Stricter, None),
             (Check::Raft(RaftCheck::Liveness), Stricter, None),

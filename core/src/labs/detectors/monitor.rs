@@ -1,7 +1,7 @@
 //! What watches the detectors in a world of the laboratory.
 
 use super::view::{DetectorsView, detectors_view};
-use crate::check::{Check, Failure, Verdict};
+use crate::check::{Check, Failure, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::{Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
@@ -62,6 +62,11 @@ impl OwnMonitor for DetectorMonitor {
             Check::Detector(check) => Self::verdict(self, check),
             _ => Verdict::NotReached,
         }
+    }
+
+    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let Check::Detector(check) = check else { return None };
+        Self::overdue(self, check, world, Participant::own::<Node>)
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

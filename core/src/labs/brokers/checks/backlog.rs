@@ -70,6 +70,11 @@ impl Backlog {
         overtaken.flatten().filter_map(|(_, id)| still_free(id)).min()
     }
 
+    /// Lists the messages that are not on the brokers of their keys.
+    pub(super) fn misplaced(&self) -> impl Iterator<Item = Id> {
+        self.misplaced.iter().copied()
+    }
+
     /// Finds the lowest message that was misplaced in `before`, and still is.
     pub(super) fn still_misplaced(&self, before: &Self) -> Option<Id> {
         self.misplaced.iter().find(|id| before.misplaced.contains(id)).copied()

@@ -122,6 +122,8 @@ impl Peace {
 pub(super) struct FaultFree {
     /// When the next look is due, in microseconds.
     pub next_us: Option<u64>,
+    /// The time of the last intervention.
+    pub changed_us: u64,
     span_us: u64,
     /// The maximum duration of a disk sync since the last intervention, in microseconds.
     pub sync_us: u64,
@@ -151,7 +153,7 @@ impl FaultFree {
     ) {
         let others_us = SECOND_US.max(2 * WRITES * sync_us);
         let usual_us = |features: &Features| usual_span_us(features) + others_us;
-        self.sync_us = sync_us;
+        (self.changed_us, self.sync_us) = (now_us, sync_us);
         self.span_us = features.map_or(0, usual_us);
         self.rest_us = features.map_or(0, |features| features.rest_us + features.visibility_us);
         self.next_us = is_fault_free.then_some(now_us + self.span_us);

@@ -16,7 +16,7 @@ use crate::sim::random::Probability;
 use crate::sim::world::World;
 
 use super::disks::Stalls;
-use crate::check::MAX_DRIFT_PPM;
+use crate::check::{Assumption, MAX_DRIFT_PPM, Overdue};
 
 /// After how many periods nobody doubts themselves any more who hears from all others: a good probe
 /// each takes one off a score of seven, and a period is as many times longer.
@@ -33,6 +33,12 @@ pub(super) struct FaultFree {
     pub(super) is_passable: bool,
     /// The time at which the fault-free period is long enough to be checked.
     pub(super) due_us: u64,
+    /// The time of the last intervention.
+    changed_us: u64,
+    /// The time that the detectors would need to agree with the facts, if there were no fault.
+    span_us: u64,
+    /// Whether messages take too long for the probe period.
+    is_slow: bool,
     /// What can delay messages.
     pub(super) stalls: Stalls,
     /// How the nodes are set.
@@ -89,7 +95,8 @@ impl FaultFree {
         let cuts = |one: NodeId| up.iter().filter(|other| cut(one, *other)).count();
         let most_cuts = up.iter().map(cuts).max().unwrap_or(0);
         let still = is_quiet && !loses && !held;
-        let is_fault_free = still && most_cuts == 0 && delay_us * 4 <= features.period_us;
+        let is_slow = delay_us * 4 > features.period_us;
+        let is_fault_free = still && most_cuts == 0 && !is_slow;
         let Features { period_us, ping_timeout_us, helpers, .. } = features;
         let in_time =
             ping_timeout_us + 5 * delay_us <= period_us && 3 * delay_us <= ping_timeout_us;
@@ -101,8 +108,26 @@ impl FaultFree {
         let slow_until_us = last.slow_until_us.max(world.now_us() + slow_us);
         let span_us = span_us(&features, u64::from(up.len()).max(2), delay_us);
         let due_us = since_us.max(slow_until_us) + span_us;
-        let features = Some(features);
-        Self { since_us, is_fault_free, is_passable, due_us, stalls, features, slow_until_us }
+        Self {
+            since_us,
+            is_fault_free,
+            is_passable,
+            due_us,
+            changed_us: world.now_us(),
+            span_us,
+            is_slow,
+            stalls,
+            features: Some(features),
+            slow_until_us,
+        }
+    }
+
+    /// Returns the wait of a wrong opinion, if the world has been unchanged for a whole span and
+    /// no inspection has judged that time.
+    pub(super) fn overdue(&self, now_us: u64) -> Option<Overdue> {
+        let overdue = Overdue::after(self.changed_us, self.span_us, now_us)?;
+        let cause = self.is_slow.then_some(Assumption::NetworkSlow);
+        (self.due_us != u64::MAX).then_some(Overdue { cause, ..overdue })
     }
 }
 

@@ -28,6 +28,7 @@ mod look;
 mod monitor;
 mod news;
 mod probes;
+mod promises;
 mod record;
 mod words;
 

@@ -6,15 +6,16 @@ use super::conduct::{self, KeptNumbers, Pulse};
 use super::fault_free::FaultFree;
 use super::look::{Arrival, Look};
 use super::news;
+use super::promises::{Broken, broken_promises};
 use super::record::Record;
 use super::words::SeenGroup;
 use crate::check::findings::Findings;
-use crate::check::{Assumption, Failure, Verdict};
+use crate::check::{Assumption, Failure, Overdue, Verdict};
 use crate::labs::detectors::protocol::message::{Group, Packet};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule::GenerationByClock;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
-use crate::labs::detectors::protocol::setting::{Features, Sender};
+use crate::labs::detectors::protocol::setting::Features;
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::old::OldRule::SettingsUnheard;
@@ -270,74 +271,32 @@ impl DetectorMonitor {
         }
     }
 
-    /// What must have come about by now.
+    /// Returns the overdue work of a progress check: an opinion that a lasting fault keeps wrong.
+    pub(crate) fn overdue<P: Process>(
+        &self,
+        check: DetectorCheck,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) -> Option<Overdue> {
+        let overdue = self.fault_free.overdue(world.now_us())?;
+        let broken = broken_promises(&self.fault_free, world, of);
+        broken.iter().any(|promise| promise.check == check).then_some(overdue)
+    }
+
+    /// Runs the checks that are due at the end of a fault-free period.
     fn judge<P: Process>(&mut self, world: &World<P>, of: impl Fn(&P) -> Option<&Node>) {
-        let nodes: Vec<(NodeId, &Node, bool)> = (0..)
-            .map(NodeId)
-            .zip(world.nodes())
-            .filter_map(|(id, seat)| Some((id, of(&seat.process)?, seat.up)))
-            .collect();
-        for (at, node, _) in nodes.iter().filter(|(.., up)| *up) {
-            for (about, other, up) in nodes.iter().filter(|(about, ..)| about != at) {
-                for by in Detector::ALL {
-                    let Some(opinion) = node.opinion(*about, by) else { continue };
-                    let (check, promise, is_kept) = if *up {
-                        let is_kept = opinion == Opinion::Alive;
-                        (
-                            DetectorCheck::LivingTrusted,
-                            promise_to_trust(by, other, &self.fault_free),
-                            is_kept,
-                        )
-                    } else {
-                        let is_kept = matches!(opinion, Opinion::Failed | Opinion::Forgotten);
-                        let promise = promise_to_find(by, node, *about, world);
-                        (DetectorCheck::DownFound, promise, is_kept)
-                    };
-                    self.compare(check, [*at, *about], (promise, is_kept), world);
-                }
-                for group in Group::ALL.into_iter().filter(|_| *up) {
-                    let by = group.detector();
-                    if node.runs(by) {
-                        let known = node.group(group).member(*about).claim;
-                        let is_kept = known.opinion != Opinion::Forgotten
-                            && known.incarnation == other.group(group).incarnation();
-                        let promise = promise_to_trust(by, node, &self.fault_free);
-                        self.compare(
-                            DetectorCheck::OneView,
-                            [*at, *about],
-                            (promise, is_kept),
-                            world,
-                        );
-                    }
-                }
-            }
+        for Broken { check, nodes, missing } in broken_promises(&self.fault_free, world, &of) {
+            self.findings.fail_unless(missing, check, nodes.into(), (None, None), world);
         }
+        let up = || world.nodes().iter().filter(|seat| seat.up).filter_map(|it| of(&it.process));
         for check in DetectorCheck::WHILE_FAULT_FREE {
             let is_promised =
                 |node: &Node| Detector::ALL.into_iter().any(|by| check.is_of(by) && node.runs(by));
-            if nodes.iter().any(|(_, node, up)| *up && is_promised(node)) {
+            if up().any(is_promised) {
                 self.promised[check as usize] = true;
             } else {
                 self.findings.void(check, Assumption::Unpromised);
             }
-        }
-    }
-
-    /// Looks whether what one node thinks of another is as was promised.
-    fn compare<P: Process>(
-        &mut self,
-        check: DetectorCheck,
-        nodes: [NodeId; 2],
-        (promise, is_kept): (Promise, bool),
-        world: &World<P>,
-    ) {
-        let missing = match promise {
-            Promise::Nothing => return,
-            Promise::Made => None,
-            Promise::Without(assumption) => Some(assumption),
-        };
-        if !is_kept {
-            self.findings.fail_unless(missing, check, nodes.into(), (None, None), world);
         }
     }
 }
@@ -409,59 +368,6 @@ impl Seen {
             }
         }
     }
-}
-
-/// A detector's guarantee about a node at the end of a fault-free period.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Promise {
-    /// Nothing, whatever is set.
-    Nothing,
-    /// That its opinion is right.
-    Made,
-    /// The same, but something is missing that it rests on.
-    Without(Assumption),
-}
-
-/// Returns whether a detector guarantees to consider a running node alive in a fault-free period.
-fn promise_to_trust(by: Detector, about: &Node, fault_free: &FaultFree) -> Promise {
-    let features = &about.setup().features;
-    let slow_disks = fault_free.stalls.excuse_silence(by, features, fault_free.since_us);
-    let unless_stalled = slow_disks.map_or(Promise::Made, Promise::Without);
-    match by {
-        _ if !DetectorCheck::LivingTrusted.is_of(by) => Promise::Nothing,
-        Detector::Timeout => {
-            let is_silent = matches!(features.sent_by, Sender::Worker) && about.worker().is_stuck();
-            if is_silent || features.timeout_us < 3 * features.beat_us {
-                Promise::Without(Assumption::BeatsRare)
-            } else {
-                unless_stalled
-            }
-        }
-        // Two who believe each other to have failed never find out.
-        _ if features.full_sync_us == 0 => Promise::Without(Assumption::NoFullSyncs),
-        _ => unless_stalled,
-    }
-}
-
-/// Whether a detector promises that a node which is down has failed by now: φ may have learned to
-/// be patient for very long. Whether it has learned rightly is [`DetectorCheck::SilenceNoticed`].
-fn promise_to_find<P: Process>(
-    by: Detector,
-    node: &Node,
-    about: NodeId,
-    world: &World<P>,
-) -> Promise {
-    let is_due = match by {
-        Detector::Connection => world.connection(node.setup().node, about).is_some(),
-        Detector::Swim | Detector::Lifeguard => true,
-        _ => {
-            let watch = node.watch(about);
-            let clock = world.node(node.setup().node).clock;
-            let silent_us = clock.steady_us(world.now_us()) - watch.alive_us();
-            watch.estimate(by).is_some_and(|estimate| silent_us > estimate.allowed_us + 1_000)
-        }
-    };
-    if is_due { Promise::Made } else { Promise::Nothing }
 }
 
 /// Whom a node has no reason to accuse: who runs, can be reached, and could be for a while.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Ledger;
+use crate::check::outage::first_broken;
 use crate::lab::declared::{Assumption, Observed, Report};
 use crate::labs::paxos::Check;
 use crate::labs::paxos::protocol::synod::Ballot;
@@ -197,5 +198,5 @@ pub(super) fn excuse(
             Assumption::TimeoutsTight,
         ),
     ];
-    broken.into_iter().find_map(|(is_broken, assumption)| is_broken.then_some(assumption))
+    first_broken(&broken)
 }

@@ -4,6 +4,7 @@
 //! client, not once to the fault-free period.
 
 use super::Checks;
+use crate::check::outage::first_broken;
 use crate::lab::declared::{Assumption, Observed, Report};
 use crate::labs::pbft::Check;
 use crate::labs::pbft::protocol::{Cluster, Replica};
@@ -130,7 +131,6 @@ impl Checks {
             (is_slow(write_us), Assumption::DisksSlow),
             (is_slow(delay_us + write_us), Assumption::NetworkSlow),
         ];
-        let timing = broken.into_iter().find_map(|(is_broken, it)| is_broken.then_some(it));
-        self.unsafe_because(world).or(timing)
+        self.unsafe_because(world).or(first_broken(&broken))
     }
 }

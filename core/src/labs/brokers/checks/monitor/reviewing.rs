@@ -75,6 +75,16 @@ impl BrokerMonitor {
         backlog
     }
 
+    /// Returns the time since which a message has waited that is not on the brokers of its key.
+    /// Each frame asks this, so only the first waiting messages are examined.
+    pub(super) fn oldest_misplaced_us(&self, brokers: &[(NodeId, &Broker)]) -> Option<u64> {
+        const MAX_EXAMINED: usize = 64;
+        let nodes = Nodes { table: self.rings.last()?, brokers, held: &SharedSet::default() };
+        let mut backlog = Backlog::default();
+        self.undone().take(MAX_EXAMINED).for_each(|(id, _)| self.review(id, nodes, &mut backlog));
+        backlog.misplaced().filter_map(|id| Some(self.messages.get(&id)?.since_us)).min()
+    }
+
     /// Computes the backlog from every waiting message.
     fn whole_backlog(&self, nodes: Nodes<'_>) -> Backlog {
         let mut backlog = Backlog::default();

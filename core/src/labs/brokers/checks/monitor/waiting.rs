@@ -42,8 +42,8 @@ impl BrokerMonitor {
         write_us > self.features.grace_us + HEARTBEAT_US
     }
 
-    /// Returns the overdue work of a progress check: a put that is not answered, or a message that
-    /// is not delivered though all consumers are idle.
+    /// Returns the overdue work of a progress check: a put that is not answered, a message that is
+    /// not delivered though all consumers are idle, or one that a fault keeps from its brokers.
     pub(crate) fn overdue<P: Process>(
         &self,
         check: BrokerCheck,
@@ -67,6 +67,12 @@ impl BrokerMonitor {
                 let is_due = |it: &&Message| it.is_promised && it.state == State::Waiting;
                 let oldest = self.undone().map(|(_, message)| message).find(is_due)?;
                 oldest.lent.map_or(oldest.since_us, |lent| lent.delivered_us)
+            }
+            BrokerCheck::InPlace if !self.fault_free.is_fault_free() => {
+                let up = world.nodes().iter().zip((0..).map(NodeId)).filter(|(node, _)| node.up);
+                let brokers = up.filter_map(|(node, id)| Some((id, of(&node.process)?.broker()?)));
+                let brokers: Vec<_> = brokers.collect();
+                self.oldest_misplaced_us(&brokers)?.max(self.fault_free.changed_us)
             }
             _ => return None,
         };
