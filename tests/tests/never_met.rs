@@ -3,7 +3,16 @@
 use lockstep_core::scenario::Scenario;
 
 /// A lab, its configuration, a condition that it can never meet, and a similar one that it can.
-const CASES: [(&str, &str, &str, &str); 11] = [
+const CASES: [(&str, &str, &str, &str); 20] = [
+    ("raft", "servers: 3", "copies c1 at least 4", "copies c1 at least 3"),
+    ("raft", "servers: 3", "copies c1 is 4", "copies c1 at most 4"),
+    ("locks", "clients: 2", "cycle at least 3", "cycle at least 2"),
+    ("cache", "caches: 3", "hit_rate at least 101", "hit_rate is 100"),
+    ("paxos", "servers: 3", "informed at least 4", "informed is 3"),
+    ("commit", "servers: 3", "doubters at least 4", "doubters at least 3"),
+    ("pbft", "servers: 4", "prepares n1 at least 9", "prepares n1 at least 3"),
+    ("pbft", "servers: 4", "commits n1 is 5", "commits n1 is 4"),
+    ("pbft", "servers: 4", "replies c1 at least 5", "replies c1 at least 2"),
     ("paxos", "log: true", "chosen is X", "log_length is 1"),
     ("paxos", "log: true", "learned n1 is X", "applied n1 is 1"),
     ("paxos", "log: false", "applied n1 is 1", "learned n1 is X"),

@@ -6,7 +6,7 @@ use crate::format::text::parse_duration;
 use crate::format::word::{instead, shortened};
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::Lab;
-use crate::lab::query::{MORE, NOBODY, NOTHING, Question, Subject, Topic, Values, one_of};
+use crate::lab::query::{MORE, Max, NOBODY, NOTHING, Question, Subject, Topic, Values, one_of};
 
 /// The precision of answers that are times, in microseconds.
 const TENTH_US: u64 = 100_000;
@@ -32,6 +32,9 @@ impl Scope<'_> {
             Values::Count | Values::Integer => {
                 let whole = answer.parse::<i128>().ok().filter(|it| it.to_string() == *answer);
                 must_be(whole.is_some(), Kind::Number)?;
+                if let Some(max) = self.max(topic).filter(|max| whole > Some((*max).into())) {
+                    return Err(Problem::new("", Wrong::OutOfBounds(Must::LieBetween(0, max))));
+                }
                 let is_possible = whole >= Some(0) || topic.values == Values::Integer;
                 if is_possible { Ok(()) } else { one_of("", ["0", "1", "2", "…"]) }
             }
@@ -95,7 +98,8 @@ impl Scope<'_> {
             Values::Servers | Values::Clients => {
                 (false, Some(self.node_answers(topic).len() as u64 - 1))
             }
-            Values::Count | Values::SmallCount | Values::Time | Values::Numbers => (false, None),
+            Values::Count => (false, self.max(topic)),
+            Values::SmallCount | Values::Time | Values::Numbers => (false, None),
         };
         let Some(number) = number(bound) else { return problem(Wrong::NotA(Kind::Number)) };
         let is_too_high =
@@ -110,6 +114,15 @@ impl Scope<'_> {
             }
             _ => Ok(()),
         }
+    }
+
+    /// Returns the highest answer that a topic's queries can have in this run.
+    fn max(&self, topic: &Topic) -> Option<u64> {
+        Some(match topic.max? {
+            Max::Servers => self.config.servers.into(),
+            Max::Clients => self.nodes(Subject::Client).count() as u64,
+            Max::Percent => 100,
+        })
     }
 
     /// Lists the nodes that a topic's answers can name, and `nobody`.

@@ -2,7 +2,7 @@
 
 use crate::lab::LabView;
 use crate::lab::NodeName;
-use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness};
+use crate::lab::query::{Answers, Max, NOBODY, Subject, Topic, Values, Witness};
 use crate::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
 use crate::raft::client::Outcome;
 use crate::sim::node_set::NodeSet;
@@ -33,13 +33,13 @@ const OUTCOMES: Values = Values::Text(&["ok", "true", "false", "—", "committed
 /// The query topics for the key-value store and its clients.
 pub(crate) static OF_STORE: [Topic; 8] = [
     Topic::new("kept", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
-    Topic::open("copies", &[Subject::Client], Values::Count),
+    Topic::open("copies", &[Subject::Client], Values::Count).up_to(Max::Servers),
     Topic::open("told", &[Subject::Client], TOLD).optional(),
     Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
     Topic::new("answered", &[Subject::Client], Answers::OneOf(&["yes", "no"])).optional(),
     Topic::open("outcome", &[Subject::Client, Subject::Request], OUTCOMES).optional(),
     Topic::open("latency", &[Subject::Client], Values::Count).optional(),
-    Topic::open("survivors", &[], Values::Count).optional(),
+    Topic::open("survivors", &[], Values::Count).optional().up_to(Max::Servers),
 ];
 
 /// Returns the store's keys on the server that has applied the most entries.

@@ -37,7 +37,7 @@ pub use store::BoxedCaller;
 pub use view::{NodeView, Picture, View};
 
 pub use super::metrics::Metric;
-pub use super::query::{Answers, Question, Subject, Topic, Values};
+pub use super::query::{Answers, Max, Question, Subject, Topic, Values};
 pub use super::{Lab, Names};
 pub use crate::check::Assumption;
 pub use crate::sim::liar::Edit;

@@ -32,3 +32,14 @@ pub enum Values {
     /// looks at the first.
     Numbers,
 }
+
+/// The highest value of a [count](Values::Count).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Max {
+    /// The number of servers.
+    Servers,
+    /// The number of clients.
+    Clients,
+    /// 100.
+    Percent,
+}

@@ -2,7 +2,7 @@
 
 use crate::lab::LabConfig;
 use crate::lab::LabView;
-use crate::lab::query::{Answers, Subject, Topic, Values, one_of};
+use crate::lab::query::{Answers, Max, Subject, Topic, Values, one_of};
 use crate::labs::cache::protocol::address::{Line, Word};
 use crate::labs::cache::protocol::state::CacheState;
 
@@ -23,7 +23,7 @@ static TOPICS: [Topic; 6] = [
     Topic::open("copy", &[Subject::Server, Subject::Name], Values::Numbers).optional(),
     Topic::open("memory", &[Subject::Name], Values::Numbers),
     Topic::open("messages", &[], Values::Count),
-    Topic::open("hit_rate", &[], Values::Count).optional(),
+    Topic::open("hit_rate", &[], Values::Count).optional().up_to(Max::Percent),
     Topic::open("accesses", &[], Values::Count),
 ];
 

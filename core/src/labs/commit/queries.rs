@@ -5,7 +5,9 @@ use super::fields::account_state;
 use super::picture::{CoordinatorView, Money, participants};
 use super::protocol::{Answer, Disk, Node, Outcome, TransactionId, Variant};
 use super::{State, variant};
-use crate::lab::declared::{Answers, Fields, Observed, Question, Subject, Topic, Value, Values};
+use crate::lab::declared::{
+    Answers, Fields, Max, Observed, Question, Subject, Topic, Value, Values,
+};
 use crate::lab::{LabConfig, NodeName};
 use crate::sim::node_set::NodeSet;
 
@@ -30,7 +32,7 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::new("told", TRANSACTION, Answers::OneOf(ANSWERS)),
     Topic::new("read", TRANSACTION, Answers::Open).optional(),
     Topic::open("in_doubt", &[], Values::Servers),
-    Topic::new("doubters", &[], Answers::Open),
+    Topic::new("doubters", &[], Answers::Open).up_to(Max::Servers),
     Topic::new("refusals", &[], Answers::Open),
     Topic::new("total", &[], Answers::Open),
     Topic::new("adds_up", &[], YES_NO),

@@ -5,7 +5,7 @@ use crate::lab::LabConfig;
 use crate::lab::LabView;
 use crate::lab::NodeName;
 use crate::lab::cluster::answers::{OF_SERVERS, answer as of_servers, listed};
-use crate::lab::query::{Answers, NOBODY, Subject, Topic, Values, Witness, one_of};
+use crate::lab::query::{Answers, Max, NOBODY, Subject, Topic, Values, Witness, one_of};
 use crate::labs::locks::protocol::Owner;
 
 static OF_LOCKS: [Topic; 9] = [
@@ -17,7 +17,7 @@ static OF_LOCKS: [Topic; 9] = [
     Topic::open("waits", &[Subject::Client], Values::Name).optional(),
     Topic::open("lost", &[Subject::Name], Values::Count),
     Topic::open("value", &[Subject::Name], Values::Count),
-    Topic::open("cycle", &[], Values::Count),
+    Topic::open("cycle", &[], Values::Count).up_to(Max::Clients),
 ];
 
 /// What can be asked in this lab.

@@ -3,7 +3,7 @@
 use super::State;
 use super::protocol::Letter;
 use crate::lab::LabConfig;
-use crate::lab::declared::{Answers, Question, Subject, Topic, Values};
+use crate::lab::declared::{Answers, Max, Question, Subject, Topic, Values};
 use crate::lab::query::one_of;
 
 /// The answer that there is no such value.
@@ -21,7 +21,7 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::new("learned", SERVER, LETTER).optional(),
     Topic::new("voted", SERVER, LETTER).optional(),
     Topic::new("proposed", SERVER, LETTER).optional(),
-    Topic::new("informed", &[], Answers::Open).optional(),
+    Topic::new("informed", &[], Answers::Open).optional().up_to(Max::Servers),
     Topic::open("promised", SERVER, Values::Name).optional(),
     Topic::open("voted_in", SERVER, Values::Name).optional(),
     Topic::new("state", SERVER, Answers::OneOf(State::NAMES)).optional(),

@@ -13,7 +13,7 @@ mod replica;
 mod view;
 
 use crate::lab::declared::{
-    Adapter, Answers, Config, Count, Edit, Lab, Label, Manifest, Metric, Named, Names, Number,
+    Adapter, Answers, Config, Count, Edit, Lab, Label, Manifest, Max, Metric, Named, Names, Number,
     Property, Shape, Subject, TimerRole, Tone, Topic, Values, declare, stories,
 };
 use crate::sim::bounds::Bounds;
@@ -179,17 +179,17 @@ const QUERIES: &[Topic] = &[
     Topic::new("stable", SERVER, Answers::Open),
     Topic::new("last_accepted", SERVER, LETTER).giving(Values::Name),
     Topic::new("last_executed", SERVER, LETTER).giving(Values::Name),
-    Topic::new("prepares", SERVER, FEW).giving(Values::Count),
-    Topic::new("commits", SERVER, FEW).giving(Values::Count),
+    Topic::new("prepares", SERVER, FEW).giving(Values::Count).up_to(Max::Servers),
+    Topic::new("commits", SERVER, FEW).giving(Values::Count).up_to(Max::Servers),
     Topic::new("primary", &[], Answers::Server),
     Topic::new("agreed", &[], Answers::OneOf(&["yes", "no"])),
-    Topic::new("quorum", &[], FEW).giving(Values::Count),
+    Topic::new("quorum", &[], FEW).giving(Values::Count).up_to(Max::Servers),
     Topic::new("tolerated", &[], Answers::OneOf(&["0", "1", "2"])),
     Topic::new("log_length", &[], Answers::Open),
     Topic::new("number", &[Subject::Request], LETTER).giving(Values::Name),
     Topic::new("executed_by", CLIENT, Answers::Open).giving(Values::Servers),
     Topic::new("number_of", CLIENT, FEW).giving(Values::Count).optional(),
-    Topic::new("replies", CLIENT, FEW).giving(Values::Count),
+    Topic::new("replies", CLIENT, FEW).giving(Values::Count).up_to(Max::Servers),
     Topic::open("value", &[Subject::Name], Values::Text(&[])).optional(),
 ];
 
