@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { assertAccessible, open, site, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, site, withPage } from "./harness.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-marking-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -83,3 +83,39 @@ test("links are pasted on a phone, and a file that cannot be read is named", () 
     assert.equal(await page.locator(".marking").evaluate((main) => main.scrollWidth), 390);
     await assertAccessible(page);
   }));
+
+test("a folder is chosen or dropped, and its table's columns are named and corrected", async () => {
+  const path = join(folder, "class");
+  mkdirSync(join(path, "late"), { recursive: true });
+  const rows = [`Bogor Barat,Ayu,${link("2300", "n1")}`, `Kota Depok,Citra,${link("2311", "n2")}`];
+  writeFileSync(join(path, "form.csv"), ["Stadt,Wer,Link", ...rows].join("\n"));
+  writeFileSync(join(path, "late", "Dewi.pdf"), "%PDF-1.7\n");
+  for (const [language, label, view] of [
+    ["en", "Name", { width: 1280, height: 720 }],
+    ["id", "Nama", { width: 390, height: 844, theme: "dark" }],
+  ]) {
+    await withPage({ language, ...view }, async (page) => {
+      await open(page, { fragment: "#marking", told: true });
+      await page.locator(".marking-link input").fill(exercise);
+      await page.locator(".marking-link button").click();
+      await page.locator(".marking-current b").waitFor();
+      await shoot(page, `marking-forms-${language}`);
+      if (language === "en") {
+        const session = await page.context().newCDPSession(page);
+        const data = { items: [], files: [path], dragOperationsMask: 1 };
+        for (const type of ["dragEnter", "dragOver", "drop"]) await session.send("Input.dispatchDragEvent", { type, x: 200, y: 300, data });
+      } else {
+        await page.locator("input[webkitdirectory]").setInputFiles(path);
+      }
+      await page.locator(".is-reached tr").waitFor();
+      assert.deepEqual(await names(page), ["late/Dewi", "Kota Depok", "Bogor Barat"]);
+      await page.getByText(/A "Stadt" \((guessed|dugaan)\)/).click();
+      await page.getByRole("combobox", { name: label, exact: true }).selectOption('B "Wer"');
+      await page.getByRole("rowheader", { name: "Ayu" }).waitFor();
+      assert.deepEqual(await names(page), ["late/Dewi", "Citra", "Ayu"]);
+      assert.equal(await page.locator(".marking").evaluate((main) => main.scrollWidth), view.width);
+      await shoot(page, `marking-columns-${language}`);
+      await assertAccessible(page);
+    });
+  }
+});

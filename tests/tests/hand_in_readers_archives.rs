@@ -21,7 +21,7 @@ fn zip_with(method: CompressionMethod, files: &[(&str, &[u8])]) -> Vec<u8> {
     writer.finish().unwrap().into_inner()
 }
 
-fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip_with(CompressionMethod::Deflated, files)
 }
 
@@ -64,6 +64,12 @@ fn moodles_layouts_give_one_submission_for_each_student() {
 }
 
 #[test]
+fn a_student_s_pdf_has_a_row_outside_its_archive_too() {
+    let submissions = read("Ayu_481_assignsubmission_file_a.pdf", b"%PDF-1.7").unwrap();
+    assert_eq!(summary(&submissions), ["Ayu||Unreadable(Pdf)"]);
+}
+
+#[test]
 fn canvas_gives_full_names_and_lateness() {
     let archive = zip(&[
         ("darnelivo_LATE_7102_link.html", &page(1)),
@@ -100,13 +106,9 @@ fn other_files_are_lists_or_are_named_after_their_students() {
 }
 
 #[test]
-fn workbooks_are_refused() {
-    let xlsx = zip(&[("[Content_Types].xml", b""), ("xl/workbook.xml", b"")]);
-    let media_type = b"application/vnd.oasis.opendocument.spreadsheet";
-    let ods = zip_with(CompressionMethod::Stored, &[("mimetype", media_type)]);
-    for workbook in [xlsx, ods] {
-        assert!(read("class", &workbook).unwrap_err().to_string().ends_with("save it as CSV"));
-    }
+fn a_binary_workbook_is_refused() {
+    let xlsb = zip(&[("[Content_Types].xml", b""), ("xl/workbook.bin", b"")]);
+    assert!(read("class", &xlsb).unwrap_err().to_string().ends_with("save it as CSV"));
 }
 
 #[test]

@@ -2,10 +2,10 @@
 
 use lockstep_core::exercise::{Assignment, Breach, BuiltIn, Difference};
 use lockstep_core::lab::{Choice, Timed};
-use lockstep_core::marking::read::{Content, Link, Source, Submission, Timestamp, Unreadable};
+use lockstep_core::marking::read::{Content, Link, Submission, Timestamp, Unreadable};
 use lockstep_core::marking::{
-    Class, Entry, Group, Judgement, Outcome, Refusal, Row, Table, exercise_in, linked_scenario,
-    matching_built_in,
+    Class, Doubt, Entry, Group, Judgement, Outcome, Refusal, Row, Table, exercise_in,
+    linked_scenario, matching_built_in,
 };
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
@@ -34,15 +34,15 @@ fn hand_in(number: &str, moves: &[Timed]) -> Scenario {
     exercise().for_student(number).hand_in(moves, own)
 }
 
-fn right(number: &str) -> Scenario {
+pub(super) fn right(number: &str) -> Scenario {
     hand_in(number, &[crash(0, 200_000)])
 }
 
-fn wrong(number: &str) -> Scenario {
+pub(super) fn wrong(number: &str) -> Scenario {
     hand_in(number, &[crash(1, 200_000)])
 }
 
-fn changed(mut link: Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {
+pub(super) fn changed(mut link: Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {
     change(&mut link);
     link
 }
@@ -52,16 +52,7 @@ fn link(text: String) -> Link {
 }
 
 fn with(name: &str, content: Content) -> Submission {
-    let (id, student_number, source) = (None, None, Source::default());
-    Submission {
-        name: name.into(),
-        id,
-        student_number,
-        source,
-        is_late: false,
-        time: None,
-        content,
-    }
+    Submission { name: name.into(), content, ..Submission::default() }
 }
 
 fn named(name: &str, scenario: &Scenario) -> Submission {
@@ -88,7 +79,13 @@ fn class(submissions: impl IntoIterator<Item = Submission>) -> Class {
 }
 
 fn marked(submissions: impl IntoIterator<Item = Submission>) -> Table {
-    let (exercise, mut class) = (exercise(), class(submissions));
+    judged([submissions.into_iter().map(Entry::from).collect()])
+}
+
+/// Marks the entries of several files.
+pub(super) fn judged(files: impl IntoIterator<Item = Vec<Entry>>) -> Table {
+    let (exercise, mut class) = (exercise(), Class::default());
+    files.into_iter().for_each(|entries| _ = class.add(entries));
     let judge = |link: &str| (link.to_owned(), Judgement::new(&exercise, link));
     class.judgements = class.unmarked().into_iter().map(judge).collect();
     Table::new(&exercise, &class)
@@ -214,8 +211,35 @@ fn a_mistyped_number_does_not_hide_a_classmate() {
         numbered("1", named("Bima", &right("2"))),
         numbered("1", named("Ayu", &right("1"))),
     ]);
+    assert_eq!(results(&table), [("Bima", "wrong variant"), ("Ayu", "reached")]);
+}
+
+#[test]
+fn a_join_under_another_name_or_none_is_flagged() {
+    let own = |name, link| identified("m1", named(name, &link));
+    let table = marked([own("Bima", right("1")), own("Ayu", right("1"))]);
     assert_eq!(flags(&table, "Ayu"), ["Replaces a hand-in under the name Bima."]);
     assert_eq!(table.rows[0].group(), Group::Attention);
+    let listed = identified("m1", with("Bima", Content::Nothing));
+    let table = judged([vec![listed.into()], vec![own("Ayu", right("1")).into()]]);
+    assert_eq!(flags(&table, "Ayu"), ["Includes an entry under the name Bima."]);
+    let table = marked([numbered("1", named("Ayu", &right("1"))), named("", &wrong("1"))]);
+    assert_eq!(table.rows[0].doubts, [Doubt::Order, Doubt::Unnamed]);
+}
+
+#[test]
+fn identical_explanations_are_flagged_unless_they_are_short() {
+    let pair = |reasons: [&str; 2]| {
+        let student = |(number, reason): (&str, &str)| {
+            let explain = |it: &mut Scenario| it.hand_in.as_mut().unwrap().reason = reason.into();
+            named(number, &changed(right(number), explain))
+        };
+        flags(&marked(["1", "2"].into_iter().zip(reasons).map(student)), "2")
+    };
+    let reason = "The leader crashes, and nobody else times out before the end.";
+    assert_eq!(pair([reason, &reason.to_uppercase().replace(',', "")]), ["Same explanation as 1."]);
+    assert!(pair([reason, &reason.replace("end", "run ends")]).is_empty());
+    assert!(pair(["I crashed the leader."; 2]).is_empty());
 }
 
 #[test]
@@ -265,8 +289,8 @@ fn the_csv_has_the_unmet_goal_and_keeps_claims_apart() {
     let expected = format!(
         "\u{feff}claimed_name,claimed_number,course_id,result,goal_reached,needs_attention,cause,\
          flags,move_count,moves,setting,claimed_tries,claimed_reason,submitted,late,notes,source,\
-         link\r\n\"Zoë, S.\",2301140001,,not reached,no,no,Not met: leader is nobody (the run \
-         answers n1).,,1,crash n2 at 200ms,,2,Because.,2026-10-12 08:00:00,no,,,#{}\r\n",
+         link,columns\r\n\"Zoë, S.\",2301140001,,not reached,no,no,Not met: leader is nobody (the \
+         run answers n1).,,1,crash n2 at 200ms,,2,Because.,2026-10-12 08:00:00,no,,,#{},\r\n",
         wrong("2301140001").encode(),
     );
     assert_eq!(csv, expected);

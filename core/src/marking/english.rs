@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Damage, Flag, Likeness, Missing, Move, Outcome, Row, UnmetLine};
+use super::{Damage, Doubt, Flag, Likeness, Missing, Move, Outcome, Row, UnmetLine};
 use crate::exercise::{Assignment, Breach, Difference};
 use crate::format::text::duration;
 
@@ -74,13 +74,17 @@ impl Row {
         })
     }
 
-    /// Lists the remarks on which hand-in and which link count.
+    /// Lists the remarks on which hand-in, link and number count.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let (hand_ins, links) = (self.hand_in_count, self.entry.link_count);
         let notes = [
             (hand_ins > 1).then(|| format!("{hand_ins} hand-ins; the last with a link counts.")),
-            (links > 1).then(|| format!("{links} links; the student's last counts.")),
+            (links > 1 && !self.has_other_task)
+                .then(|| format!("{links} links; the student's last counts.")),
+            self.has_other_task.then(|| "A later link is for another exercise.".to_owned()),
+            (self.ignored_number.as_ref())
+                .map(|number| format!("{number} is not taken for the student number.")),
         ];
         notes.into_iter().flatten().collect()
     }
@@ -137,7 +141,22 @@ impl fmt::Display for Flag {
             Likeness::Number => format!("Same student number as {others}"),
             Likeness::Moves => format!("Same moves as {others}, at the same microseconds"),
             Likeness::Identity => format!("Replaces a hand-in under the name {others}"),
+            Likeness::Reason => format!("Same explanation as {others}"),
+            Likeness::Id => format!("Same ID or address as {others}"),
+            Likeness::Name => format!("Same name as in {others}; it may be one student"),
+            Likeness::Listing => format!("Includes an entry under the name {others}"),
         };
         write!(formatter, "{}.", sentence.trim_end_matches('.'))
+    }
+}
+
+impl fmt::Display for Doubt {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::SeveralStudents => "Has links for several student numbers.",
+            Self::RivalLinks => "Has different links in several columns or files.",
+            Self::Order => "No time shows which hand-in is the last, and their results differ.",
+            Self::Unnamed => "A link without a name replaces a hand-in with its number.",
+        })
     }
 }

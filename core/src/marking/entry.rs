@@ -1,12 +1,12 @@
-//! A submission, reduced to the link that counts. It holds only plain values, so it can be sent to
-//! another thread or from the web worker.
+//! A submission, reduced to the links that may count. It holds only plain values, so it can be sent
+//! to another thread or from the web worker.
 
 use serde::{Deserialize, Serialize};
 
-use super::read::{Content, Link, Submission, Timestamp, Unreadable};
+use super::read::{Content, Link, Submission, Timestamp, Unreadable, has_several_students, task};
 use crate::exercise::student_key;
+use crate::scenario::Wrong;
 use crate::scenario::link::LONGEST_LINK;
-use crate::scenario::{Scenario, Wrong};
 
 /// The most characters that are kept of a name, an ID or a given number.
 const MAX_NAME_CHARS: usize = 120;
@@ -28,8 +28,22 @@ pub struct Entry {
     pub is_late: bool,
     /// The number of links in it.
     pub link_count: usize,
-    /// The link that counts, or the reason why there is none.
+    /// The last link, or the reason why there is none. In a row, the link that counts.
     pub claim: Result<Claim, Missing>,
+    /// The last of the earlier links for each other task, in the order found.
+    pub other_tasks: Vec<Claim>,
+    /// The student's email address or username.
+    pub login: Option<String>,
+    /// Whether the given number only looks like a student number.
+    pub is_number_guessed: bool,
+    /// The time under [each reading](Submission::possible_times) that the file allows.
+    pub possible_times: Vec<Option<Timestamp>>,
+    /// Whether its links were made for several student numbers.
+    pub has_several_students: bool,
+    /// Whether several of its cells or files hold different hand-ins for one task.
+    pub has_rival_links: bool,
+    /// The letters of the columns that it was read from; empty unless it is a table's row.
+    pub columns: String,
 }
 
 /// A link that opens, and what it says of itself. None of this is verified.
@@ -47,6 +61,8 @@ pub struct Claim {
     pub reason: String,
     /// The number of moves that the link's own exercise allows.
     pub max_moves: Option<u8>,
+    /// A hash that is the same for one student's attempts at one exercise.
+    pub task: u64,
 }
 
 /// The reason why a hand-in has no link to run.
@@ -96,12 +112,17 @@ impl Entry {
 
 impl From<Submission> for Entry {
     fn from(submission: Submission) -> Self {
-        let Submission { name, id, student_number, source, is_late, time, content } = submission;
-        let (link_count, claim) = match content {
-            Content::Links(links) => (links.len(), last_claim(&links)),
-            Content::NoLink => (0, Err(Missing::NoLink)),
-            Content::Nothing => (0, Err(Missing::Nothing)),
-            Content::Unreadable(cause) => (0, Err(Missing::Unreadable(cause))),
+        let Submission { name, id, login, student_number, source, content, .. } = submission;
+        let links = content.links();
+        let claim = match content {
+            // The exercise's own link, which a reply may quote, counts only if there is no other.
+            Content::Links(_) => {
+                let own = links.iter().rfind(|link| !link.is_handout());
+                own.or(links.last()).ok_or(Missing::NoLink).and_then(claim)
+            }
+            Content::NoLink => Err(Missing::NoLink),
+            Content::Nothing => Err(Missing::Nothing),
+            Content::Unreadable(cause) => Err(Missing::Unreadable(cause)),
         };
         let short = |text: &str| text.trim().chars().take(MAX_NAME_CHARS).collect::<String>();
         Self {
@@ -109,10 +130,17 @@ impl From<Submission> for Entry {
             id: id.as_deref().map(short).filter(|id| !id.is_empty()),
             given_number: student_number.as_deref().map(short).filter(|it| is_number(it)),
             source: source.to_string(),
-            time,
-            is_late,
-            link_count,
+            time: submission.time,
+            is_late: submission.is_late,
+            link_count: links.len(),
+            other_tasks: claim.as_ref().map(|last| other_tasks(links, last)).unwrap_or_default(),
             claim,
+            login: login.as_deref().map(short).filter(|login| !login.is_empty()),
+            is_number_guessed: submission.is_number_guessed,
+            possible_times: submission.possible_times,
+            has_several_students: has_several_students(links),
+            has_rival_links: submission.has_rival_links,
+            columns: submission.columns,
         }
     }
 }
@@ -121,13 +149,23 @@ fn is_number(text: &str) -> bool {
     !student_key(text).is_empty()
 }
 
-/// Returns the claim of the last link. The exercise's own link, which a reply often quotes, counts
-/// only if there is no other.
-fn last_claim(links: &[Link]) -> Result<Claim, Missing> {
-    let is_handout = |it: &Scenario| it.exercise.is_some() && it.hand_in.is_none();
-    let own = links.iter().rfind(|link| !link.scenario.as_ref().is_ok_and(is_handout));
-    let scenario = own.or(links.last()).ok_or(Missing::NoLink)?.scenario.as_ref();
-    let scenario = scenario.map_err(|problem| {
+/// Returns the claim of the last link for each task other than that of `last`.
+fn other_tasks(links: &[Link], last: &Claim) -> Vec<Claim> {
+    let mut seen = vec![last.task];
+    let is_new = |link: &&Link| {
+        let task = link.scenario.as_ref().ok().map(task).filter(|task| !seen.contains(task));
+        seen.extend(task);
+        task.is_some()
+    };
+    let own = links.iter().rev().filter(|link| !link.is_handout());
+    let mut claims = Vec::from_iter(own.filter(is_new).flat_map(claim));
+    claims.reverse();
+    claims
+}
+
+/// Returns what a link says of itself.
+fn claim(link: &Link) -> Result<Claim, Missing> {
+    let scenario = link.scenario.as_ref().map_err(|problem| {
         Missing::Damaged(match problem.wrong {
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::UnknownVersion(_) => {
                 Damage::Incomplete
@@ -149,5 +187,6 @@ fn last_claim(links: &[Link]) -> Result<Claim, Missing> {
         tries: hand_in.map(|it| it.tries),
         reason: hand_in.map(|it| it.reason.clone()).unwrap_or_default(),
         max_moves: scenario.exercise.as_ref().map(|exercise| exercise.allow.max_moves),
+        task: task(scenario),
     })
 }

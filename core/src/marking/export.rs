@@ -7,7 +7,7 @@ use crate::exercise::Assignment;
 use crate::scenario::exercise::MAX_MOVES;
 
 /// The columns. Scripts rely on them, so new ones are appended.
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 19] = [
     "claimed_name",
     "claimed_number",
     "course_id",
@@ -26,6 +26,7 @@ const COLUMNS: [&str; 18] = [
     "notes",
     "source",
     "link",
+    "columns",
 ];
 /// Without this mark, Excel does not read the file as UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -58,6 +59,7 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
     let yes_or_no = |is_so: bool| if is_so { "yes" } else { "no" }.to_owned();
     let unmet = judgement.into_iter().flat_map(|it| it.unmet.iter().flatten());
     let cause = row.cause(exercise).into_iter().chain(unmet.map(ToString::to_string));
+    let flags = row.flags.iter().map(ToString::to_string);
     let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into());
     [
         entry.name.clone(),
@@ -67,7 +69,7 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         judgement.and_then(Judgement::is_reached).map(yes_or_no).unwrap_or_default(),
         yes_or_no(row.group() == Group::Attention),
         joined(cause, " "),
-        joined(&row.flags, " "),
+        joined(flags.chain(row.doubts.iter().map(ToString::to_string)), " "),
         joined(row.moves().map(<[_]>::len), ""),
         joined(moves, ", "),
         joined(judgement.and_then(|it| it.setting.as_ref()), ""),
@@ -78,6 +80,7 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         joined(row.notes(), " "),
         entry.source.clone(),
         row.link().map(|link| format!("#{link}")).unwrap_or_default(),
+        entry.columns.clone(),
     ]
 }
 

@@ -1,13 +1,19 @@
-//! Likenesses between rows. A flag states a fact; it does not say who copied, or that anybody did.
+//! Likenesses between rows, and doubts about one. A flag states a fact; it does not say who copied,
+//! or that anybody did.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::class::{Student, name_key};
+use super::name::{Name, Relation};
+use super::student::Student;
 use super::{Entry, Row};
 use crate::exercise::student_key;
 
 /// The most students that a flag names.
 const MAX_NAMED: usize = 3;
+/// The fewest letters and digits of an explanation that two students do not write by chance.
+const MIN_REASON_CHARS: usize = 30;
+/// The most rows with one name or ID that are compared. A value that more share says nothing.
+const MAX_NAMESAKES: usize = 4;
 
 /// A likeness between a row and some others.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +37,27 @@ pub enum Likeness {
     Moves,
     /// The ID or number, with a hand-in under another name, which this row has replaced.
     Identity,
+    /// The explanation, apart from case and punctuation, in links that differ.
+    Reason,
+    /// The course ID, email address or username, with a row that other facts keep apart.
+    Id,
+    /// The name, with a row that nothing shows to be the same student's or another's.
+    Name,
+    /// The ID or number, with an entry without a link under another name, which this row includes.
+    Listing,
+}
+
+/// A reason to doubt that a row has the student's own last link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// The hand-in has links for several student numbers.
+    SeveralStudents,
+    /// Several of the hand-in's cells or files have different links for one task.
+    RivalLinks,
+    /// No time shows which of the student's hand-ins is the last, and their results differ.
+    Order,
+    /// A link that came without a name has replaced a named hand-in with its number.
+    Unnamed,
 }
 
 impl Flag {
@@ -39,27 +66,87 @@ impl Flag {
         Self { likeness, unnamed_count: count - named.len(), named }
     }
 
-    /// Flags a student's replaced hand-ins that bear another name: a mistyped number must not make
-    /// a classmate vanish.
-    pub(super) fn of_other_names(student: &Student<'_>, counting: &Entry) -> Option<Self> {
-        let mut seen = BTreeSet::from([String::new(), name_key(&counting.name)]);
-        let with_link = student.0.iter().filter(|entry| entry.link_count > 0);
-        let names = with_link.map(|entry| &*entry.name);
-        let names: Vec<&str> = names.filter(|name| seen.insert(name_key(name))).collect();
-        let count = names.len();
-        (count > 0).then(|| Self::new(Likeness::Identity, names.into_iter(), count))
+    /// Flags a student's entries that bear another name: a mistyped number must not make a
+    /// classmate vanish.
+    pub(super) fn of_other_names(student: &Student<'_>, counting: &Entry) -> Vec<Self> {
+        let (own, mut seen) = (Name::new(&counting.name), BTreeSet::new());
+        let mut flag = |likeness| {
+            let others = student.0.iter().filter(|member| {
+                let has_link = member.entry.link_count > 0;
+                let is_other = match own.relation(&member.name) {
+                    Relation::Different => true,
+                    Relation::Short => has_link,
+                    Relation::Same | Relation::Unknown => false,
+                };
+                is_other
+                    && has_link == (likeness == Likeness::Identity)
+                    && seen.insert(member.name.key())
+            });
+            let names = Vec::from_iter(others.map(|member| &*member.entry.name));
+            (!names.is_empty()).then(|| Self::new(likeness, names.iter().copied(), names.len()))
+        };
+        [Likeness::Identity, Likeness::Listing].into_iter().filter_map(&mut flag).collect()
     }
 }
 
-/// Adds the flags that compare rows with each other, in O(n log n).
-pub(super) fn add_flags(rows: &mut [Row]) {
+/// Adds the flags that compare rows with each other, in O(n log n). Each row is that of the student
+/// with the same index.
+pub(super) fn add_flags(rows: &mut [Row], students: &[Student<'_>]) {
     let number = |row: &Row| row.entry.link_number().or(row.entry.number()).map(student_key);
     let mut flags = alike(rows, Likeness::Link, Row::link);
     flags.extend(alike(rows, Likeness::Number, number));
     flags.extend(alike(rows, Likeness::Moves, |row| row.judgement.as_ref()?.timing.as_ref()));
+    flags.extend(alike(rows, Likeness::Reason, reason_key));
+    flags.extend(unjoined(rows, students));
     for (index, flag) in flags {
         rows[index].flags.push(flag);
     }
+}
+
+/// Returns the letters and digits of an explanation in lower case, unless it is short.
+fn reason_key(row: &Row) -> Option<String> {
+    let reason = row.entry.claim.as_ref().ok()?.reason.to_lowercase();
+    let letters = reason.chars().filter(|letter| letter.is_alphanumeric());
+    (letters.clone().count() >= MIN_REASON_CHARS).then(|| letters.collect())
+}
+
+/// Flags the rows that may be one student's, although they were not joined.
+fn unjoined(rows: &[Row], students: &[Student<'_>]) -> Vec<(usize, Flag)> {
+    let ids = Vec::from_iter(students.iter().map(Student::ids));
+    // The key is an ID after its kind, or a name.
+    let mut groups: BTreeMap<(Option<usize>, String), Vec<usize>> = BTreeMap::new();
+    for (index, student) in students.iter().enumerate() {
+        let own_ids = ids[index].iter().enumerate();
+        let own_ids = own_ids.filter_map(|(kind, id)| Some((Some(kind), (*id)?.to_owned())));
+        let name = student.0.iter().find(|member| !member.name.is_unknown());
+        for key in own_ids.chain(name.map(|member| (None, member.name.key()))) {
+            groups.entry(key).or_default().push(index);
+        }
+    }
+    let are_two = |one: usize, other: usize| {
+        let differ = |(one, other): (Option<&str>, Option<&str>)| {
+            one.zip(other).is_some_and(|(one, other)| one != other)
+        };
+        let [own, others] = [one, other].map(|index| rows[index].entry.given_number.as_deref());
+        ids[one].into_iter().zip(ids[other]).chain([(own, others)]).any(differ)
+    };
+    let mut flags = Vec::new();
+    for ((kind, _), group) in groups.iter().filter(|(_, group)| group.len() <= MAX_NAMESAKES) {
+        let likeness = if kind.is_some() { Likeness::Id } else { Likeness::Name };
+        for &index in group {
+            let is_alike =
+                |other: &&usize| **other != index && (kind.is_some() || !are_two(index, **other));
+            // Namesakes are told apart by where they were found.
+            let label = |entry: &'_ Entry| {
+                if kind.is_some() { entry.label().to_owned() } else { entry.source.clone() }
+            };
+            let others =
+                Vec::from_iter(group.iter().filter(is_alike).map(|it| label(&rows[*it].entry)));
+            let flag = Flag::new(likeness, others.iter().map(String::as_str), others.len());
+            flags.extend((!others.is_empty()).then_some((index, flag)));
+        }
+    }
+    flags
 }
 
 /// Flags the rows with a link that share a key. Rows with the same link have everything in common,

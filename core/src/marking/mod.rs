@@ -4,13 +4,17 @@
 //! counts gets a [`Judgement`]; this is the slow part, which callers spread over threads or
 //! batches. A [`Table`] then has one row for each student.
 //!
-//! - `class`: the entries, and which of them belong to one student.
+//! - `class`: the entries and the judgements.
 //! - `english`: a row's cause, flags and notes in English.
-//! - `entry`: a submission, reduced to the link that counts.
+//! - `entry`: a submission, reduced to the links that may count.
 //! - `exercise`: the exercise that is marked against.
 //! - `export`: the table as CSV.
-//! - `flags`: likenesses between rows.
+//! - `flags`: likenesses between rows, and doubts about one.
+//! - `join`: which entries belong to one student.
 //! - `judgement`: the result of running one link.
+//! - `member`: the facts of an entry that can identify a student.
+//! - `name`: the comparison of names.
+//! - `student`: which of a student's links counts.
 //! - `table`: rows, their outcomes and their order.
 
 mod class;
@@ -19,13 +23,17 @@ mod entry;
 mod exercise;
 mod export;
 mod flags;
+mod join;
 mod judgement;
+mod member;
+mod name;
 pub mod read;
+mod student;
 mod table;
 
 pub use class::Class;
 pub use entry::{Claim, Damage, Entry, Missing};
 pub use exercise::{Refusal, exercise_in, linked_scenario, matching_built_in};
-pub use flags::{Flag, Likeness};
+pub use flags::{Doubt, Flag, Likeness};
 pub use judgement::{Judgement, Move, UnmetLine};
 pub use table::{Group, Outcome, Row, Table};

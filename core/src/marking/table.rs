@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::flags::add_flags;
-use super::{Claim, Class, Entry, Flag, Judgement, Missing, Move};
+use super::{Claim, Class, Doubt, Entry, Flag, Judgement, Missing, Move};
 use crate::exercise::{Assignment, Breach, Difference, Objection, student_key};
 
 /// The marks of a class.
@@ -26,6 +26,12 @@ pub struct Row {
     pub judgement: Option<Judgement>,
     /// The likenesses to other rows.
     pub flags: Vec<Flag>,
+    /// The reasons to doubt that this is the student's own last link.
+    pub doubts: Vec<Doubt>,
+    /// The number beside the link, if it is rounded, shared or otherwise no student number.
+    pub ignored_number: Option<String>,
+    /// Whether a later link of the student is for another exercise.
+    pub has_other_task: bool,
 }
 
 /// The result of a hand-in.
@@ -56,7 +62,7 @@ pub enum Outcome {
 /// A part of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
-    /// Rows with a flag, or with a result that the lecturer has to decide on.
+    /// Rows with a flag or a doubt, or with a result that the lecturer has to decide on.
     Attention,
     /// The other rows that do not reach the goal.
     NotReached,
@@ -76,24 +82,35 @@ impl Table {
     #[must_use]
     pub fn new(exercise: &Assignment, class: &Class) -> Self {
         let students = class.students();
-        let entries: Vec<Entry> = students.iter().map(|student| student.merged()).collect();
+        let counting = Vec::from_iter(students.iter().map(|it| it.counting(&class.judgements)));
+        let merged = students.iter().zip(&counting).map(|(student, (it, _))| student.merged(*it));
+        let entries: Vec<Entry> = merged.collect();
         let owners = Owners::new(exercise, &entries);
         let mut rows = Vec::with_capacity(entries.len());
-        for (student, entry) in students.iter().zip(entries) {
+        for ((student, entry), (offer, has_other_task)) in
+            students.iter().zip(entries).zip(counting)
+        {
             let judgement = entry.claim.as_ref().ok().and_then(|it| class.judgements.get(&it.link));
             let outcome = match (&entry.claim, judgement) {
                 (Err(missing), _) => Outcome::Missing(*missing),
                 (Ok(_), None) => Outcome::NotMarked,
                 (Ok(claim), Some(judgement)) => outcome(&entry, claim, judgement, &owners),
             };
-            let flags = Vec::from_iter(Flag::of_other_names(student, &entry));
-            let (hand_in_count, judgement) = (student.hand_in_count(), judgement.cloned());
-            rows.push(Row { entry, hand_in_count, outcome, judgement, flags });
+            rows.push(Row {
+                flags: Flag::of_other_names(student, &entry),
+                doubts: student.doubts(offer, &class.judgements),
+                hand_in_count: student.hand_in_count(),
+                judgement: judgement.cloned(),
+                ignored_number: offer.ignored_number(),
+                has_other_task,
+                entry,
+                outcome,
+            });
         }
-        add_flags(&mut rows);
+        add_flags(&mut rows, &students);
         rows.sort_by_cached_key(|row| {
             let label = row.entry.label().to_lowercase();
-            (row.group(), row.flags.is_empty(), row.outcome.rank(), label)
+            (row.group(), !row.is_flagged(), row.outcome.rank(), label)
         });
         Self { rows }
     }
@@ -124,10 +141,14 @@ impl Row {
     pub fn group(&self) -> Group {
         match self.outcome {
             Outcome::NotMarked => Group::NotMarked,
-            Outcome::Reached if self.flags.is_empty() => Group::Reached,
-            Outcome::NotReached if self.flags.is_empty() => Group::NotReached,
+            Outcome::Reached if !self.is_flagged() => Group::Reached,
+            Outcome::NotReached if !self.is_flagged() => Group::NotReached,
             _ => Group::Attention,
         }
+    }
+
+    const fn is_flagged(&self) -> bool {
+        !self.flags.is_empty() || !self.doubts.is_empty()
     }
 
     /// Returns the link that counts, without `#`.

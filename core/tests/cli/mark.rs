@@ -68,9 +68,39 @@ fn files_folders_links_and_standard_input_give_one_table() {
         "Eka,5,,not reached",
     ];
     assert_eq!(Vec::from_iter(csv.lines().skip(1).map(start)), expected);
-    assert_eq!(summary, "lockstep: reached the goal: 0 of 5; need attention: 1\n");
+    let columns = "name A \"Nama\", number B \"NIM\", time none, link C \"Tautan\"";
+    let total = "reached the goal: 0 of 5; need attention: 1";
+    assert_eq!(summary, format!("lockstep: columns of {form}: {columns}\nlockstep: {total}\n"));
     assert_eq!(code, Some(0));
     assert_eq!(lockstep(&[&arguments[..], &["--jobs", "1"]].concat(), &input).0, csv);
+}
+
+#[test]
+fn flags_choose_the_columns() {
+    let form = format!("Name,Vorname,Nachname,NIM,Link\nx,Ayu,Lestari,9,{}\n", hand_in("1"));
+    let flags = ["--name-column", "vorname", "--name-column=C", "--number-column", "none"];
+    let (csv, ..) = lockstep(&[&["mark", exercise().name, "-"], &flags[..]].concat(), &form);
+    let row = csv.lines().nth(1).unwrap();
+    assert!(row.starts_with("Ayu Lestari,1,,not reached,"), "{row}");
+    assert!(row.ends_with(",\"name B + C, number none, time none, link E\""), "{row}");
+    let (csv, complaint, code) =
+        lockstep(&["mark", exercise().name, "-", "--time-column=When"], &form);
+    assert!(
+        complaint.contains("no column \"When\"; standard input has A \"Name\", B"),
+        "{complaint}"
+    );
+    assert_eq!((&*csv, code), ("", Some(2)));
+}
+
+#[test]
+fn no_control_character_is_printed() {
+    let form = format!("Name\u{1b}[2J,Link\u{9b}\nAyu\u{1b}[31m\u{7},{}\n", hand_in("1"));
+    for arguments in [&["-"][..], &["-", "--id-column=\u{1b}"], &["missing\u{1b}[2J"]] {
+        let input = if arguments[0] == "-" { &*form } else { "" };
+        let (csv, remarks, _) = lockstep(&[&["mark", exercise().name], arguments].concat(), input);
+        let mut lines = csv.lines().chain(remarks.lines());
+        assert!(!lines.any(|line| line.contains(char::is_control)), "{csv:?} {remarks:?}");
+    }
 }
 
 #[test]

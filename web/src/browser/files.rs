@@ -23,9 +23,9 @@ pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventList
     let dispatch = dispatch.clone();
     let drop = EventListener::new_with_options(&window, "drop", options(), move |event| {
         event.prevent_default();
-        let files = event.dyn_ref::<DragEvent>().and_then(|event| event.data_transfer()?.files());
-        let is_taken = |files: &_| chores().is_some_and(|it| it.takes_files(files, &dispatch));
-        if opens && let Some(files) = files.filter(|it| !is_taken(it)) {
+        let dropped = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
+        let is_taken = |dropped: &_| chores().is_some_and(|it| it.takes_files(dropped, &dispatch));
+        if opens && let Some(files) = dropped.filter(|it| !is_taken(it)).and_then(|it| it.files()) {
             read_first(
                 &files,
                 dispatch.reform(|(files, start)| Action::Open(Open::Chosen(files, start))),

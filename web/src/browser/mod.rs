@@ -22,7 +22,7 @@ use std::fmt::Debug;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use web_sys::{FileList, KeyboardEvent};
+use web_sys::{DataTransfer, KeyboardEvent};
 use yew::Callback;
 
 use crate::app::action::Action;
@@ -38,8 +38,8 @@ pub trait Chores: Debug + Sync {
     /// Answers a key that is pressed while the run is hidden. `false`: it is for the page.
     fn takes(&self, event: &KeyboardEvent) -> bool;
 
-    /// Reads dropped files as hand-ins if marking is shown. `false`: it is not.
-    fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool;
+    /// Reads dropped files and folders as hand-ins if marking is shown. `false`: it is not.
+    fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool;
 
     /// Shows the page to other programs, and tells it its own address.
     fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>);
@@ -61,8 +61,8 @@ impl Chores for AllChores {
         finder::takes(event) || hidden_run::takes(event)
     }
 
-    fn takes_files(&self, files: &FileList, dispatch: &Callback<Action>) -> bool {
-        crate::marking::files::take_dropped(files, dispatch.reform(Action::Marking))
+    fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool {
+        crate::marking::files::take_dropped(dropped, dispatch.reform(Action::Marking))
     }
 
     fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {

@@ -4,7 +4,7 @@
 //! the class and builds the table from it, with the same code as the command line. Nothing is
 //! stored: the hand-ins are gone when the page closes.
 //!
-//! - `files`: reading of chosen and dropped files;
+//! - `files`: reading of chosen and dropped files and folders;
 //! - `update`: action handling;
 //! - `view`: rendering;
 //! - `words`: the texts, in every language.
@@ -18,11 +18,11 @@ mod words;
 
 use lockstep_core::exercise::{Assignment, BuiltIn};
 use lockstep_core::lab::Lab;
-use lockstep_core::marking::read::ReadError;
+use lockstep_core::marking::read::{Layout, Pick, ReadError, Role};
 use lockstep_core::marking::{Class, Group, Refusal, Table, linked_scenario};
 
 use crate::worker::Answer;
-use crate::worker::marking::Job;
+use crate::worker::marking::{Job, Upload};
 
 /// The id of the part that scrolls.
 const BODY: &str = crate::find::BODY;
@@ -79,11 +79,22 @@ enum Rejection {
     BadFile(String),
 }
 
-/// A file or pasted text.
+/// A file, folder or pasted text.
 #[derive(Debug, PartialEq, Eq)]
 struct Input {
     name: String,
     status: Status,
+    kept: Option<Kept>,
+}
+
+/// An input with tables. It is kept so that it can be read again with other columns.
+#[derive(Debug, PartialEq, Eq)]
+struct Kept {
+    /// Its number among the class's files.
+    file: usize,
+    upload: Upload,
+    bytes: Vec<u8>,
+    layouts: Vec<Layout>,
 }
 
 /// The result of reading an input.
@@ -122,6 +133,21 @@ pub enum Action {
     AddPasted,
     /// A file is added: its name, and its bytes unless the browser cannot read it.
     AddFile(String, Option<Vec<u8>>),
+    /// A folder is added: its name, the path and size of each file, and their bytes in that order.
+    AddFolder(String, Vec<(String, usize)>, Vec<u8>),
+    /// The folder with this name is too large to be added.
+    RefuseFolder(String),
+    /// A table's column is chosen.
+    Correct {
+        /// The number of the table's file among the class's.
+        file: usize,
+        /// The table's source.
+        table: String,
+        /// The thing that the column holds.
+        role: Role,
+        /// The column; `None` leaves the choice to the reader.
+        pick: Option<Pick>,
+    },
     /// The form for more hand-ins opens or closes.
     ToggleAdding,
     /// All hand-ins are removed.

@@ -2,6 +2,7 @@
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::marking::Group;
+use lockstep_core::marking::read::{Pick, Role};
 use lockstep_core::scenario::exercise::HandIn;
 
 use super::{Action, Marking, Refusal, Rejection, Status};
@@ -138,4 +139,32 @@ fn opening_marking_keeps_the_hand_ins_of_the_same_exercise_only() {
     scenario.until_us += 1;
     finish(&mut model, Action::Open(scenario.encode()));
     assert!(state(&model).inputs.is_empty() && state(&model).table.rows.is_empty());
+}
+
+#[test]
+fn a_corrected_column_changes_the_table_until_the_correction_is_taken_back() {
+    let mut model = page();
+    let form = format!("Name,Pet,Link\nAyu,Rex,#{}", hand_in(7));
+    finish(&mut model, list(1));
+    finish(&mut model, Action::AddFile("form.csv".to_owned(), Some(form.into())));
+    finish(&mut model, choose());
+    for (pick, label) in [(Some(Pick::Index(1)), "Rex"), (Some(Pick::Nothing), "7"), (None, "Ayu")]
+    {
+        let table = "form.csv".to_owned();
+        finish(&mut model, Action::Correct { file: 1, table, role: Role::Name, pick });
+        let labels = Vec::from_iter(state(&model).table.rows.iter().map(|row| row.entry.label()));
+        assert_eq!(labels, ["1", label]);
+    }
+}
+
+#[test]
+fn a_folder_is_read_as_one_input() {
+    let mut model = page();
+    let files = [("Bima.pdf", "%PDF-1.7".to_owned()), ("Ayu.txt", hand_in(7))];
+    let paths = files.iter().map(|(path, text)| ((*path).to_owned(), text.len())).collect();
+    let bytes = files.iter().flat_map(|(_, text)| text.bytes()).collect();
+    finish(&mut model, Action::AddFolder("class".to_owned(), paths, bytes));
+    finish(&mut model, choose());
+    let rows = state(&model).table.rows.iter().map(|row| (row.entry.label(), row.outcome.name()));
+    assert_eq!(Vec::from_iter(rows), [("Bima", "unreadable"), ("Ayu", "not reached")]);
 }

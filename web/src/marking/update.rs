@@ -1,15 +1,17 @@
 //! Action handling. Links go to the web worker in small batches, one batch at a time.
 
 use lockstep_core::exercise::BuiltIn;
+use lockstep_core::marking::read::{Correction, ReadError};
 use lockstep_core::marking::{Class, Judgement, Refusal, Table, exercise_in, linked_scenario};
 
 use crate::marking::{
-    Action, BODY, Exercise, Input, Marking, PASTE_FIELD, Rejection, Request, Status, WATCHED, words,
+    Action, BODY, Exercise, Input, Kept, Marking, PASTE_FIELD, Rejection, Request, Status, WATCHED,
+    words,
 };
 use crate::words::Language;
 use crate::worker::Answer;
 use crate::worker::futures::{pack, unpack};
-use crate::worker::marking::{Contents, Job};
+use crate::worker::marking::{Contents, Job, Upload};
 
 /// The fewest links in one job.
 const MIN_BATCH: usize = 10;
@@ -55,9 +57,22 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             marking.paste_count += 1;
             let name = words::pasted_text(language, marking.paste_count);
             let bytes = std::mem::take(&mut marking.pasted).into_bytes();
-            add(marking, name, Some(bytes))
+            add(marking, name, None, Ok(bytes))
         }
-        Action::AddFile(name, bytes) => add(marking, name, bytes),
+        Action::AddFile(name, bytes) => add(marking, name, None, bytes.ok_or(Status::Failed)),
+        Action::AddFolder(name, paths, bytes) => add(marking, name, Some(paths), Ok(bytes)),
+        Action::RefuseFolder(name) => {
+            add(marking, name, None, Err(Status::Refused(ReadError::FolderTooLarge)))
+        }
+        Action::Correct { file, table, role, pick } => {
+            let Some(kept) = kept(marking).find(|kept| kept.file == file) else {
+                return Vec::new();
+            };
+            let (table, corrections) = (Some(table), &mut kept.upload.corrections);
+            corrections.retain(|known| (&known.table, known.role) != (&table, role));
+            corrections.extend(pick.map(|pick| Correction { table, role, pick }));
+            vec![Request::Work(Job::Reread(pack(&kept.upload), kept.bytes.clone()))]
+        }
         Action::ToggleAdding => {
             marking.is_adding = !marking.is_adding;
             Vec::from_iter(marking.is_adding.then_some(Request::Focus(PASTE_FIELD)))
@@ -126,12 +141,25 @@ fn clear(marking: &mut Marking) {
     marking.unfolded.clear();
 }
 
-fn add(marking: &mut Marking, name: String, bytes: Option<Vec<u8>>) -> Vec<Request> {
-    let status = if bytes.is_some() { Status::Reading } else { Status::Failed };
-    marking.inputs.push(Input { name: name.clone(), status });
+/// Lists an input, and has it read. Without bytes, `bytes` holds the reason.
+fn add(
+    marking: &mut Marking,
+    name: String,
+    paths: Option<Vec<(String, usize)>>,
+    bytes: Result<Vec<u8>, Status>,
+) -> Vec<Request> {
+    let upload = Upload { name, paths, corrections: Vec::new() };
+    let (status, work) = match bytes {
+        Ok(bytes) => (Status::Reading, Some(Request::Work(Job::Read(pack(&upload), bytes)))),
+        Err(status) => (status, None),
+    };
+    marking.inputs.push(Input { name: upload.name, status, kept: None });
     (marking.is_adding, marking.is_stopped) = (false, false);
-    let work = bytes.map(|bytes| Request::Work(Job::Read(name, bytes)));
     [Request::Focus(BODY)].into_iter().chain(work).collect()
+}
+
+fn kept(marking: &mut Marking) -> impl Iterator<Item = &mut Kept> {
+    marking.inputs.iter_mut().filter_map(|input| input.kept.as_mut())
 }
 
 /// Handles the web worker's answer to a job. An empty error means that the worker has failed.
@@ -145,18 +173,31 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
                 None
             }
         },
-        Job::Read(..) => {
+        Job::Read(upload, bytes) => {
+            let file =
+                marking.inputs.iter().filter(|it| matches!(it.status, Status::Read(_))).count();
             // Jobs are answered in order.
             let input = marking.inputs.iter_mut().find(|it| it.status == Status::Reading)?;
             input.status = match answer.ok().and_then(|packed| unpack(&packed)) {
-                Some(Contents::Entries(entries)) => {
-                    let count = entries.len();
-                    if marking.class.add(entries) { Status::Read(count) } else { Status::Repeated }
+                Some(Contents::Entries(entries, layouts)) => {
+                    let (count, is_new) = (entries.len(), marking.class.add(entries));
+                    let upload = unpack(&upload).filter(|_| is_new && !layouts.is_empty());
+                    input.kept = upload.map(|upload| Kept { file, upload, bytes, layouts });
+                    if is_new { Status::Read(count) } else { Status::Repeated }
                 }
                 Some(Contents::Exercise(link)) => Status::Exercise(link),
                 Some(Contents::Refused(error)) => Status::Refused(error),
                 None => Status::Failed,
             };
+            advance(marking)
+        }
+        Job::Reread(upload, bytes) => {
+            let Contents::Entries(entries, layouts) = unpack(&answer.ok()?)? else { return None };
+            // The input may have been removed or corrected again meanwhile.
+            let kept = kept(marking).find(|it| pack(&it.upload) == upload && it.bytes == bytes)?;
+            kept.layouts = layouts;
+            let file = kept.file;
+            marking.class.replace(file, entries);
             advance(marking)
         }
         Job::Propose(_) => {

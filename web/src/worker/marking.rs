@@ -4,7 +4,9 @@
 //! [packed](pack).
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::marking::read::{ReadError, read};
+use lockstep_core::marking::read::{
+    Correction, Layout, ReadError, Reading, read_file, read_folder,
+};
 use lockstep_core::marking::{Entry, Judgement, Table, exercise_in, matching_built_in};
 use lockstep_core::scenario::Scenario;
 use serde::{Deserialize, Serialize};
@@ -16,8 +18,10 @@ use super::futures::{pack, unpack};
 pub enum Job {
     /// Read a scenario file; the answer is its link.
     ReadExercise(Vec<u8>),
-    /// Read a file of hand-ins, by its name and bytes; the answer is its [`Contents`].
+    /// Read hand-ins, by their packed [`Upload`] and bytes; the answer is their [`Contents`].
     Read(String, Vec<u8>),
+    /// Read them again, with other columns.
+    Reread(String, Vec<u8>),
     /// Find the built-in exercise that these links answer; the answer is its name, or empty.
     Propose(Vec<String>),
     /// Run links against an exercise; the answer is a list with a [`Judgement`] for each.
@@ -26,11 +30,22 @@ pub enum Job {
     Export(String, String),
 }
 
+/// A file or folder of hand-ins, without its bytes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Upload {
+    /// The name.
+    pub name: String,
+    /// For a folder, the path and size of each file. Their bytes follow one another.
+    pub paths: Option<Vec<(String, usize)>>,
+    /// The lecturer's choice of columns.
+    pub corrections: Vec<Correction>,
+}
+
 /// The contents of a file that was given as hand-ins.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Contents {
-    /// Hand-ins.
-    Entries(Vec<Entry>),
+    /// Hand-ins, and the columns that were taken of each table.
+    Entries(Vec<Entry>, Vec<Layout>),
     /// A lecturer's exercise, by its link.
     Exercise(String),
     /// Nothing that can be marked.
@@ -42,7 +57,9 @@ impl Job {
     pub(super) fn parts(&self) -> Vec<&str> {
         let (start, links): (Vec<&str>, &[String]) = match self {
             Self::ReadExercise(_) => (vec!["read"], &[]),
-            Self::Read(name, _) => (vec!["marking", "read", name], &[]),
+            Self::Read(upload, _) | Self::Reread(upload, _) => {
+                (vec!["marking", "read", upload], &[])
+            }
             Self::Propose(links) => (vec!["marking", "propose"], links),
             Self::Judge(exercise, links) => (vec!["marking", "judge", exercise], links),
             Self::Export(exercise, class) => (vec!["marking", "export", exercise, class], &[]),
@@ -53,7 +70,9 @@ impl Job {
     /// Returns the bytes of the file to be read.
     pub(super) fn file(&self) -> Option<&[u8]> {
         match self {
-            Self::ReadExercise(bytes) | Self::Read(_, bytes) => Some(bytes),
+            Self::ReadExercise(bytes) | Self::Read(_, bytes) | Self::Reread(_, bytes) => {
+                Some(bytes)
+            }
             _ => None,
         }
     }
@@ -63,7 +82,7 @@ impl Job {
 pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
     let exercise = |link| Assignment::new(&Scenario::decode(link).ok()?).ok();
     Some(match *parts {
-        ["read", name] => pack(&contents(name, file)),
+        ["read", upload] => pack(&contents(&unpack(upload)?, file)?),
         ["propose", ref links @ ..] => matching_built_in(links).map_or("", |it| it.name).to_owned(),
         ["judge", link, ref links @ ..] => {
             let exercise = exercise(link)?;
@@ -77,13 +96,22 @@ pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
     })
 }
 
-fn contents(name: &str, file: Vec<u8>) -> Contents {
-    let submissions = read(name, &file);
-    match (Scenario::from_bytes(file), submissions) {
+fn contents(Upload { name, paths, corrections }: &Upload, bytes: Vec<u8>) -> Option<Contents> {
+    let reading = match paths {
+        None => read_file(name, &bytes, corrections),
+        Some(paths) => {
+            let mut rest = &bytes[..];
+            let files = paths.iter().map(|(path, len)| Some((&**path, rest.split_off(..*len)?)));
+            read_folder(name, &files.collect::<Option<Vec<_>>>()?, corrections)
+        }
+    };
+    Some(match (Scenario::from_bytes(bytes), reading) {
         (Ok(scenario), _) if exercise_in(&scenario).is_ok() => {
             Contents::Exercise(scenario.encode())
         }
-        (_, Ok(found)) => Contents::Entries(found.into_iter().map(Entry::from).collect()),
+        (_, Ok(Reading { submissions, layouts })) => {
+            Contents::Entries(submissions.into_iter().map(Entry::from).collect(), layouts)
+        }
         (_, Err(error)) => Contents::Refused(error),
-    }
+    })
 }

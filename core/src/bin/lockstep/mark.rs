@@ -1,5 +1,6 @@
 //! `lockstep mark`: marks a class's hand-ins, and prints the table as CSV.
 
+mod columns;
 mod input;
 
 use std::ffi::OsString;
@@ -12,16 +13,27 @@ use std::thread;
 
 use lexopt::{Arg, Parser, ValueExt};
 use lockstep_core::exercise::Assignment;
-use lockstep_core::marking::{Class, Group, Judgement, Table, exercise_in, linked_scenario};
+use lockstep_core::marking::{Class, Entry, Group, Judgement, Table, exercise_in, linked_scenario};
 use lockstep_core::scenario::{Scenario, Wrong};
 
 use super::{Failure, HINT, cores, file_or_link, print};
 
-pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
+pub(super) fn run(parser: Parser) -> Result<ExitCode, Failure> {
+    mark(parser).map_err(|failure| match failure {
+        Failure::Input(message) => Failure::Input(printable(&message)),
+        other @ Failure::Output(_) => other,
+    })
+}
+
+fn mark(mut parser: Parser) -> Result<ExitCode, Failure> {
+    let mut corrections = Vec::new();
     let (mut arguments, mut jobs): (Vec<OsString>, _) = (Vec::new(), cores());
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("jobs") => jobs = parser.value()?.parse::<NonZeroUsize>()?.get(),
+            Arg::Long(flag) if let Some(role) = columns::role(flag) => {
+                corrections.push(columns::correction(role, parser.value()?.string()?));
+            }
             Arg::Value(value) => arguments.push(value),
             other => return Err(other.unexpected().into()),
         }
@@ -31,18 +43,33 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
         [_] => return Err(Failure::Input(format!("mark: missing HAND-IN; {HINT}"))),
         [exercise, hand_ins @ ..] => (read_exercise(&exercise.clone().string()?)?, hand_ins),
     };
-    let mut class = Class::default();
+    let (mut class, mut layouts) = (Class::default(), Vec::new());
     for (number, argument) in (1..).zip(hand_ins) {
-        if !class.add(input::entries(argument, number)?) {
-            eprintln!("lockstep: warning: {} is given twice", argument.display());
+        let reading = input::read(argument, number, &corrections)
+            .map_err(|error| Failure::Input(format!("{}: {error}", argument.display())))?;
+        if class.add(reading.submissions.into_iter().map(Entry::from).collect()) {
+            layouts.extend(reading.layouts);
+        } else {
+            remark(&format!("warning: {} is given twice", argument.display()));
         }
     }
+    columns::check(&corrections, &layouts)?;
     let judgements = judge(&exercise, &class.unmarked(), jobs);
     class.judgements.extend(judgements);
     let table = Table::new(&exercise, &class);
     let code = print(&table.to_csv(&exercise))?;
-    eprintln!("lockstep: {}", summary(&table));
+    layouts.iter().for_each(|layout| remark(&format!("columns of {layout}")));
+    remark(&summary(&table));
     Ok(code)
+}
+
+fn remark(message: &str) {
+    eprintln!("lockstep: {}", printable(message));
+}
+
+/// Replaces the control characters that a file's name or text may bring into a message.
+fn printable(message: &str) -> String {
+    message.replace(char::is_control, "\u{fffd}")
 }
 
 /// Reads the exercise from a file, a built-in name or a link. A folder is not looked at, since

@@ -4,19 +4,38 @@ use std::io::{Cursor, Read};
 
 use zip::ZipArchive;
 
-use super::{MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
+use super::{MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
 
-const DAMAGED: ReadError = ReadError::Unreadable(Unreadable::Damaged);
+pub(super) const DAMAGED: ReadError = ReadError::Unreadable(Unreadable::Damaged);
 
-/// The entries and unpacked bytes that one file may still use, nested archives included.
+/// The entries, unpacked bytes and cells that one file may still use, with all that is inside it.
+#[derive(Clone, Copy)]
 pub(super) struct Budget {
     entries: usize,
     bytes: u64,
+    cells: usize,
 }
 
 impl Default for Budget {
     fn default() -> Self {
-        Self { entries: MAX_ENTRIES, bytes: MAX_UNPACKED_BYTES as u64 }
+        Self { entries: MAX_ENTRIES, bytes: MAX_UNPACKED_BYTES as u64, cells: MAX_CELLS }
+    }
+}
+
+impl Budget {
+    pub(super) fn take_entries(&mut self, count: usize) -> Result<(), ReadError> {
+        self.entries = self.entries.checked_sub(count).ok_or(ReadError::TooManyEntries)?;
+        Ok(())
+    }
+
+    pub(super) fn take_bytes(&mut self, count: u64) -> Result<(), ReadError> {
+        self.bytes = self.bytes.checked_sub(count).ok_or(ReadError::UnpacksTooLarge)?;
+        Ok(())
+    }
+
+    pub(super) fn take_cells(&mut self, count: usize) -> Result<(), ReadError> {
+        self.cells = self.cells.checked_sub(count).ok_or(ReadError::TooManyCells)?;
+        Ok(())
     }
 }
 
@@ -28,12 +47,13 @@ pub(super) struct Archive<'a> {
 }
 
 impl<'a> Archive<'a> {
-    /// Reads an archive's directory, and charges its declared sizes to `budget`.
-    pub(super) fn open(bytes: &'a [u8], budget: &mut Budget) -> Result<Self, ReadError> {
+    /// Reads an archive's directory.
+    pub(super) fn open(bytes: &'a [u8]) -> Result<Self, ReadError> {
         let zip = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-        let entries_left =
-            budget.entries.checked_sub(zip.len()).ok_or(ReadError::TooManyEntries)?;
-        let (mut files, mut packed_bytes, mut unpacked_bytes) = (Vec::new(), 0_u64, 0_u64);
+        if zip.len() > MAX_ENTRIES {
+            return Err(ReadError::TooManyEntries);
+        }
+        let (mut files, mut packed_bytes) = (Vec::new(), 0_u64);
         for index in 0..zip.len() {
             let entry = zip.by_index_data(index).map_err(|_| DAMAGED)?;
             // Many programs write UTF-8 without saying so. Other names are in code page 437.
@@ -43,22 +63,31 @@ impl<'a> Archive<'a> {
             };
             if !path.ends_with('/') && !is_litter(&path) {
                 packed_bytes = packed_bytes.saturating_add(entry.compressed_size());
-                unpacked_bytes = unpacked_bytes.saturating_add(entry.size());
                 files.push((index, path));
             }
         }
-        if let Some(cause) = office_format(bytes, &files) {
-            return Err(ReadError::Unreadable(cause));
-        }
-        let bytes_left =
-            budget.bytes.checked_sub(unpacked_bytes).ok_or(ReadError::UnpacksTooLarge)?;
         // Entries that overlap would have the same bytes read many times. Of entries with the same
         // name, all but one would be lost.
         if packed_bytes > bytes.len() as u64 || zip.has_duplicate_names() {
             return Err(DAMAGED);
         }
-        *budget = Budget { entries: entries_left, bytes: bytes_left };
         Ok(Self { zip, files })
+    }
+
+    /// Charges all entries and their declared sizes to `budget`, or nothing if they exceed it.
+    pub(super) fn charge(&self, budget: &mut Budget) -> Result<(), ReadError> {
+        let mut left = *budget;
+        left.take_entries(self.zip.len())?;
+        for (index, _) in &self.files {
+            left.take_bytes(self.zip.by_index_data(*index).map_or(0, |entry| entry.size()))?;
+        }
+        *budget = left;
+        Ok(())
+    }
+
+    /// Returns the most bytes that unpacking a file reads or writes.
+    pub(super) fn cost(&self, index: usize) -> u64 {
+        self.zip.by_index_data(index).map_or(0, |entry| entry.size().max(entry.compressed_size()))
     }
 
     /// Unpacks one file. It is damaged if it is larger than declared.
@@ -75,23 +104,10 @@ impl<'a> Archive<'a> {
     }
 }
 
-fn is_litter(path: &str) -> bool {
+/// Tells whether an operating system or an office program has made a file for itself.
+pub(super) fn is_litter(path: &str) -> bool {
     path.split('/').any(|part| {
         matches!(part, "__MACOSX" | ".DS_Store" | "Thumbs.db" | "desktop.ini")
-            || part.starts_with("._")
+            || ["._", "~$", ".~lock."].iter().any(|start| part.starts_with(start))
     })
-}
-
-/// Recognises the documents of office programs, which are ZIP archives too.
-fn office_format(bytes: &[u8], files: &[(usize, String)]) -> Option<Unreadable> {
-    let has = |start: &str| files.iter().any(|(_, path)| path.starts_with(start));
-    // OpenDocument stores its media type first, uncompressed.
-    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(128)]);
-    if has("xl/workbook.") || start.contains("opendocument.spreadsheet") {
-        Some(Unreadable::Workbook)
-    } else if has("[Content_Types].xml") || has("META-INF/manifest.xml") || has("Index/Document.") {
-        Some(Unreadable::NotText)
-    } else {
-        None
-    }
 }

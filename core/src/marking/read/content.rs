@@ -1,14 +1,62 @@
 //! Collects the links of one submission.
 
 use super::links::find;
-use super::{Content, Link, MAX_LINKS};
+use super::{Content, Link, MAX_LINKS, Submission};
 use crate::exercise::student_key;
+use crate::scenario::Scenario;
+use crate::sim::digest::Digest;
+
+/// Returns the keys of the student numbers in the links.
+pub(super) fn students<'a>(
+    links: impl IntoIterator<Item = &'a Link>,
+) -> impl Iterator<Item = String> {
+    let hand_ins = links.into_iter().filter_map(|it| it.scenario.as_ref().ok()?.hand_in.as_ref());
+    hand_ins.map(|hand_in| student_key(&hand_in.student)).filter(|key| !key.is_empty())
+}
 
 /// Tells whether the links carry more than one student number.
-pub(super) fn has_several_students<'a>(links: impl IntoIterator<Item = &'a Link>) -> bool {
-    let hand_ins = links.into_iter().filter_map(|it| it.scenario.as_ref().ok()?.hand_in.as_ref());
-    let mut students = hand_ins.map(|hand_in| student_key(&hand_in.student));
+pub(in crate::marking) fn has_several_students<'a>(
+    links: impl IntoIterator<Item = &'a Link>,
+) -> bool {
+    let mut students = students(links);
     students.next().is_some_and(|first| students.any(|other| other != first))
+}
+
+/// Returns a hash that is the same for one student's attempts at one exercise.
+pub(in crate::marking) fn task(scenario: &Scenario) -> u64 {
+    let mut digest = Digest::new();
+    digest.text(&scenario.title.english);
+    if let Some(exercise) = &scenario.exercise {
+        digest.text(&exercise.task.english);
+        exercise.goal.iter().for_each(|line| digest.text(&line.condition));
+    }
+    digest.value()
+}
+
+impl Link {
+    /// Tells whether this is an exercise as it is handed out, which a reply may quote.
+    pub(in crate::marking) fn is_handout(&self) -> bool {
+        self.scenario.as_ref().is_ok_and(|it| it.exercise.is_some() && it.hand_in.is_none())
+    }
+
+    /// Tells whether both links are hand-ins for one task, and differ.
+    fn is_rival_of(&self, other: &Self) -> bool {
+        let (Ok(one), Ok(two)) = (&self.scenario, &other.scenario) else { return false };
+        one.hand_in.is_some() && two.hand_in.is_some() && one != two && task(one) == task(two)
+    }
+}
+
+impl Submission {
+    /// Merges in another of its cells or files. Returns whether that part decides the result.
+    pub(super) fn merge(&mut self, part: Content) -> bool {
+        // The order of cells and files does not tell which link is the later one.
+        if let (Some(last), known) = (part.links().last(), self.content.links()) {
+            let is_known = known.last().is_some_and(|it| it.text == last.text);
+            let has_rival = |link: &Link| known.iter().any(|it| it.is_rival_of(link));
+            self.has_rival_links |= !is_known && part.links().iter().any(has_rival);
+        }
+        self.content.merge(part)
+    }
 }
 
 impl Content {
@@ -46,7 +94,7 @@ impl Content {
     }
 
     /// Merges in another part of the same submission. Returns whether that part decides the result.
-    pub(super) fn merge(&mut self, other: Self) -> bool {
+    fn merge(&mut self, other: Self) -> bool {
         match (&*self, other) {
             (_, Self::Links(links)) => links.into_iter().for_each(|link| self.add(link)),
             (Self::Nothing, other) | (Self::NoLink, other @ Self::Unreadable(_)) => *self = other,

@@ -154,9 +154,7 @@ impl List<'_> {
         self.flush();
         let sender = |it: &Submission| (it.name.clone(), it.student_number.clone());
         let has_link = |it: &Submission| it.content != Content::NoLink;
-        for (submission, time) in self.submissions.iter_mut().zip(time::resolve(&self.dates)) {
-            submission.time = time;
-        }
+        time::assign(&mut self.submissions, &self.dates);
         let with_links: BTreeSet<_> =
             self.submissions.iter().filter(|it| has_link(it)).map(sender).collect();
         let answered: BTreeSet<_> = self.senders.intersection(&with_links).collect();

@@ -1,12 +1,18 @@
-//! Extracts a student's name, number and ID from labels, cells and file names.
+//! Extracts a student's name, number and ID from labels and cells.
 
+use super::content::students;
 use super::{Content, Source, Submission, time};
+use crate::exercise::student_key;
 use crate::scenario::exercise::MAX_STUDENT_CHARS;
 
 /// The longest name that is kept.
 const MAX_NAME_CHARS: usize = 200;
 /// The fewest digits of a student number that is not in a column of its own.
 const MIN_NUMBER_DIGITS: usize = 6;
+/// The fewest trailing zeros of a number that a spreadsheet has visibly rounded.
+const MIN_ROUNDED_ZEROS: usize = 3;
+/// The number of digits that a spreadsheet keeps of a number.
+const SPREADSHEET_DIGITS: usize = 15;
 /// Punctuation that separates a name from its surroundings.
 const SEPARATORS: &str = "-–—_/:;,|\"*•~()<>[]\u{200e}\u{202a}\u{202c}";
 
@@ -15,7 +21,11 @@ const SEPARATORS: &str = "-–—_/:;,|\"*•~()<>[]\u{200e}\u{202a}\u{202c}";
 pub(super) struct Student {
     pub(super) name: String,
     pub(super) number: Option<String>,
+    /// Whether the number is from a column of student numbers, and not picked out of a text.
+    pub(super) is_number_stated: bool,
     pub(super) id: Option<String>,
+    /// The email address or username.
+    pub(super) login: Option<String>,
     pub(super) is_late: bool,
 }
 
@@ -42,41 +52,6 @@ impl Student {
         Self { name, number: number.map(str::to_owned), ..Self::default() }
     }
 
-    /// Recognises the path of a file in a Moodle or Canvas archive. Also returns the start of the
-    /// path, which all files of that student share.
-    pub(super) fn of_path(path: &str) -> Option<(Self, &str)> {
-        let mut folder_len = 0;
-        for part in path.split('/') {
-            if let Some((student, len)) = Self::of_moodle(part).or_else(|| Self::of_canvas(part)) {
-                return Some((student, &path[..folder_len + len]));
-            }
-            folder_len += part.len() + 1;
-        }
-        None
-    }
-
-    /// Parses `Name_ID_assignsubmission_…`. Also returns the length up to the ID's end.
-    fn of_moodle(part: &str) -> Option<(Self, usize)> {
-        let (owner, _) = part.split_once("_assignsubmission_")?;
-        let (name, id) = owner.rsplit_once('_').filter(|(_, id)| is_digits(id))?;
-        Some((Self { id: Some(id.to_owned()), ..Self::named(name) }, owner.len()))
-    }
-
-    /// Parses `name_[LATE_]ID_` followed by `text.html`, `link.html` or `FILEID_filename`. Also
-    /// returns the length of the name and the ID.
-    fn of_canvas(part: &str) -> Option<(Self, usize)> {
-        let (name, rest) = part.split_once('_')?;
-        let late = rest.strip_prefix("LATE_").or_else(|| rest.strip_prefix("late_"));
-        let (id, file) = late.unwrap_or(rest).split_once('_')?;
-        let is_upload = file.split_once('_').is_some_and(|(id, _)| is_digits(id) && id.len() > 2);
-        let is_canvas = is_digits(id)
-            && !name.contains(char::is_uppercase)
-            && (is_upload || matches!(file, "text.html" | "link.html"));
-        let student =
-            Self { id: Some(id.to_owned()), is_late: late.is_some(), ..Self::named(name) };
-        is_canvas.then_some((student, part.len() - file.len()))
-    }
-
     /// Tells whether neither a name nor a number is known.
     pub(super) fn is_unknown(&self) -> bool {
         self.name.is_empty() && self.number.is_none()
@@ -89,9 +64,36 @@ impl Student {
     }
 
     /// Returns this student's submission, without a time.
-    pub(super) fn submission(self, source: Source, content: Content) -> Submission {
-        let Self { name, number, id, is_late } = self;
-        Submission { name, id, student_number: number, source, is_late, time: None, content }
+    pub(super) fn submission(mut self, source: Source, content: Content) -> Submission {
+        let linked = students(content.links()).last();
+        let is_linked =
+            |it: &Self| linked.is_some() && it.number.as_deref().map(student_key) == linked;
+        match self.number.as_deref().filter(|_| linked.is_some() && !is_linked(&self)) {
+            // A cell may have words around the number.
+            Some(cell) if self.is_number_stated => {
+                let inner = Some(Self::named(cell)).filter(is_linked);
+                self.number = inner.map_or(self.number, |inner| inner.number);
+            }
+            // A label may have a date or a course's code before the student number.
+            Some(_) => {
+                if let Some(rest) = Some(Self::named(&self.name)).filter(is_linked) {
+                    (self.name, self.number) = (rest.name, rest.number);
+                }
+            }
+            None => {}
+        }
+        let Self { name, number, is_number_stated, id, login, is_late } = self;
+        Submission {
+            name,
+            id: id.or_else(|| login.clone()),
+            login,
+            is_number_guessed: number.is_some() && !is_number_stated,
+            student_number: number,
+            source,
+            is_late,
+            content,
+            ..Submission::default()
+        }
     }
 }
 
@@ -100,6 +102,9 @@ impl Student {
 pub(super) fn number_in_cell(cell: &str) -> Option<String> {
     // `'007` and `="007"` make a spreadsheet keep a number as text.
     let cell = cell.trim().trim_matches(['\'', '=', '"']);
+    // Brightspace writes `#` before a number, and a spreadsheet before an error such as `#DIV/0!`.
+    let cell =
+        cell.strip_prefix('#').map_or(Some(cell), |it| (!it.ends_with('!')).then_some(it))?;
     let number = match cell.rsplit_once(['.', ',']) {
         Some((whole, "0" | "00")) if !whole.contains(char::is_alphabetic) => whole,
         _ => cell,
@@ -128,6 +133,33 @@ pub(super) fn is_rounded(word: &str) -> bool {
         let has_fraction = matches!(mantissa.as_bytes(), [b'0'..=b'9', b'.' | b',', ..]);
         exponent.strip_prefix('+').map_or(has_fraction && is_digits(exponent), is_digits)
     })
+}
+
+/// Tells whether a spreadsheet may have made `given` of `number`, by rounding or cutting its last
+/// digits to zeros.
+pub(in crate::marking) fn is_rounding(given: &str, number: &str) -> bool {
+    let (Ok(rounded), Ok(exact)) = (given.parse::<u128>(), number.parse::<u128>()) else {
+        return false;
+    };
+    let zeros = given.len() - given.trim_end_matches('0').len();
+    let unit = u32::try_from(zeros).ok().and_then(|zeros| 10_u128.checked_pow(zeros));
+    rounded != exact
+        && given.len() == number.len()
+        && (zeros >= MIN_ROUNDED_ZEROS || given.len() > SPREADSHEET_DIGITS)
+        && unit.is_some_and(|unit| rounded.abs_diff(exact) < unit)
+}
+
+/// Tells whether `word` is a date such as `20261014`, with or without a time after it.
+pub(in crate::marking) fn is_compact_date(word: &str) -> bool {
+    is_digits(word)
+        && matches!(word.len(), 8 | 12 | 14)
+        && time::parse(&format!("{}-{}-{}", &word[..4], &word[4..6], &word[6..8])).is_date()
+}
+
+/// Tells whether `text` looks like an email address.
+pub(super) fn is_email(text: &str) -> bool {
+    !text.contains(char::is_whitespace)
+        && text.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
 }
 
 /// Tells whether `text` is one or more ASCII digits.

@@ -4,11 +4,13 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES};
+use super::{
+    MAX_CELLS, MAX_COLUMNS, MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES,
+};
 use crate::scenario::{Problem, Scenario};
 
 /// One row of a table, one line of a list, or one student's files in an archive.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Submission {
     /// The student's name as given. Empty if there is none.
     pub name: String,
@@ -24,6 +26,17 @@ pub struct Submission {
     pub time: Option<Timestamp>,
     /// The links, or the reason why there are none.
     pub content: Content,
+    /// The student's email address or username.
+    pub login: Option<String>,
+    /// Whether the student number only looks like one, as a number in a file's name does.
+    pub is_number_guessed: bool,
+    /// The time under each reading that the file allows: day or month first, and one column or
+    /// another. The submissions of one table list the readings in the same order.
+    pub possible_times: Vec<Option<Timestamp>>,
+    /// Whether several of its cells or files hold different hand-ins for one task.
+    pub has_rival_links: bool,
+    /// The letters of the columns that it was read from; empty unless it is a table's row.
+    pub columns: String,
 }
 
 /// The place of a submission.
@@ -31,7 +44,7 @@ pub struct Submission {
 pub struct Source {
     /// The file's name, as passed to [`read`](super::read).
     pub file: String,
-    /// The path inside the archive.
+    /// The path inside the archive or folder, or the name of a sheet.
     pub entry: Option<String>,
     /// The row of a table or the line of a text, from 1.
     pub row: Option<usize>,
@@ -55,7 +68,7 @@ pub struct Timestamp {
 }
 
 /// The content of a submission.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Content {
     /// The distinct links, in the order found: at least one, and at most the last
     /// [`MAX_LINKS`](super::MAX_LINKS).
@@ -63,6 +76,7 @@ pub enum Content {
     /// Text without a link.
     NoLink,
     /// The student is listed, but has handed in nothing.
+    #[default]
     Nothing,
     /// A file that cannot be searched for links.
     Unreadable(Unreadable),
@@ -84,9 +98,9 @@ pub enum Unreadable {
     Pdf,
     /// A picture, such as a screenshot.
     Picture,
-    /// A workbook of a spreadsheet program: `.xlsx`, `.xls` or `.ods`.
+    /// A workbook in a binary format, such as `.xls`, or one that needs a password.
     Workbook,
-    /// A word processor's document, or any other file that is not text.
+    /// Any other file that is not text.
     NotText,
     /// An archive's entry that needs a password.
     Encrypted,
@@ -94,6 +108,8 @@ pub enum Unreadable {
     Damaged,
     /// An archive inside another that is not opened: it is nested too deeply, or exceeds a limit.
     NestedArchive,
+    /// A workbook, document or table inside an archive that exceeds a limit.
+    TooLarge,
 }
 
 /// The reason why a whole file is refused.
@@ -111,6 +127,18 @@ pub enum ReadError {
     Empty,
     /// The file is neither text nor an intact ZIP archive.
     Unreadable(Unreadable),
+    /// The tables have more than [`MAX_CELLS`], or one has more than [`MAX_COLUMNS`].
+    TooManyCells,
+    /// The folder has more than [`MAX_ENTRIES`] or [`MAX_FILE_BYTES`].
+    FolderTooLarge,
+}
+
+impl Source {
+    /// Returns the place of an entry or sheet inside this one.
+    pub(super) fn inner(&self, path: &str) -> Self {
+        let entry = self.entry.as_ref().map_or(path.to_owned(), |outer| format!("{outer}/{path}"));
+        Self { entry: Some(entry), ..self.clone() }
+    }
 }
 
 impl fmt::Display for Source {
@@ -131,13 +159,16 @@ impl fmt::Display for Timestamp {
 impl fmt::Display for Unreadable {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
-            Self::Pdf => "this is a PDF; copy the link from it as text",
+            Self::Pdf => "this is a PDF, which is not read; copy the link from it as text",
             Self::Picture => "this is a picture; the link is needed as text",
-            Self::Workbook => "this is a spreadsheet workbook; save it as CSV",
-            Self::NotText => "this is not text, HTML, CSV or a ZIP archive",
+            Self::Workbook => "this workbook has a binary format or a password; save it as CSV",
+            Self::NotText => {
+                "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive"
+            }
             Self::Encrypted => "this file needs a password; unpack it first",
-            Self::Damaged => "the archive is damaged, or uses an unsupported compression method",
+            Self::Damaged => "the file is damaged, or uses an unsupported compression method",
             Self::NestedArchive => "this archive inside another was not opened; unpack it first",
+            Self::TooLarge => "this file is too large to be read along with the others",
         })
     }
 }
@@ -157,6 +188,16 @@ impl fmt::Display for ReadError {
             }
             Self::TooManySubmissions => {
                 write!(formatter, "the file has more than {MAX_SUBMISSIONS} hand-ins")
+            }
+            Self::TooManyCells => {
+                write!(
+                    formatter,
+                    "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns"
+                )
+            }
+            Self::FolderTooLarge => {
+                let max_mib = MAX_FILE_BYTES >> 20;
+                write!(formatter, "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB")
             }
             Self::Empty => formatter.write_str("the file holds no hand-ins"),
             Self::Unreadable(cause) => cause.fmt(formatter),

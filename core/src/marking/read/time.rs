@@ -1,25 +1,26 @@
-//! Parses the dates and times of exports and chat logs, in English and Indonesian.
+//! Parses the dates and times of exports and chat logs.
 //!
 //! Time zones are ignored: the times of one file are only compared with each other.
 
-use super::Timestamp;
+use super::{Submission, Timestamp};
 
 /// The longest text that is tried as a date.
 const MAX_DATE_BYTES: usize = 64;
-/// The first three letters of each month's name, in English and Indonesian.
+/// The starts of each month's name, in English, Indonesian and the larger languages of western
+/// Europe.
 const MONTHS: [&[&str]; 12] = [
-    &["jan"],
-    &["feb"],
-    &["mar"],
-    &["apr"],
-    &["may", "mei"],
-    &["jun"],
-    &["jul"],
-    &["aug", "agu", "agt"],
-    &["sep"],
-    &["oct", "okt"],
+    &["jan", "ene", "gen"],
+    &["feb", "fév", "fev"],
+    &["mar", "mär", "maa", "mrt"],
+    &["apr", "abr", "avr"],
+    &["may", "mei", "mai", "mag"],
+    &["jun", "juin", "giu"],
+    &["jul", "juil", "lug"],
+    &["aug", "agu", "agt", "ago", "aoû"],
+    &["sep", "set"],
+    &["oct", "okt", "out", "ott"],
     &["nov"],
-    &["dec", "des"],
+    &["dec", "des", "dez", "déc", "dic"],
 ];
 
 /// The valid readings of a date. They differ for a date such as 01/02/2026.
@@ -34,21 +35,52 @@ impl Readings {
     pub(super) fn is_date(self) -> bool {
         self.day_first.or(self.month_first).is_some()
     }
+
+    /// Returns the time if the text has only one reading.
+    pub(super) fn certain(self) -> Option<Timestamp> {
+        self.latest().filter(|it| {
+            [self.day_first, self.month_first].iter().flatten().all(|other| other == it)
+        })
+    }
+
+    /// Returns the later of the readings.
+    pub(super) fn latest(self) -> Option<Timestamp> {
+        self.day_first.max(self.month_first)
+    }
 }
 
-/// Chooses one order of day and month for all dates of a file: the only one that fits them all.
-/// If both fit, or neither, ambiguous dates are left out.
-pub(super) fn resolve(dates: &[Readings]) -> impl Iterator<Item = Option<Timestamp>> {
+/// Adds a column of dates to the possible times of its submissions. The first column also gives
+/// them their time, if only one order of day and month fits all its dates.
+pub(super) fn assign(submissions: &mut [Submission], dates: &[Readings]) {
     let needs_day_first = dates.iter().any(|it| it.is_date() && it.month_first.is_none());
     let needs_month_first = dates.iter().any(|it| it.is_date() && it.day_first.is_none());
     let is_ambiguous = |date: &Readings| date.day_first != date.month_first;
     // Some times without the others would put the rows in a wrong order.
     let is_undecided = needs_day_first == needs_month_first && dates.iter().any(is_ambiguous);
-    dates.iter().map(move |date| match (is_undecided, needs_day_first) {
-        (true, _) => None,
-        (false, true) => date.day_first,
-        (false, false) => date.month_first,
-    })
+    for (submission, &Readings { day_first, month_first }) in submissions.iter_mut().zip(dates) {
+        let times = &mut submission.possible_times;
+        if is_undecided {
+            times.extend([day_first.or(month_first), month_first.or(day_first)]);
+            continue;
+        }
+        let time = if needs_day_first { day_first } else { month_first };
+        if times.is_empty() {
+            submission.time = time;
+        }
+        times.push(time);
+    }
+}
+
+/// Tells whether `text` is a date by its form too, unlike `1 hour 2 mins 3 secs` or `10.1.2.3`.
+pub(super) fn is_stamp(text: &str) -> bool {
+    let mut numbers = text.split(|letter: char| !letter.is_ascii_digit());
+    let has_three_parts = |word: &str| {
+        let parts = || word.trim_end_matches(',').split(['/', '-', '.']);
+        parts().count() == 3 && parts().all(|part| part.parse::<u8>().is_ok() || part.len() == 3)
+    };
+    text.len() <= MAX_DATE_BYTES
+        && (numbers.any(|it| it.len() == 4) || text.split(' ').any(has_three_parts))
+        && parse(text).is_date()
 }
 
 /// Parses a date with an optional time, such as `2026/10/12 8:02:11 AM GMT+7`, `12/10/26 08.02` or
@@ -68,8 +100,12 @@ fn readings(text: &str) -> Option<Readings> {
     if numbers.len() == 5 && text.split_once(", ").is_some_and(|(it, _)| is_time_of_day(it)) {
         numbers.rotate_left(2);
     }
-    let is_named = |names: &&[&str]| words().any(|it| names.contains(&it.get(..3).unwrap_or(it)));
-    let named_month = (1..).zip(&MONTHS).find(|(_, names)| is_named(names)).map(|(month, _)| month);
+    let month_of = |word: &str| {
+        let is_named = |starts: &&[&str]| starts.iter().any(|start| word.starts_with(start));
+        (1..).zip(&MONTHS).find(|(_, starts)| is_named(starts)).map(|(month, _)| month)
+    };
+    // A weekday such as `martes` stands before the month.
+    let named_month = words().filter_map(month_of).next_back();
     let (year, day_first, month_first, clock) = match (named_month, &numbers[..]) {
         (Some(month), &[day, year, ref clock @ ..])
         | (None, &[year @ 1000..=9999, month, day, ref clock @ ..]) => {
@@ -78,7 +114,11 @@ fn readings(text: &str) -> Option<Readings> {
         (None, &[one, other, year, ref clock @ ..]) => (year, (other, one), (one, other), clock),
         _ => return None,
     };
-    let [hour, minute, second] = [0, 1, 2].map(|index| clock.get(index).copied().unwrap_or(0));
+    let [hour, minute, second] = match *clock {
+        // A file's name has no colon: `926 PM`.
+        [joined] if joined >= 100 => [joined / 100, joined % 100, 0],
+        _ => [0, 1, 2].map(|index| clock.get(index).copied().unwrap_or(0)),
+    };
     let hour = match words().find(|word| matches!(*word, "am" | "pm")) {
         Some("am") => hour % 12,
         Some(_) => hour % 12 + 12,

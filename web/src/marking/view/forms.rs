@@ -9,6 +9,14 @@ use crate::marking::words::{self, Text, text};
 use crate::marking::{Action, Marking, PASTE_FIELD, files};
 use crate::ui::{Page, file};
 
+/// The things that a button lets the user choose.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Takes {
+    File,
+    Files,
+    Folder,
+}
+
 /// Draws the form for the exercise.
 pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
     let language = page.language;
@@ -39,7 +47,7 @@ pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
                 </label>
                 <button class="button">{ text(language, words::USE_LINK) }</button>
             </form>
-            { file_button(text(language, words::OWN_FILE), false, read) }
+            { file_button(text(language, words::OWN_FILE), Takes::File, read) }
             <p class="marking-rejection" role="alert">{ rejection.unwrap_or_default() }</p>
         </section>
     }
@@ -90,13 +98,16 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
     let oninput = page.dispatch.reform(|event: InputEvent| {
         Action::TypeHandIns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
+    let for_folder = dispatch.clone();
+    let add_folder = move |list: &FileList| files::add_folder(list, for_folder.clone());
     let add = move |list: &FileList| files::add(list, dispatch.clone());
     html! {
         <section class="card marking-form">
             <h3>{ text(language, heading) }</h3>
             <div class="marking-drop">
                 <p>{ text(language, words::DROP) }</p>
-                { file_button(text(language, words::CHOOSE_FILES), true, add) }
+                { file_button(text(language, words::CHOOSE_FILES), Takes::Files, add) }
+                { file_button(text(language, words::CHOOSE_FOLDER), Takes::Folder, add_folder) }
             </div>
             <label>
                 { text(language, words::PASTE) }
@@ -122,7 +133,8 @@ fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
     })
 }
 
-fn file_button(label: &'static str, multiple: bool, take: impl Fn(&FileList) + 'static) -> Html {
+fn file_button(label: &'static str, takes: Takes, take: impl Fn(&FileList) + 'static) -> Html {
+    let (multiple, webkitdirectory) = (takes == Takes::Files, takes == Takes::Folder);
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         input.files().iter().for_each(&take);
@@ -132,7 +144,7 @@ fn file_button(label: &'static str, multiple: bool, take: impl Fn(&FileList) + '
     html! {
         <label class="button file-button">
             { label }
-            <input type="file" {multiple} {onchange} />
+            <input type="file" {multiple} {webkitdirectory} {onchange} />
         </label>
     }
 }

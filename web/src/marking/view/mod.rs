@@ -1,5 +1,6 @@
 //! The marking page: a headline, then the `forms` or the `table`, then an account of every input.
 
+mod columns;
 mod forms;
 mod row;
 mod table;
@@ -30,6 +31,7 @@ pub(crate) fn marking(
                 }
                 { progress(marking, page) }
                 { table::tiles(&marking.table, page.language) }
+                { columns::columns(marking, page, is_printed) }
                 { table::table(marking, &exercise.assignment, page, is_printed) }
             </>
         },

@@ -120,6 +120,7 @@ fn remarks(row: &Row, exercise: &Assignment, language: Language) -> Html {
     let cause = words::row::cause(language, row, exercise).into_iter();
     let cause = cause.chain(is_also_reached.then(|| words::row::reaches_goal(language)));
     let flags = row.flags.iter().map(|flag| words::row::flag(language, flag));
+    let flags = flags.chain(row.doubts.iter().map(|doubt| words::row::doubt(language, *doubt)));
     let unmet = unmet_lines(row, unmet.unwrap_or_default(), exercise, language);
     let quiet = unmet.into_iter().chain(words::row::notes(language, row));
     let all = (flags.map(|it| ("mark-flag", it)))

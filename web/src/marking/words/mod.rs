@@ -3,7 +3,8 @@
 pub(super) mod row;
 
 use lockstep_core::marking::read::{
-    MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES, ReadError, Unreadable,
+    MAX_CELLS, MAX_COLUMNS, MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES,
+    ReadError, Role, Unreadable,
 };
 use lockstep_core::marking::{Group, Refusal};
 
@@ -29,12 +30,19 @@ pub(super) const USE_EXERCISE: Text = ["Use this exercise", "Pakai latihan ini"]
 pub(super) const CHANGE: Text = ["Change exercise", "Ganti latihan"];
 pub(super) const HAND_INS: Text = ["2. The hand-ins", "2. Tugas yang dikumpulkan"];
 pub(super) const DROP: Text = [
-    "Drop files anywhere on this page: the ZIP archive from Moodle or Canvas, a CSV from Google \
-     Forms or a spreadsheet, or any text with links.",
-    "Seret berkas ke mana saja di halaman ini: arsip ZIP dari Moodle atau Canvas, CSV dari Google \
-     Forms atau spreadsheet, atau teks apa pun yang berisi tautan.",
+    "Drop files or a folder anywhere on this page: your course system's ZIP archive, a form's \
+     responses as .xlsx, .ods or CSV, or any text with links.",
+    "Seret berkas atau folder ke mana saja di halaman ini: arsip ZIP dari LMS Anda, jawaban \
+     formulir dalam .xlsx, .ods, atau CSV, atau teks apa pun yang berisi tautan.",
 ];
 pub(super) const CHOOSE_FILES: Text = ["Choose files…", "Pilih berkas…"];
+pub(super) const CHOOSE_FOLDER: Text = ["Choose a folder…", "Pilih folder…"];
+pub(super) const COLUMNS: Text = ["Columns of ", "Kolom dari "];
+pub(super) const CORRECT: Text = ["Change", "Ubah"];
+pub(super) const GUESSED: Text = [" (guessed)", " (dugaan)"];
+pub(super) const NONE: Text = ["none", "tidak ada"];
+pub(super) const AUTOMATIC: Text = ["Automatic", "Otomatis"];
+pub(super) const NO_COLUMN: Text = ["No column", "Tanpa kolom"];
 pub(super) const PASTE: Text = [
     "Or paste links, one student a line, with or without names",
     "Atau tempel tautan, satu mahasiswa per baris, dengan atau tanpa nama",
@@ -162,11 +170,7 @@ pub(super) fn status(language: Language, status: &Status) -> String {
         Status::Refused(error) => {
             format!("{}.", choose!(language, error.to_string(), read_error_in_indonesian(*error)))
         }
-        Status::Failed => say!(
-            language,
-            "this could not be read. If it is a folder, add it as a ZIP archive.",
-            "tidak bisa dibaca. Jika ini folder, tambahkan sebagai arsip ZIP.",
-        ),
+        Status::Failed => say!(language, "this could not be read.", "tidak bisa dibaca."),
     }
 }
 
@@ -178,6 +182,15 @@ fn read_error_in_indonesian(error: ReadError) -> String {
         }
         ReadError::TooManyEntries => format!("arsipnya berisi lebih dari {MAX_ENTRIES} berkas"),
         ReadError::TooManySubmissions => format!("isinya lebih dari {MAX_SUBMISSIONS} tugas"),
+        ReadError::TooManyCells => {
+            format!("isinya lebih dari {MAX_CELLS} sel atau {MAX_COLUMNS} kolom")
+        }
+        ReadError::FolderTooLarge => {
+            format!(
+                "foldernya berisi lebih dari {MAX_ENTRIES} berkas atau {} MiB",
+                MAX_FILE_BYTES >> 20
+            )
+        }
         ReadError::Empty => "tidak ada tugas di dalamnya".to_owned(),
         ReadError::Unreadable(cause) => unreadable_in_indonesian(cause).to_owned(),
     }
@@ -185,13 +198,16 @@ fn read_error_in_indonesian(error: ReadError) -> String {
 
 const fn unreadable_in_indonesian(cause: Unreadable) -> &'static str {
     match cause {
-        Unreadable::Pdf => "ini PDF; salin tautannya sebagai teks",
+        Unreadable::Pdf => "ini PDF, yang tidak dibaca; salin tautannya sebagai teks",
         Unreadable::Picture => "ini gambar; tautannya harus berupa teks",
-        Unreadable::Workbook => "ini berkas spreadsheet; simpan sebagai CSV",
-        Unreadable::NotText => "ini bukan teks, HTML, CSV, atau arsip ZIP",
+        Unreadable::Workbook => "spreadsheet ini berformat biner atau bersandi; simpan sebagai CSV",
+        Unreadable::NotText => {
+            "ini bukan teks, HTML, CSV, .xlsx, .ods, .docx, .odt, atau arsip ZIP"
+        }
         Unreadable::Encrypted => "berkas ini perlu kata sandi; ekstrak dulu",
-        Unreadable::Damaged => "arsipnya rusak, atau metode kompresinya tidak didukung",
+        Unreadable::Damaged => "berkasnya rusak, atau metode kompresinya tidak didukung",
         Unreadable::NestedArchive => "arsip ini bersarang terlalu dalam; ekstrak dulu",
+        Unreadable::TooLarge => "berkas ini terlalu besar untuk dibaca bersama yang lain",
     }
 }
 
@@ -220,4 +236,21 @@ pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
 /// Labels the folded list of inputs.
 pub(super) fn inputs(language: Language, count: usize) -> String {
     say!(language, "{count} files and pasted texts", "{count} berkas dan teks tempelan")
+}
+
+/// Labels the folded list of tables.
+pub(super) fn tables(language: Language, count: usize) -> String {
+    say!(language, "Columns of {count} tables", "Kolom dari {count} tabel")
+}
+
+/// Names the thing that a column holds.
+pub(super) const fn role(language: Language, role: Role) -> &'static str {
+    match role {
+        Role::Name => text(language, NAME),
+        Role::Number => choose!(language, "Student number", "NIM"),
+        Role::Id => choose!(language, "Course ID", "ID di LMS"),
+        Role::Email => choose!(language, "Email or username", "Email atau nama pengguna"),
+        Role::Time => choose!(language, "Time", "Waktu"),
+        Role::Link => choose!(language, "Link", "Tautan"),
+    }
 }

@@ -1,7 +1,7 @@
 //! The texts of a row. The English ones come from the core, so the page and the CSV agree.
 
 use lockstep_core::exercise::{Assignment, Breach, Difference};
-use lockstep_core::marking::{Damage, Flag, Likeness, Missing, Move, Outcome, Row};
+use lockstep_core::marking::{Damage, Doubt, Flag, Likeness, Missing, Move, Outcome, Row};
 
 use super::unreadable_in_indonesian;
 use crate::words::{Language, choose, say};
@@ -125,16 +125,34 @@ fn flag_in_indonesian(flag: &Flag) -> String {
         Likeness::Number => format!("NIM-nya sama dengan milik {others}"),
         Likeness::Moves => format!("Langkahnya sama dengan milik {others}, hingga mikrodetik"),
         Likeness::Identity => format!("Menggantikan tugas atas nama {others}"),
+        Likeness::Reason => format!("Penjelasannya sama dengan milik {others}"),
+        Likeness::Id => format!("ID atau alamatnya sama dengan milik {others}"),
+        Likeness::Name => format!("Namanya sama dengan yang di {others}; mungkin satu mahasiswa"),
+        Likeness::Listing => format!("Mencakup entri atas nama {others}"),
     };
     format!("{}.", sentence.trim_end_matches('.'))
 }
 
-/// Lists the remarks on which hand-in and which link count, as [`Row::notes`] does.
+/// States a doubt.
+pub(in crate::marking) fn doubt(language: Language, doubt: Doubt) -> String {
+    let indonesian = match doubt {
+        Doubt::SeveralStudents => "Berisi tautan untuk beberapa NIM.",
+        Doubt::RivalLinks => "Berisi tautan yang berbeda di beberapa kolom atau berkas.",
+        Doubt::Order => "Tidak jelas tugas mana yang terakhir, padahal hasilnya berbeda.",
+        Doubt::Unnamed => "Tautan tanpa nama menggantikan tugas dengan NIM yang sama.",
+    };
+    choose!(language, doubt.to_string(), indonesian.to_owned())
+}
+
+/// Lists the remarks on which hand-in, link and number count, as [`Row::notes`] does.
 pub(in crate::marking) fn notes(language: Language, row: &Row) -> Vec<String> {
     let (hand_ins, links) = (row.hand_in_count, row.entry.link_count);
     let indonesian = [
         (hand_ins > 1).then(|| format!("{hand_ins} kali mengumpulkan; tautan terakhir dinilai.")),
-        (links > 1).then(|| format!("{links} tautan; yang terakhir dari mahasiswa dinilai.")),
+        (links > 1 && !row.has_other_task)
+            .then(|| format!("{links} tautan; yang terakhir dari mahasiswa dinilai.")),
+        row.has_other_task.then(|| "Tautan sesudahnya untuk latihan lain.".to_owned()),
+        row.ignored_number.as_ref().map(|number| format!("{number} tidak dianggap sebagai NIM.")),
     ];
     choose!(language, row.notes(), indonesian.into_iter().flatten().collect())
 }

@@ -1,0 +1,119 @@
+//! Recognises the names that course systems give to the files in their archives.
+
+use super::Timestamp;
+use super::student::{Student, is_digits};
+use super::time;
+
+/// The length of the time in Blackboard's names, such as `2026-10-14-09-00-00`.
+const BLACKBOARD_TIME_LEN: usize = 19;
+
+/// The author of a file, as its path tells.
+pub(super) struct Owner<'a> {
+    pub(super) student: Student,
+    /// The time of submission.
+    pub(super) time: Option<Timestamp>,
+    /// The start of the path, which all files of this submission share.
+    pub(super) prefix: &'a str,
+    /// The remainder of the path.
+    rest: &'a str,
+}
+
+/// The student and time that one part of a path names, and the length of the text that names them.
+type Parsed = (Student, Option<Timestamp>, usize);
+
+impl<'a> Owner<'a> {
+    /// Returns the owner that the first part of `path` in a known form names.
+    pub(super) fn of_path(path: &'a str) -> Option<Self> {
+        let forms = [moodle, blackboard, brightspace, canvas_quiz, canvas];
+        let mut folder_len = 0;
+        for part in path.split('/') {
+            if let Some((student, time, len)) = forms.iter().find_map(|parse| parse(part)) {
+                let (prefix, rest) = path.split_at(folder_len + len);
+                return Some(Self { student, time, prefix, rest });
+            }
+            folder_len += part.len() + 1;
+        }
+        None
+    }
+
+    /// Returns the full name in a file that the course system has written itself.
+    pub(super) fn full_name(&self, title: &str, text: &str) -> Option<Student> {
+        let name = match self.rest {
+            // Canvas's page has it in its title, after the assignment's name.
+            "text.html" | "link.html" => title.rsplit_once(": ")?.1,
+            // Blackboard's receipt starts with `Name: Ayu (username)`, in the course's language.
+            ".txt" => {
+                let (_, named) = text.lines().next()?.split_once(':')?;
+                let (name, user) = named.trim().strip_suffix(')')?.rsplit_once('(')?;
+                let login = Some(user.to_owned()).filter(|_| self.prefix.contains(user))?;
+                return Some(Student { login: Some(login), ..Student::named(name) });
+            }
+            _ => return None,
+        };
+        Some(Student::named(name))
+    }
+}
+
+/// Parses `Name_ID_assignsubmission_…`.
+fn moodle(part: &str) -> Option<Parsed> {
+    let (owner, _) = part.split_once("_assignsubmission_")?;
+    let (name, id) = owner.rsplit_once('_').filter(|(_, id)| is_digits(id))?;
+    Some((Student { id: Some(id.to_owned()), ..Student::named(name) }, None, owner.len()))
+}
+
+/// Parses `Assignment_username_attempt_TIME`, followed by `.txt` or `_filename`. The word before
+/// the time is in the course's language.
+fn blackboard(part: &str) -> Option<Parsed> {
+    let is_time = |text: &str| text.matches('-').count() == 5 && text.split('-').all(is_digits);
+    let (start, stamp) = part.match_indices('_').find_map(|(at, _)| {
+        let stamp = part.get(at + 1..at + 1 + BLACKBOARD_TIME_LEN)?;
+        is_time(stamp).then_some((&part[..at], stamp))
+    })?;
+    let (start_of_user, word) = start.rsplit_once('_')?;
+    let (_, user) = start_of_user.split_once('_').filter(|_| !word.contains(char::is_uppercase))?;
+    // The assignment's name may hold underscores too.
+    let user = user.rsplit('_').next()?;
+    let student = Student { login: Some(user.to_owned()), ..Student::named(user) };
+    let time = time::parse(stamp).certain().filter(|_| word.chars().all(char::is_alphabetic))?;
+    Some((student, Some(time), start.len() + 1 + stamp.len()))
+}
+
+/// Parses `ID-ASSIGNMENT - Name - Time`, which is a folder or is followed by ` - filename`.
+fn brightspace(part: &str) -> Option<Parsed> {
+    let (ids, rest) = part.split_once(" - ")?;
+    let (id, _) = ids.split_once('-').filter(|(id, task)| is_digits(id) && is_digits(task))?;
+    let (name, rest) = rest.split_once("- ")?;
+    let stamp =
+        rest.split(" - ").next().filter(|it| it.contains(|it: char| it.is_ascii_digit()))?;
+    let student = Student { id: Some(id.to_owned()), ..Student::named(name) };
+    Some((student, time::parse(stamp).certain(), part.len() - rest.len() + stamp.len()))
+}
+
+/// Parses `nameID_question_QUESTION_FILE_filename`.
+fn canvas_quiz(part: &str) -> Option<Parsed> {
+    let (owner, rest) = part.split_once("_question_")?;
+    let name = owner.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let id = &owner[name.len()..];
+    let is_canvas =
+        is_digits(id) && rest.split('_').take(2).filter(|it| is_digits(it)).count() == 2;
+    let student = Student { id: Some(id.to_owned()), ..Student::named(name) };
+    is_canvas.then_some((student, None, owner.len()))
+}
+
+/// Parses `name_[LATE_]ID_`, or `[LATE_]anon_CODE_` under anonymous grading, followed by
+/// `text.html`, `link.html` or `FILE_filename`.
+fn canvas(part: &str) -> Option<Parsed> {
+    let without_late = |text| ["LATE_", "late_"].iter().find_map(|it| str::strip_prefix(text, it));
+    let (name, rest) = without_late(part).unwrap_or(part).split_once('_')?;
+    let (id, file) = without_late(rest).unwrap_or(rest).split_once('_')?;
+    let is_upload = file.split_once('_').is_some_and(|(id, _)| is_digits(id) && id.len() > 2);
+    let is_anonymous = name == "anon" && id.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    let is_canvas = (is_anonymous || is_digits(id) && !name.contains(char::is_uppercase))
+        && (is_upload || matches!(file, "text.html" | "link.html"));
+    let student = Student {
+        id: Some(id.to_owned()),
+        is_late: without_late(part).or(without_late(rest)).is_some(),
+        ..Student::named(if is_anonymous { "" } else { name })
+    };
+    is_canvas.then_some((student, None, part.len() - file.len()))
+}
