@@ -429,10 +429,13 @@ fn a_bad_history_is_one_line_that_says_where_and_why() {
 fn brackets_without_end_are_refused() {
     let open = "[".repeat(1_000_000);
     let closed = "]".repeat(1_000_000);
+    let too_deep = "line 1: brackets are nested too deeply";
     for (value, expected) in [
-        (open.clone(), "line 1: unclosed bracket or string"),
+        (open[..100].to_owned(), "line 1: unclosed bracket or string"),
+        (open.clone(), too_deep),
+        (format!("{open}{closed}"), too_deep),
         (
-            format!("{open}{closed}"),
+            format!("{}{}", &open[..100], &closed[..100]),
             "line 1: unsupported write operation (brackets are nested too deeply); possible: \
              `:read nil`, `:write VALUE` and `:cas [OLD NEW]`",
         ),

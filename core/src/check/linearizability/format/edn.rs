@@ -5,11 +5,12 @@ use std::borrow::Cow;
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 
-use super::{Problem, json_events, speaks_of_timeout};
+use super::{Problem, json_events, nesting, speaks_of_timeout};
 use crate::raft::store::Text;
 
 /// How deep collections may stand in each other where their content matters.
 const DEEPEST: u32 = 64;
+const TOO_DEEP: &str = "brackets are nested too deeply";
 
 /// The first form of a text, and what follows it; `None` where there is none.
 ///
@@ -19,6 +20,9 @@ pub(crate) fn next(text: &str) -> Result<Option<(Edn<'_>, &str)>, String> {
     let text = past_blanks(text);
     if text.is_empty() {
         return Ok(None);
+    }
+    if nesting::too_deep_at(text).is_some() {
+        return Err(TOO_DEEP.to_owned());
     }
     edn::read(text).map(Some).map_err(|error| in_words(&error))
 }
@@ -122,6 +126,9 @@ pub(super) fn maps(text: &str) -> Result<Vec<(usize, Edn<'_>)>, Problem> {
     if json_events::is_json(text) {
         return json_events::maps(text);
     }
+    if let Some(at) = nesting::too_deep_at(text) {
+        return Err(Problem::new(1 + lines_in(&text[..at]), TOO_DEEP));
+    }
     let begin = past_blanks(text);
     let closing = match begin.chars().next() {
         Some('[') => Some(']'),
@@ -222,7 +229,7 @@ pub(crate) fn value(form: &Edn<'_>) -> Result<Option<Text>, String> {
 }
 
 fn spelled(form: &Edn<'_>, depth: u32) -> Result<String, String> {
-    let depth = depth.checked_sub(1).ok_or("brackets are nested too deeply")?;
+    let depth = depth.checked_sub(1).ok_or(TOO_DEEP)?;
     let all = |forms: &mut dyn Iterator<Item = &Edn<'_>>| -> Result<String, String> {
         let all: Result<Vec<String>, String> = forms.map(|form| spelled(form, depth)).collect();
         Ok(all?.join(" "))

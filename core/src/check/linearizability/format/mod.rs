@@ -18,6 +18,8 @@ pub mod json;
 #[cfg(feature = "recording")]
 pub mod json_events;
 #[cfg(feature = "recording")]
+mod nesting;
+#[cfg(feature = "recording")]
 pub mod porcupine;
 mod spelling;
 
