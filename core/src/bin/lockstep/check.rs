@@ -40,7 +40,7 @@ use lockstep_core::recording::Model as Object;
 use serde::de::DeserializeOwned;
 
 use self::options::{Format, Options, USAGE};
-use super::Failure;
+use super::{Failure, terminal};
 
 /// The longest history, in bytes.
 const LONGEST_HISTORY: u64 = 64 << 20;
@@ -169,7 +169,7 @@ where
     ];
     let left_out: Vec<String> = left_out.into_iter().flatten().collect();
     if !left_out.is_empty() {
-        eprintln!("lockstep: ignored: {}", left_out.join(", "));
+        terminal::note(format_args!("ignored: {}", left_out.join(", ")));
     }
     Ok(told)
 }

@@ -11,7 +11,7 @@ use lexopt::{Arg, Parser, ValueExt};
 use lockstep_core::comparison::{Address, DEFAULT_SEEDS, Digests, Figures, Replay, Script, Story};
 use lockstep_core::scenario::{Problem, text};
 
-use super::{Failure, print, read_file, say};
+use super::{Failure, print, read_file, say, terminal};
 
 /// The most seeds of one call.
 const MAX_SEEDS: u64 = 10_000;
@@ -61,16 +61,16 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
         print(&table::table(&comparison, &figures))?;
     }
     if replay.is_some_and(|replay| replay != Replay::Verified) {
-        eprintln!("lockstep: warning: the runs differ from those that the link's author saw");
+        terminal::note("warning: the runs differ from those that the link's author saw");
     }
     let mut code = ExitCode::SUCCESS;
     for caption in &script.captions {
         for expected in comparison.unmet(caption) {
             let title = comparison.runs[expected.contender].contender.title;
-            eprintln!(
-                "lockstep: the caption at {} is untrue of {title}",
+            terminal::note(format_args!(
+                "the caption at {} is untrue of {title}",
                 text::duration(caption.at_us)
-            );
+            ));
             code = ExitCode::FAILURE;
         }
     }

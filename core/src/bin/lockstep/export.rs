@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use lexopt::{Arg, Parser, ValueExt};
 use lockstep_core::scenario::export::{Export, Format};
 
-use super::{Failure, HINT, SLICE, played, read};
+use super::{Failure, HINT, SLICE, played, read, terminal};
 use crate::until::Until;
 
 /// Prints the run up to the scenario's moment in the format that is asked for.
@@ -28,7 +28,7 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
     let mut session = played(&scenario, end.moment)?;
     let steps = 0..=session.steps();
     let mut export = Export::begin(&mut session, format, steps, &format!("From {argument}"));
-    let mut output = io::BufWriter::new(io::stdout().lock());
+    let mut output = io::BufWriter::new(terminal::output());
     while let Some(piece) = export.work(&session, SLICE) {
         output.write_all(piece.as_bytes())?;
     }

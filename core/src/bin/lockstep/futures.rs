@@ -22,7 +22,7 @@ use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::scenario::Scenario;
 use serde_json::Value;
 
-use super::{Failure, refused, say};
+use super::{Failure, refused, say, terminal};
 
 /// For how many steps there can be random faults.
 const MAX_TROUBLE: u64 = 100_000;
@@ -41,7 +41,7 @@ impl Output {
     fn say(self, line: &Value) -> io::Result<()> {
         match self {
             Self::Json => say(line),
-            Self::Text => writeln!(io::stdout(), "{}", text::of(line)),
+            Self::Text => writeln!(terminal::output(), "{}", text::of(line)),
         }
     }
 }

@@ -9,7 +9,7 @@ use lockstep_core::scenario::{Problem, log_line};
 use regex::Regex;
 use regex_syntax::Error;
 
-use super::{Failure, HINT, read};
+use super::{Failure, HINT, read, terminal};
 use crate::until::Until;
 
 /// How many steps are taken before their lines are printed. A session looks at the limits of a run
@@ -42,7 +42,7 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
 
     // A reader forgets what it has told, so a long run takes no more memory than a short one.
     let mut reader = session.reader(session.current_branch(), 0);
-    let mut output = io::BufWriter::new(io::stdout().lock());
+    let mut output = io::BufWriter::new(terminal::output());
     let mut code = ExitCode::FAILURE;
     loop {
         let before = reader.steps();
