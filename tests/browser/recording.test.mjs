@@ -56,6 +56,8 @@ test("logs that are dropped on the first page show who led when, and a colleague
     await drop(page, [["recording.txt", file]]);
     await says(page, "Selama sedikitnya 1,29 s tidak ada leader yang diketahui");
     await says(page, "Riwayatnya linearizable.");
+    await says(page, "Disimpulkan: etcd-c dimatikan paksa");
+    await page.getByText("election timeout 1 s, heartbeat 100 ms, pre-vote aktif").waitFor();
     assert.ok(await page.evaluate(() => document.querySelector(".recording").scrollWidth <= 390));
     assert.ok(await page.locator(".leaderless td").evaluateAll((cells) => cells.every((it) => it.scrollWidth <= it.clientWidth)));
     await assertAccessible(page);
@@ -91,6 +93,19 @@ test("the overview leads to the example, whose lanes follow the wheel and the ke
     await page.locator(".shelves").waitFor();
   }));
 
+test("a change of leader has its cause, and leads to the story about it and back", () =>
+  withPage({}, async (page) => {
+    await open(page, { fragment: "#logs", told: true });
+    await press(page, "Show an example");
+    await says(page, "etcd-b lost its quorum");
+    const changes = page.locator(".recorded-changes");
+    assert.match(await changes.innerText(), /etcd-b\.log:77: .*quorum is not active[^]*election timeout 1 s, heartbeat 100 ms, pre-vote on/);
+    await changes.getByRole("link", { name: "See it in a story" }).click();
+    await page.getByText("A partition has just cut n4").first().waitFor();
+    await page.goBack();
+    await says(page, "etcd-b lost its quorum");
+  }));
+
 test("a student's trace shows the term with two leaders, and its text stays text @quick", () =>
   withPage({}, async (page) => {
     const example = fileURLToPath(new URL("../../docs/examples/election.py", import.meta.url));
@@ -99,6 +114,7 @@ test("a student's trace shows the term with two leaders, and its text stays text
     await drop(page, [["out.txt", trace]]);
     await says(page, "Term 2 has two leaders: n2 from");
     await says(page, "and <img src=x> from");
+    await page.locator(".verdicts .causing li", { hasText: /^out\.txt:\d+: n2 state leader, term 2$/ }).waitFor();
     assert.equal(await page.locator(".recording img").count(), 0);
 
     await drop(page, [["notes.txt", "nothing of interest"]]);

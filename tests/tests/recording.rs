@@ -82,6 +82,10 @@ pub(super) fn assert_saves(recording: &Recording) {
     assert_eq!((one.scale, one.extent, one.model), (other.scale, other.extent, other.model));
     assert_eq!((&one.lanes, &one.leaders, &one.gaps), (&other.lanes, &other.leaders, &other.gaps));
     assert_eq!(one.checks, other.checks);
+    let causes = |it: &Recording| {
+        Vec::from_iter(it.summary.changes.iter().map(|change| (change.reason, change.settings)))
+    };
+    assert_eq!(causes(recording), causes(&again));
     assert_eq!(recording.operations, again.operations);
     let arrows = |recording: &Recording| {
         let arrow = |it: &lockstep_core::recording::Message| {
@@ -135,6 +139,40 @@ fn files_that_give_no_picture_give_the_cause() {
     assert!(refusal(&file(quiet)).starts_with("file: no line tells of an election"));
     let node = |number| format!("{{\"time_us\":1,\"node\":{number},\"event\":\"alive\"}}\n");
     assert!(refusal(&file(&(0..=MAX_LANES).map(node).collect::<String>())).contains("1000 nodes"));
+}
+
+#[test]
+fn a_test_without_operations_is_told_as_such() {
+    let start =
+        "2026-03-04 09:15:00,060{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test\n";
+    assert_eq!(refusal(&file(start)), "file: the test ran no operation");
+    let crash = "WARN [2026-03-04 09:15:10,180] main - jepsen.core Test crashed!\njava.lang.Error";
+    let crashed = refusal(&file(&format!("{start}{crash}")));
+    assert_eq!(crashed, "file: line 2: the test crashed here, and ran no operation");
+}
+
+#[test]
+fn gzipped_data_is_read_in_all_its_members_and_up_to_a_padding() {
+    let (name, bytes) = case("leader-killed/etcd-a.log").remove(0);
+    let (one, other) = bytes.split_at(bytes.len() / 2);
+    for padding in [1, 512] {
+        let packed = [gzipped(one), gzipped(other), vec![0; padding]].concat();
+        let recording = open(&vec![(name.clone(), packed)]);
+        assert_eq!(recording.trace.events, open(&vec![(name.clone(), bytes.clone())]).trace.events);
+        assert!(remarks(&recording)[0].starts_with("etcd-a.log has other bytes after"));
+    }
+}
+
+#[test]
+fn deep_nesting_is_refused_with_its_line() {
+    let first = "{:process 0, :type :invoke, :f :read, :note \"[\\\"[\" :letter \\[} ; [[[\n";
+    for (open, close) in [("[", "]"), ("#{", "}"), ("#a ", ""), ("#a #_ 1 ", ""), ("{1 ", "}")] {
+        let value = format!("{}1{}", open.repeat(100_000), close.repeat(100_000));
+        let text = format!("{first}{{:process 0, :type :fail, :f :read, :error {value}}}\n");
+        assert_eq!(refusal(&file(&text)), "file: line 2: brackets are nested too deeply");
+    }
+    let flat = format!("{first}{{:process 0, :type :ok, :f :read, :value nil}}\n").repeat(1_000);
+    assert_eq!(open(&file(&flat)).operations.len(), 1_000);
 }
 
 #[test]

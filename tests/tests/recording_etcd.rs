@@ -56,7 +56,7 @@ fn gaps(recording: &Recording) -> Vec<String> {
 }
 
 /// Opens lines that are given as `MINUTE:SECOND HOST MESSAGE`.
-fn journal(lines: &[&str]) -> Recording {
+pub(super) fn journal(lines: &[&str]) -> Recording {
     let line = |line: &&str| {
         let [time, host, message] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!() };
         format!("2026-03-04T09:{time}.000Z {host} etcd[7]: {message}\n")
@@ -207,7 +207,19 @@ fn every_form_of_a_line_gives_the_same_leaders() {
         format!("Dec 26 {}", Scale::Dates.number(time_us, 0))
     }
     type Form = fn(&str, u64, Value) -> Option<String>;
-    let forms: [Form; 14] = [
+    let forms: [Form; 22] = [
+        |_, time_us, line| Some(format!("{}:{line}", time_us % 977)),
+        |_, time_us, line| Some(format!("{:6}\t{line}", time_us % 977)),
+        |name, time_us, line| Some(format!("{name}.txt:{}:{line}", time_us % 977)),
+        |name, time_us, line| {
+            Some(format!("{name}.log-{}-{}", time_us % 977, text(time_us, &line)))
+        },
+        |name, time_us, line| Some(format!("{name}.txt:{}", text(time_us, &line))),
+        |name, time_us, line| Some(format!("{name}\t{}\t{line}", rfc_3339(time_us))),
+        |_, time_us, line| Some(format!("{}{line}", if time_us % 3 == 0 { "^C" } else { "" })),
+        |name, time_us, line| {
+            Some(format!("{}:{} {name} etcd[71]: {line}", time_us % 977, syslog(time_us)))
+        },
         |name, _, line| Some(format!("{name}.log:{line}")),
         |name, time_us, line| {
             let unix = Scale::Seconds.number(time_us, 6);

@@ -174,6 +174,14 @@ fn other_output_is_left_out_and_unknown_words_are_kept() {
 }
 
 #[test]
+fn a_resolution_may_be_spelled_like_any_whole_number() {
+    for number in ["1000", "1000.0", "\"1000\""] {
+        let line = format!(r#"{{"time_us":1,"node":0,"event":"alive","resolution_us":{number}}}"#);
+        assert_eq!(open(&file(&line)).trace.events[0].resolution_us, 1_000);
+    }
+}
+
+#[test]
 fn objects_that_threads_print_on_one_line_are_all_read_and_an_enum_names_a_leader() {
     let leads = |node| {
         format!(r#"{{"time_us":1,"node":"{node}","event":"state","state":"Role.LEADER","term":3}}"#)

@@ -1,10 +1,15 @@
 //! A recording's findings in English, for the command line and the page.
 
+mod changes;
+
 use std::fmt;
 
+pub use self::changes::{cure, reason, settings};
 use super::history::{Contradiction, Model, Operation, Outcome, Why};
 use super::problem::{Cause, Problem};
-use super::summary::{Check, Ending, Failure, Finding, Gap, Leadership, Remark, Summary, Verdict};
+use super::summary::{
+    Begin, Check, Ending, Failure, Finding, Gap, Leadership, Remark, Summary, Verdict,
+};
 use super::time::{Lack, Scale};
 use super::{MAX_BYTES, MAX_EVENTS, MAX_LANES, MAX_WHOLE_BYTES};
 use crate::sim::time::SECOND_US;
@@ -55,6 +60,13 @@ pub fn cause(cause: &Cause) -> String {
             .to_owned(),
         Cause::SecondHistory(first) => format!("{first} already has a history; open one at a time"),
         Cause::Malformed(what) => what.clone(),
+        Cause::TwoGroups([one, other]) => format!(
+            "the logs seem to be of two clusters: {one} and {other} lead the same term, and no \
+             line connects them or their peers; open one cluster at a time"
+        ),
+        Cause::Folder => "this is a folder; give the files in it".to_owned(),
+        Cause::NoOperations => "the test ran no operation".to_owned(),
+        Cause::TestCrashed => "the test crashed here, and ran no operation".to_owned(),
     }
 }
 
@@ -104,6 +116,17 @@ pub fn decimals(scale: Scale, time_us: u64) -> usize {
     }
 }
 
+/// Labels a leadership whose election no line of the leader states.
+#[must_use]
+pub const fn begin(leader: &Leadership) -> Option<&'static str> {
+    match (leader.begin, leader.term) {
+        (Begin::Elected, _) => None,
+        (Begin::Reported, _) => Some("reported by another node"),
+        (Begin::Earlier, Some(_)) => Some("inferred"),
+        (Begin::Earlier, None) => Some("inferred, term unknown"),
+    }
+}
+
 /// Says how a leadership has ended.
 #[must_use]
 pub fn ending(scale: Scale, leader: &Leadership) -> String {
@@ -141,6 +164,12 @@ pub fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
         (Verdict::DataLost(node), _) => {
             return format!(
                 "It is broken only after {} has restarted without its data.",
+                summary.name(*node)
+            );
+        }
+        (Verdict::Rewound(node), _) => {
+            return format!(
+                "It holds before and after the terms of {} began again, but not across.",
                 summary.name(*node)
             );
         }
@@ -297,7 +326,7 @@ pub fn remark(summary: &Summary, remark: Remark) -> String {
             "Some times have no time zone, and are taken for UTC.".to_owned()
         }
         Remark::Lacks(Lack::Year) => {
-            "The times have no year, and are shown in the year 2000.".to_owned()
+            "The times have no year, and are shown from the year 2000 on.".to_owned()
         }
         Remark::WholeSeconds => {
             "Some times are in whole seconds, so a duration can be off by up to a second."
@@ -312,6 +341,22 @@ pub fn remark(summary: &Summary, remark: Remark) -> String {
         Remark::CutOff(file) => {
             let source = &summary.sources[file];
             format!("{} is cut off in line {}.", source.name, source.cut_off.unwrap_or_default())
+        }
+        Remark::Trailer(file) => {
+            let name = &summary.sources[file].name;
+            format!("{name} has other bytes after its gzipped data; they were not read.")
+        }
+        Remark::Rewound(node, time_us) => format!(
+            "At {}, {} is back in a lower term, as after a restore from a snapshot or a loss of \
+             data. The terms before and after are checked apart.",
+            moment(summary.scale, time_us),
+            summary.name(node)
+        ),
+        Remark::Apart(nodes) => {
+            let [one, other] = nodes.map(|node| summary.name(node));
+            format!(
+                "No line connects {one} and {other} or their peers: they may be of two clusters."
+            )
         }
         Remark::Skipped(file) => {
             let source = &summary.sources[file];

@@ -20,7 +20,7 @@ const MAX_HOURS: usize = 2_000;
 pub struct Excerpt {
     /// The time that is shown.
     pub period: Period,
-    /// The spans, leaders and gaps that touch that time. The verdicts are those of the whole.
+    /// The spans, leaders, changes and gaps of that time. The verdicts are those of the whole.
     pub summary: Summary,
     /// The events in the recording's order, with their times on the common axis.
     pub events: Vec<Event>,
@@ -143,6 +143,7 @@ impl Recording {
         let mut summary = self.summary.clone();
         summary.lanes.iter_mut().for_each(|lane| lane.spans.retain(|it| it.period.touches(period)));
         summary.leaders.retain(|leader| leader.period.touches(period));
+        summary.changes.retain(|change| period.contains(change.leadership.period.to_us));
         summary.gaps.retain(|gap| gap.period.touches(period));
         summary
     }

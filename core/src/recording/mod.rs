@@ -5,11 +5,13 @@
 //! lanes, leaders and verdicts. An [`Excerpt`] is the hour of it that the page draws.
 //!
 //! A recording claims only what its lines tell. A message without an arrival is not lost, silence
-//! is not a crash, and a check without evidence does not hold. `docs/logs.md` has the rules, and
-//! `docs/trace-format.md` the format in which a trace is [written](Trace::write).
+//! is not a crash, and a check without evidence does not hold. An inference is marked as one, and
+//! never fails a check. `docs/logs.md` has the rules, and `docs/trace-format.md` the format in
+//! which a trace is [written](Trace::write).
 
 mod analysis;
 pub mod causes;
+mod change;
 pub mod english;
 mod excerpt;
 mod history;
@@ -21,12 +23,13 @@ mod trace;
 mod write;
 
 pub use analysis::Recording;
+pub use change::{Change, Reason, Settings, Trouble};
 pub use excerpt::{Excerpt, Hour, MAX_SHOWN};
 pub use history::{Call, Contradiction, Model, Operation, Outcome, Why};
 pub use problem::{Cause, Problem};
 pub use summary::{
     Begin, Check, End, Ending, Failure, Fate, Finding, Gap, Lane, Leadership, Message, Period,
-    Remark, Report, Span, Summary, Verdict,
+    Quote, Remark, Report, Span, Summary, Verdict,
 };
 pub use trace::{Entry, Event, Fault, Place, Source, Trace, What};
 

@@ -2,9 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::change::Change;
 use super::history::{Model, Operation, Why};
 use super::time::{Lack, Scale};
-use super::trace::Source;
+use super::trace::{Place, Source};
 use crate::raft::store::Text;
 
 /// The lanes, leaders and verdicts of a recording.
@@ -30,6 +31,10 @@ pub struct Summary {
     pub remarks: Vec<Remark>,
     /// The files.
     pub sources: Vec<Source>,
+    /// The ends of leaderships with their causes, in the order of `leaders`.
+    pub changes: Vec<Change>,
+    /// The lines on which checks of events fail.
+    pub evidence: Vec<(Check, Quote)>,
 }
 
 impl Summary {
@@ -41,11 +46,31 @@ impl Summary {
         })
     }
 
+    /// Iterates over the lines on which a check fails.
+    pub fn evidence_of(&self, check: Check) -> impl Iterator<Item = &Quote> {
+        self.evidence.iter().filter(move |(failed, _)| *failed == check).map(|(_, line)| line)
+    }
+
+    /// Writes a line's place as `FILE:LINE`.
+    #[must_use]
+    pub fn place(&self, place: Place) -> String {
+        format!("{}:{}", self.sources[place.file].name, place.line)
+    }
+
     /// Returns the name of a lane.
     #[must_use]
     pub fn name(&self, lane: usize) -> &str {
         &self.lanes[lane].name
     }
+}
+
+/// A line that is cited as evidence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Quote {
+    /// The file and the line.
+    pub place: Place,
+    /// The line's own words, or else its event in the words of the trace format.
+    pub text: Text,
 }
 
 /// A stretch of time.
@@ -111,6 +136,9 @@ pub struct Span {
     pub term: Option<u64>,
     /// Whether no line of the node confirms the state, and no line of another contradicts it.
     pub is_presumed: bool,
+    /// Whether no line states it at all: it follows from a later line that loses a leader. Such a
+    /// span is presumed too.
+    pub is_inferred: bool,
 }
 
 /// The time in which one node led one term.
@@ -138,7 +166,7 @@ pub enum Begin {
     Elected,
     /// Only another node has logged that it follows this leader.
     Reported,
-    /// The node already led when the logs begin.
+    /// It is inferred that the node already led when the logs begin: a later line loses it.
     Earlier,
 }
 
@@ -260,6 +288,8 @@ pub enum Verdict {
     DataLost(usize),
     /// The operations have no model, or cannot be judged by theirs. The text is in English.
     Unfit(Option<String>),
+    /// The property is broken only across the point at which this node's terms began again.
+    Rewound(usize),
 }
 
 impl Verdict {
@@ -271,7 +301,7 @@ impl Verdict {
             Self::Fails(_) => "fails",
             Self::NoEvidence | Self::Unfit(_) => "no_evidence",
             Self::Undecided => "undecided",
-            Self::DataLost(_) => "void",
+            Self::DataLost(_) | Self::Rewound(_) => "void",
         }
     }
 }
@@ -343,4 +373,10 @@ pub enum Remark {
     CutOff(usize),
     /// The file with this index was left out: see [`Source::skipped`].
     Skipped(usize),
+    /// The file with this index has other bytes after its gzipped data.
+    Trailer(usize),
+    /// This node is the first whose terms begin again, at this time.
+    Rewound(usize, u64),
+    /// No line connects these two nodes, or their peers.
+    Apart([usize; 2]),
 }

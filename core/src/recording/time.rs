@@ -139,6 +139,14 @@ impl Stamp {
         Self { time_us: self.time_us.saturating_add_signed(-offset_us), lacks, ..self }
     }
 
+    /// Moves a timestamp without a year into the next year. It still lacks its true one.
+    pub(super) fn in_next_year(self) -> Self {
+        let (_, month, day) = calendar(self.time_us).to_calendar_date();
+        let next_us = day_us(NO_YEAR + 1, u8::from(month).into(), day.into());
+        let time_us = next_us.map_or(self.time_us + 366 * DAY_US, |it| it + self.time_us % DAY_US);
+        Self { time_us, ..self }
+    }
+
     /// Moves a timestamp without a year into the year in which it is nearest to `near_us`.
     pub(super) fn near(self, near_us: u64) -> Self {
         let (own, year) = (calendar(self.time_us), calendar(near_us).year());

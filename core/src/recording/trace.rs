@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::change::{Settings, Trouble};
 use super::history::{Call, Model};
 use super::problem::Cause;
 use super::time::{Lack, Scale};
@@ -35,6 +36,8 @@ pub struct Trace {
     pub shown_from_us: Option<u64>,
     /// The files.
     pub sources: Vec<Source>,
+    /// The names of two nodes that may belong to different clusters.
+    pub apart: Option<[Text; 2]>,
     indexes: BTreeMap<Text, usize>,
 }
 
@@ -109,7 +112,7 @@ pub enum What {
         term: Option<u64>,
         /// The name of a known state that this one is drawn like.
         look: Option<Text>,
-        /// Whether the node was in this state before its log begins.
+        /// Whether it is inferred that the node was in this state before its log begins.
         is_earlier: bool,
     },
     /// The node has learned of a leader.
@@ -118,7 +121,7 @@ pub enum What {
         leader: usize,
         /// The leader's term.
         term: u64,
-        /// Whether the node knew this before its log begins.
+        /// Whether it is inferred that the node knew this before its log begins.
         is_earlier: bool,
     },
     /// The node has given up on its leader.
@@ -168,13 +171,36 @@ pub enum What {
     Alive,
     /// Anything else.
     Noted,
+    /// It is inferred that the node followed a leader of an unknown term before its log begins.
+    Followed {
+        /// The leader.
+        leader: usize,
+    },
+    /// The node has heard of a higher term, in a message that is not a leader's.
+    HigherTerm {
+        /// The sender.
+        peer: usize,
+    },
+    /// The node has logged trouble.
+    Trouble {
+        /// The kind.
+        kind: Trouble,
+        /// How long the sync has taken, or how late the heartbeat was.
+        length_us: Option<u64>,
+    },
+    /// The node's terms begin again, as after a restore from a snapshot.
+    Rewound,
+    /// The node has logged settings.
+    Configured(Settings),
 }
 
 impl What {
     fn peer_mut(&mut self) -> Option<&mut usize> {
         match self {
             Self::Follows { leader: peer, .. }
+            | Self::Followed { leader: peer }
             | Self::LostLeader { leader: peer }
+            | Self::HigherTerm { peer }
             | Self::Connection { peer, .. } => Some(peer),
             Self::Sent { to: peer, .. } | Self::Ended { from: peer, .. } => peer.as_mut(),
             _ => None,
@@ -186,7 +212,7 @@ impl What {
     pub const fn name(&self) -> &'static str {
         match self {
             Self::State { .. } => "state",
-            Self::Follows { .. } => "follows",
+            Self::Follows { .. } | Self::Followed { .. } => "follows",
             Self::LostLeader { .. } => "lost_leader",
             Self::Stored(_) => "stored",
             Self::Sent { .. } => "sent",
@@ -198,6 +224,10 @@ impl What {
             Self::Stopped => "stopped",
             Self::Alive => "alive",
             Self::Noted => "noted",
+            Self::HigherTerm { .. } => "higher_term",
+            Self::Trouble { kind, .. } => kind.name(),
+            Self::Rewound => "terms_restarted",
+            Self::Configured(_) => "raft_settings",
         }
     }
 }
@@ -226,6 +256,8 @@ pub struct Source {
     pub left_out: usize,
     /// The last line, if the file ends in the middle of it.
     pub cut_off: Option<usize>,
+    /// Whether the file is gzipped, and has other bytes after its data.
+    pub has_trailer: bool,
     /// The lines that were used, in order. They are not listed if none was left out.
     #[serde(skip)]
     pub(super) used: Vec<usize>,

@@ -20,6 +20,7 @@ impl Trace {
             ("initial", json!(self.initial)),
             ("axis", json!(Some(self.scale).filter(|scale| !scale.is_time()))),
             ("times_lack", json!(self.lacks)),
+            ("apart", json!(self.apart)),
             ("shown_from_us", json!(shown_from_us)),
         ]);
         let mut events: Vec<&Event> = self.events.iter().collect();
@@ -78,7 +79,18 @@ impl Trace {
             }
             What::Connection { peer, .. } => vec![("peer", name(*peer))],
             What::Started { is_empty } => vec![("empty", json!(is_empty))],
-            What::Stopped | What::Alive | What::Noted => Vec::new(),
+            What::Followed { leader } => vec![("leader", name(*leader)), ("earlier", json!(true))],
+            What::HigherTerm { peer } => vec![("peer", name(*peer))],
+            What::Trouble { length_us, .. } => vec![("length_us", json!(length_us))],
+            What::Configured(settings) => {
+                let pre_vote = settings.has_pre_vote.map(|is_on| if is_on { "on" } else { "off" });
+                vec![
+                    ("election_us", json!(settings.election_us)),
+                    ("heartbeat_us", json!(settings.heartbeat_us)),
+                    ("pre_vote", json!(pre_vote)),
+                ]
+            }
+            What::Stopped | What::Alive | What::Noted | What::Rewound => Vec::new(),
         });
         fields.push(("resolution_us", json!(Some(event.resolution_us).filter(|it| *it > 1))));
         fields.push(("text", unless_empty(&event.text)));

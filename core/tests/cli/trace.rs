@@ -82,3 +82,60 @@ fn a_logs_control_characters_do_not_reach_the_terminal() {
     let (output, ..) = lockstep(&["trace", &scratch("escape.jsonl")]);
     assert!(output.contains("\u{fffd}[2J") && !output.contains('\u{1b}'), "{output}");
 }
+
+#[test]
+fn no_command_prints_a_files_control_characters() {
+    let is_clean = |text: &str| !text.contains(|it: char| it.is_control() && !"\n\t".contains(it));
+    let script = r#"{"comparison": 1, "question": "\u001b[31m\u009bWho?", "duration": "1s"}"#;
+    let history =
+        "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read \"\u{1b}c\"";
+    let check = ["check", "--model", "register", "--format", "jepsen"];
+    for (command, text) in [
+        (&["compare"][..], script),
+        (&["compare", "--script"], script),
+        (&check, history),
+        (&check, "0 :invoke :\u{1b}c 1"),
+        (&["run"], r#"{"lockstep": 1, "lab": "raft", "\u001bc\r": 1}"#),
+    ] {
+        std::fs::write(scratch("escape\u{7f}"), text).unwrap();
+        let (output, error, _) = lockstep(&[command, &[&scratch("escape\u{7f}")]].concat());
+        assert!(is_clean(&output) && is_clean(&error), "{output:?} {error:?}");
+        // JSON keeps its values.
+        assert!(command != ["compare", "--script"] || output.contains(r"\u001b[31m\u009bWho?"));
+    }
+}
+
+#[test]
+fn a_folder_among_the_files_is_left_out_with_a_remark() {
+    let (output, _) = killed(&["wrong-clocks", "--left-out"]);
+    assert!(output.contains("wrong-clocks was left out: this is a folder"), "{output}");
+}
+
+#[test]
+fn a_change_has_its_cause_the_settings_and_a_story() {
+    let (output, result) = killed(&[]);
+    let change = &result["changes"][0];
+    assert_eq!((&change["cause"], &change["inferred"]), (&json!("silent"), &json!(true)));
+    assert_eq!(change["settings"]["election_us"], 1_000_000);
+    for text in
+        ["Inferred: etcd-c was killed", "heartbeat 100 ms, pre-vote on", "#story=tuned-crash"]
+    {
+        assert!(output.contains(text), "{output}");
+    }
+}
+
+#[test]
+fn a_failed_check_shows_its_lines_and_an_inferred_leader_its_label() {
+    let log = "Mar 04 09:15:00 a etcd[7]: raft.node: a1 lost leader c3 at term 8
+        Mar 04 09:15:01 a etcd[7]: a1 became leader at term 8
+        Mar 04 09:15:02 b etcd[7]: b2 became leader at term 8";
+    std::fs::write(scratch("twice.log"), log).unwrap();
+    let (output, _, code) = lockstep(&["trace", &scratch("twice.log")]);
+    assert_eq!(code, Some(1));
+    for text in ["c3 [inferred, term unknown]", "twice.log:2: a1 became", "twice.log:3: b2 became"]
+    {
+        assert!(output.contains(text), "{output}");
+    }
+    let result: Value = serde_json::from_str(output.lines().last().unwrap()).unwrap();
+    assert_eq!(result["checks"][0]["lines"][1]["line"], 3);
+}

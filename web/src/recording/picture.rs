@@ -129,10 +129,8 @@ pub(super) const fn mark(what: &What) -> Option<(&'static str, &'static str)> {
         What::Stopped => Some((strokes::CHOICE, "dot choice")),
         What::Connection { is_open: true, .. } => Some((strokes::JOINED, "dot joined")),
         What::Connection { is_open: false, .. } => Some((strokes::PARTED, "dot parted")),
-        What::Noted | What::Follows { .. } | What::LostLeader { .. } | What::Stored(_) => {
-            Some((NOTE, "note"))
-        }
-        _ => None,
+        What::State { .. } | What::Sent { .. } | What::Ended { .. } | What::Alive => None,
+        _ => Some((NOTE, "note")),
     }
 }
 
@@ -246,11 +244,12 @@ impl Drawing<'_> {
                     continue;
                 }
                 *drawn_x = right;
-                let class = format!(
-                    "stretch {}{}",
-                    look.class,
-                    if span.is_presumed { " presumed" } else { "" }
-                );
+                let doubt = match (span.is_inferred, span.is_presumed) {
+                    (true, _) => " presumed inferred",
+                    (false, true) => " presumed",
+                    (false, false) => "",
+                };
+                let class = format!("stretch {}{doubt}", look.class);
                 // A hair of space shows where a term ends.
                 strokes::level(
                     self.path(&class, thickness(look.like, frame.pitch.min(DRAWN_PITCH))),
@@ -270,12 +269,14 @@ impl Drawing<'_> {
         let plain = term
             .as_ref()
             .map_or_else(|| span.state.to_string(), |term| format!("{}, {term}", span.state));
-        let whole = if span.is_presumed {
-            format!("{plain} ({})", self.language.presumed())
-        } else {
-            plain.clone()
+        let doubt = self.language.doubt(span);
+        let whole = doubt.map_or_else(|| plain.clone(), |doubt| format!("{plain} ({doubt})"));
+        // An inference is never shortened to what reads like a fact.
+        let shorter = match doubt.filter(|_| span.is_inferred) {
+            Some(doubt) => [doubt; 2],
+            None => [&*plain, term.as_deref().unwrap_or(&plain)],
         };
-        self.label(ends, y, "span-text", &[&whole, &plain, term.as_deref().unwrap_or(&plain)]);
+        self.label(ends, y, "span-text", &[&whole, shorter[0], shorter[1]]);
     }
 
     fn operations(&mut self) {

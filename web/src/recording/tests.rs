@@ -153,3 +153,14 @@ fn a_search_lists_only_the_rows_with_all_its_words() {
     act(&mut model, [Page::Recording(Action::Search("BECOMES leader".into()))]);
     assert_eq!(shown(&model).drawn.as_ref().unwrap().2.total, 2);
 }
+
+#[test]
+fn an_inferred_leader_is_drawn_and_labelled_as_inferred() {
+    let log = "2026-03-04T09:15:00Z a etcd[7]: a1 no leader at term 7
+        2026-03-04T09:15:09Z a etcd[7]: raft.node: a1 lost leader b2 at term 8";
+    let model = opened(log);
+    assert!(has_path(&model, "stretch leader presumed inferred"));
+    assert!(picture(&model).labels.iter().any(|label| label.text == "leader (inferred)"));
+    let headline = Language::Indonesian.leaders_headline(&shown(&model).excerpt.summary, None);
+    assert!(headline.unwrap().starts_with("b2 (disimpulkan, term tak diketahui) memimpin"));
+}

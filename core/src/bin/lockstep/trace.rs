@@ -15,7 +15,7 @@ use lockstep_core::recording::read::{self, Input, Options};
 use lockstep_core::recording::time::{parse_date, parse_zone};
 use lockstep_core::recording::{Model, Period, Problem, Recording, Source, Verdict};
 
-use super::{Failure, HINT};
+use super::{Failure, HINT, terminal};
 
 /// The exit code if a check's search has run out of its budget.
 const UNDECIDED: u8 = 3;
@@ -41,7 +41,7 @@ pub(super) fn run(parser: Parser) -> Result<ExitCode, Failure> {
         save(&recording, &name, shown_from_us)
             .map_err(|it| Failure::Input(format!("{name}: {it}")))?;
     }
-    let mut output = io::BufWriter::new(io::stdout().lock());
+    let mut output = io::BufWriter::new(terminal::output());
     if lists_left_out {
         for (name, source) in files.iter().zip(&recording.summary.sources) {
             print_left_out(name, source, &mut output)?;
@@ -129,6 +129,15 @@ fn refused(problem: Problem) -> Failure {
     Failure::Input(text::printable(&problem.to_string()))
 }
 
+/// A folder among the files, as `store/*` gives. It is left out with a remark.
+struct Folder;
+
+impl io::Read for Folder {
+    fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+        Err(io::ErrorKind::IsADirectory.into())
+    }
+}
+
 fn open(name: &str) -> Result<Input<'static>, Failure> {
     if name == STANDARD_INPUT {
         return Ok(Input {
@@ -137,11 +146,11 @@ fn open(name: &str) -> Result<Input<'static>, Failure> {
             bytes: Box::new(io::stdin()),
         });
     }
-    let file = File::open(name).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
-    let metadata = file.metadata().ok();
+    let metadata = std::fs::metadata(name).ok();
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
-        return Err(Failure::Input(format!("{name}: this is a folder; give the files in it")));
+        return Ok(Input { name: name.to_owned(), size_bytes: 0, bytes: Box::new(Folder) });
     }
+    let file = File::open(name).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
     let size_bytes = metadata.map_or(0, |metadata| metadata.len());
     Ok(Input { name: name.to_owned(), size_bytes, bytes: Box::new(file) })
 }

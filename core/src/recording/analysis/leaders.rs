@@ -1,10 +1,22 @@
 //! Leaders, and the times without one.
 
 use crate::recording::summary::{Ending, Gap, Leadership, Period};
+use crate::recording::trace::{Event, What};
 
 /// Tells whether a state is that of a leader. Programs print enums as `State.LEADER`.
 pub(super) fn is_leader(state: &str) -> bool {
     state.rsplit(['.', ':']).next().is_some_and(|name| name.eq_ignore_ascii_case("leader"))
+}
+
+/// Returns the leader and the term that an event states. An inference states none.
+pub(super) fn stated_leader(event: &Event) -> Option<(usize, u64)> {
+    match &event.what {
+        What::State { name, term: Some(term), is_earlier: false, .. } if is_leader(name) => {
+            Some((event.node, *term))
+        }
+        What::Follows { leader, term, is_earlier: false } => Some((*leader, *term)),
+        _ => None,
+    }
 }
 
 /// Lists the times after the first leadership in which no node is known to lead. `leaders` is in

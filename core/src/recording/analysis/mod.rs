@@ -1,20 +1,23 @@
 //! The analysis of a trace: from logged times to an order, lanes, leaders and verdicts.
 
+mod changes;
 mod checks;
 mod clients;
 mod clocks;
+mod epochs;
 mod lanes;
 mod leaders;
 mod messages;
 mod order;
 mod signs;
 
+use self::epochs::Epochs;
 use super::MAX_LANES;
 use super::history::{self, Operation};
 use super::problem::{Cause, Problem};
-use super::summary::{Check, Lane, Message, Period, Remark, Report, Summary};
+use super::summary::{Check, Lane, Message, Period, Quote, Remark, Report, Summary};
 use super::time::{DATES_US, MAX_TIME_US};
-use super::trace::{Event, Trace};
+use super::trace::{Event, Trace, What, shortened};
 use crate::sim::time::SECOND_US;
 
 /// An event whose time is less precise than this is reported as being in whole seconds.
@@ -62,6 +65,25 @@ impl<'a> Ordered<'a> {
     fn time_us(self, rank: usize) -> u64 {
         self.order[rank].time_us
     }
+
+    /// Cites the line of an event. A trace's line may have no words of its own.
+    fn quote(self, rank: usize, lanes: &[Lane]) -> Quote {
+        let (event, name) = (self.event(rank), |node: usize| &lanes[node].name);
+        if !event.text.is_empty() {
+            return Quote { place: event.place, text: event.text.clone() };
+        }
+        let term = |term: Option<u64>| term.map(|it| format!(", term {it}")).unwrap_or_default();
+        let details = match &event.what {
+            What::State { name, term: own, .. } => format!(" {name}{}", term(*own)),
+            What::Follows { leader, term, .. } => format!(" {}, term {term}", name(*leader)),
+            What::Sent { to: Some(to), kind, term: own, .. } => {
+                format!(" {kind} to {}{}", name(*to), term(*own))
+            }
+            _ => String::new(),
+        };
+        let text = format!("{} {}{details}", name(event.node), event.what.name());
+        Quote { place: event.place, text: shortened(&text) }
+    }
 }
 
 impl Recording {
@@ -82,20 +104,23 @@ impl Recording {
         }
         let extent = extent(&trace, &order);
         let mut operations = clients::operations(&trace.calls, &clients, &lanes, extent.to_us);
-        let leaders = lanes::fill(ordered, &mut lanes, extent.to_us);
+        let epochs = Epochs::new(ordered, lanes.len());
+        let leaders = lanes::fill(ordered, &epochs, &mut lanes, extent.to_us);
         let messages = messages::all(ordered, &pairs);
-        let mut checks = checks::of_events(ordered, &leaders, &messages);
+        let (mut checks, evidence) = checks::of_events(ordered, &epochs, &messages, &lanes);
         let verdict = history::check::check(&trace, &mut operations);
         checks.push(Report { check: Check::History, verdict });
         let summary = Summary {
             scale: trace.scale,
             extent,
             gaps: leaders::gaps(&leaders, extent.to_us),
+            changes: changes::all(ordered, &leaders, &lanes),
             leaders,
             checks,
+            evidence,
             model: trace.model,
             initial: trace.initial.clone(),
-            remarks: remarks(&trace, &lanes, &order),
+            remarks: remarks(&trace, &lanes, &order, &epochs),
             lanes,
             sources: trace.sources.clone(),
         };
@@ -120,11 +145,18 @@ fn extent(trace: &Trace, order: &[Timed]) -> Period {
     period_of(events.chain(faults).chain(call_times_us(trace))).unwrap_or_default()
 }
 
-fn remarks(trace: &Trace, lanes: &[Lane], order: &[Timed]) -> Vec<Remark> {
+fn remarks(trace: &Trace, lanes: &[Lane], order: &[Timed], epochs: &Epochs) -> Vec<Remark> {
     let mut remarks = Vec::new();
+    if let Some(names) = &trace.apart {
+        let [one, other] = names.each_ref().map(|it| trace.nodes.iter().position(|own| own == it));
+        remarks.extend(one.zip(other).map(|nodes| Remark::Apart(nodes.into())));
+    }
+    remarks
+        .extend(epochs.rewinds.first().map(|it| Remark::Rewound(it.node, order[it.rank].time_us)));
     for (index, source) in trace.sources.iter().enumerate() {
         remarks.extend(source.skipped.is_some().then_some(Remark::Skipped(index)));
         remarks.extend(source.cut_off.map(|_| Remark::CutOff(index)));
+        remarks.extend(source.has_trailer.then_some(Remark::Trailer(index)));
     }
     for (index, lane) in lanes.iter().enumerate() {
         remarks.extend((!lane.has_log).then_some(Remark::NoLog(index)));

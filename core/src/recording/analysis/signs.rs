@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::Ordered;
+use super::epochs::{Epochs, Term};
 use super::leaders::is_leader;
 use crate::recording::summary::Ending;
 use crate::recording::trace::What;
@@ -15,26 +16,28 @@ const PATIENCE_US: u64 = 10 * SECOND_US;
 /// The events that tell about a node that is silent itself.
 pub(super) struct Signs<'a> {
     pub ordered: Ordered<'a>,
+    pub epochs: &'a Epochs,
     end_us: u64,
     /// For each node, the ranks of the other nodes' events about it.
     mentions: Vec<Vec<usize>>,
     /// For each node, the ranks of its starts and changes of state.
     pub changes: Vec<Vec<usize>>,
     /// Each term that was higher than all before it, with the rank at which a node entered it.
-    terms: Vec<(u64, usize)>,
-    followed: BTreeMap<(usize, u64), Followed>,
+    terms: Vec<(Term, usize)>,
+    followed: BTreeMap<(usize, Term), Followed>,
 }
 
 impl<'a> Signs<'a> {
-    pub(super) fn new(ordered: Ordered<'a>, nodes: usize, end_us: u64) -> Self {
+    pub(super) fn new(ordered: Ordered<'a>, epochs: &'a Epochs, nodes: usize, end_us: u64) -> Self {
         let lists = vec![Vec::new(); nodes];
         let mut signs = Self {
             ordered,
+            epochs,
             end_us,
             mentions: lists.clone(),
             changes: lists,
             terms: Vec::new(),
-            followed: followed(ordered, nodes),
+            followed: followed(ordered, epochs, nodes),
         };
         for (rank, _, event) in ordered.iter() {
             match event.what {
@@ -47,6 +50,7 @@ impl<'a> Signs<'a> {
                 _ => {}
             }
             if let What::Follows { term, .. } | What::State { term: Some(term), .. } = event.what
+                && let term = epochs.term(rank, term)
                 && signs.terms.last().is_none_or(|(highest, _)| term > *highest)
             {
                 signs.terms.push((term, rank));
@@ -65,7 +69,7 @@ impl<'a> Signs<'a> {
         &self,
         node: usize,
         silence: Range<usize>,
-        led: Option<u64>,
+        led: Option<Term>,
     ) -> (u64, Ending) {
         let next =
             self.ordered.order.get(silence.end).map(|_| &self.ordered.event(silence.end).what);
@@ -120,9 +124,13 @@ struct Followed {
 
 /// Finds how long each leader was followed, by leader and term. Lines after the election of a later
 /// leader do not count: their writer was paused or cut off.
-fn followed(ordered: Ordered<'_>, nodes: usize) -> BTreeMap<(usize, u64), Followed> {
-    let (mut followed, mut led_term) = (BTreeMap::new(), 0);
-    let mut following: Vec<Option<(usize, u64)>> = vec![None; nodes];
+fn followed(
+    ordered: Ordered<'_>,
+    epochs: &Epochs,
+    nodes: usize,
+) -> BTreeMap<(usize, Term), Followed> {
+    let (mut followed, mut led_term) = (BTreeMap::new(), (0, 0));
+    let mut following: Vec<Option<(usize, Term)>> = vec![None; nodes];
     for (rank, _, event) in ordered.iter() {
         let own = &mut following[event.node];
         let is_start = matches!(event.what, What::Started { .. });
@@ -138,10 +146,11 @@ fn followed(ordered: Ordered<'_>, nodes: usize) -> BTreeMap<(usize, u64), Follow
         }
         match &event.what {
             What::Follows { leader, term, .. } => {
-                (*own, led_term) = (Some((*leader, *term)), led_term.max(*term));
+                let term = epochs.term(rank, *term);
+                (*own, led_term) = (Some((*leader, term)), led_term.max(term));
             }
             What::State { name, term: Some(term), .. } if is_leader(name) => {
-                led_term = led_term.max(*term);
+                led_term = led_term.max(epochs.term(rank, *term));
             }
             _ => {}
         }

@@ -24,9 +24,21 @@ use crate::recording::trace::{Fault, Place, shortened};
 
 pub(super) const FORMAT: Format = Format {
     name: "Jepsen",
-    recognises: |start| [":invoke", "\"invoke\"", "] jepsen."].iter().any(|it| start.contains(it)),
+    recognises: |start| {
+        has_call(start) || ["] jepsen.", " jepsen.core"].iter().any(|it| start.contains(it))
+    },
     reader: || Box::new(Jepsen::default()),
 };
+
+/// Tells whether a text has the type of a call as a word of its own, in EDN or in JSON.
+pub(super) fn has_call(text: &str) -> bool {
+    let is_edge =
+        |letter: Option<char>| letter.is_none_or(|it| it.is_whitespace() || ",\"{}".contains(it));
+    let is_word = |(at, word): (usize, &str)| {
+        is_edge(text[..at].chars().next_back()) && is_edge(text[at + word.len()..].chars().next())
+    };
+    text.contains("\"invoke\"") || text.match_indices(":invoke").any(is_word)
+}
 
 /// The models, each with all its functions.
 const FUNCTIONS: [(Model, &[&str]); 5] = [
@@ -83,6 +95,9 @@ impl Reader for Jepsen {
     fn line(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem> {
         if let Some(time_us) = self.time_us(text, found) {
             self.times_us.insert(place.line, time_us);
+        }
+        if text.ends_with("Test crashed!") {
+            found.crash.get_or_insert(place);
         }
         // Whether the line is whole shows only when the file is parsed.
         found.trace.sources[place.file].cut_off = Some(place.line);

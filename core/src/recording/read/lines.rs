@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
-use flate2::read::MultiGzDecoder;
+use flate2::bufread::GzDecoder;
 
 use crate::encoding;
 use crate::recording::MAX_WHOLE_BYTES;
@@ -27,17 +27,50 @@ pub(super) struct Lines<'a> {
     room_bytes: u64,
 }
 
-/// The bytes of a file. An archive that breaks off ends there without an error.
+/// The bytes of a file, unpacked. An archive that breaks off ends there without an error.
 struct Bytes<'a> {
-    inner: Box<dyn Read + 'a>,
+    inner: Inner<'a>,
     has_broken_off: bool,
+    /// Whether bytes that are not gzipped follow the last member, such as a tape's padding.
+    has_trailer: bool,
+}
+
+enum Inner<'a> {
+    Plain(Box<dyn Read + 'a>),
+    /// One member of a gzipped file. Files that were joined have several.
+    Gzip(Box<GzDecoder<BufReader<Box<dyn Read + 'a>>>>),
+    Ended,
+}
+
+impl Bytes<'_> {
+    fn read_members(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        loop {
+            let length = match &mut self.inner {
+                Inner::Plain(file) => return file.read(buffer),
+                Inner::Gzip(member) => member.read(buffer)?,
+                Inner::Ended => return Ok(0),
+            };
+            if length > 0 || buffer.is_empty() {
+                return Ok(length);
+            }
+            if let Inner::Gzip(member) = std::mem::replace(&mut self.inner, Inner::Ended) {
+                let mut rest = member.into_inner();
+                match rest.fill_buf()?.first() {
+                    Some(first) if *first == GZIP_MAGIC[0] => {
+                        self.inner = Inner::Gzip(Box::new(GzDecoder::new(rest)));
+                    }
+                    other => self.has_trailer = other.is_some(),
+                }
+            }
+        }
+    }
 }
 
 impl Read for Bytes<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        match self.inner.read(buffer) {
+        match self.read_members(buffer) {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
-                (self.inner, self.has_broken_off) = (Box::new(io::empty()), true);
+                (self.inner, self.has_broken_off) = (Inner::Ended, true);
                 Ok(0)
             }
             other => other,
@@ -51,10 +84,13 @@ impl<'a> Lines<'a> {
         let mut magic = Vec::new();
         file.by_ref().take(2).read_to_end(&mut magic)?;
         let is_gzip = magic == GZIP_MAGIC;
-        let file = Cursor::new(magic).chain(file);
-        let inner: Box<dyn Read> =
-            if is_gzip { Box::new(MultiGzDecoder::new(file)) } else { Box::new(file) };
-        let mut rest = BufReader::with_capacity(1 << 16, Bytes { inner, has_broken_off: false });
+        let file: Box<dyn Read> = Box::new(Cursor::new(magic).chain(file));
+        let inner = match is_gzip {
+            true => Inner::Gzip(Box::new(GzDecoder::new(BufReader::with_capacity(1 << 16, file)))),
+            false => Inner::Plain(file),
+        };
+        let bytes = Bytes { inner, has_broken_off: false, has_trailer: false };
+        let mut rest = BufReader::with_capacity(1 << 16, bytes);
         let mut start = Vec::new();
         rest.by_ref().take(START_BYTES).read_to_end(&mut start)?;
         if matches!(start[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
@@ -80,6 +116,17 @@ impl<'a> Lines<'a> {
     /// Returns the start of the text.
     pub(super) fn start(&self) -> String {
         String::from_utf8_lossy(self.first_bytes()).replace('\r', "\n")
+    }
+
+    /// Tells whether the text may go on after its start.
+    pub(super) fn is_long(&self) -> bool {
+        // A byte order mark has been taken off.
+        self.first_bytes().len() as u64 + 3 >= START_BYTES
+    }
+
+    /// Tells whether the file is gzipped, and other bytes follow its data.
+    pub(super) fn has_trailer(&self) -> bool {
+        self.input.get_ref().1.get_ref().has_trailer
     }
 
     /// Tells whether the file is a ZIP or tar archive.

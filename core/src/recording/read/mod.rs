@@ -3,6 +3,9 @@
 //! A file's format is found from its first megabyte, and its lines are handed to that format's
 //! reader one at a time, so a log is never in memory as a whole. To add a format, write a module
 //! with a `FORMAT`, and list it in `FORMATS`.
+//!
+//! etcd's lines often stand among those of other programs, in a journal. So they take precedence
+//! over a line that only looks like another format, and are looked for in the whole of a text.
 
 mod etcd;
 mod histories;
@@ -26,6 +29,8 @@ use super::{MAX_BYTES, MAX_EVENTS, MAX_LANES};
 /// The formats, in the order in which they are tried.
 const FORMATS: [Format; 5] =
     [trace::FORMAT, maelstrom::FORMAT, jepsen::FORMAT, operations::FORMAT, etcd::FORMAT];
+/// The index of etcd's format.
+const ETCD: usize = FORMATS.len() - 1;
 
 /// A format of files.
 struct Format {
@@ -63,6 +68,8 @@ struct Found {
     zone_us: Option<i64>,
     /// The number of nodes whose order a file has set.
     fixed_nodes: usize,
+    /// The first line that says that a test has crashed.
+    crash: Option<Place>,
 }
 
 impl Found {
@@ -123,7 +130,7 @@ pub fn read(inputs: Vec<Input<'_>>, options: &Options) -> Result<Trace, Problem>
     for reader in &mut readers {
         reader.finish(&mut found)?;
     }
-    let Found { mut trace, histories, fixed_nodes, .. } = found;
+    let Found { mut trace, histories, fixed_nodes, crash, .. } = found;
     within_limits(&trace)?;
     let mut scales = trace.events.iter().map(|event| (Scale::of(event.time_us), event.place));
     let first = scales.next().map(|(scale, _)| scale);
@@ -135,7 +142,7 @@ pub fn read(inputs: Vec<Input<'_>>, options: &Options) -> Result<Trace, Problem>
     trace.sort_nodes(fixed_nodes);
     trace.sources.iter_mut().for_each(count_left_out);
     if trace.events.is_empty() && trace.calls.is_empty() {
-        return Err(nothing_to_show(&trace.sources));
+        return Err(nothing_to_show(&trace.sources, crash));
     }
     trace.model = options.model.or(trace.model);
     trace.initial = options.initial.clone().or(trace.initial).filter(|it| !it.is_empty());
@@ -150,10 +157,22 @@ fn read_file(
     room_bytes: &mut u64,
 ) -> Result<(), Problem> {
     let file = found.trace.sources.len() - 1;
-    let mut lines = Lines::open(bytes, *room_bytes)?;
+    let mut lines = match Lines::open(bytes, *room_bytes) {
+        Err(Problem { cause: Cause::Folder, .. }) => {
+            found.trace.sources[file].skipped = Some(Cause::Folder);
+            return Ok(());
+        }
+        opened => opened?,
+    };
     let start = lines.start();
-    let known = FORMATS.iter().zip(readers).find(|(format, _)| (format.recognises)(&start));
-    let Some((format, reader)) = known.filter(|_| !lines.is_archive()) else {
+    let known = match format_of(&start, lines.is_long()) {
+        _ if lines.is_archive() => None,
+        None if lines.is_long() && !start.contains('\0') => {
+            find_etcd(&mut lines, &mut *readers[ETCD], found)?.then_some(ETCD)
+        }
+        known => known,
+    };
+    let Some((format, reader)) = known.map(|index| (&FORMATS[index], &mut readers[index])) else {
         found.trace.sources[file].skipped = Some(match start.trim() {
             _ if lines.is_archive() => Cause::Archive,
             "" => Cause::Empty,
@@ -174,7 +193,45 @@ fn read_file(
     reader.end_file(file, found)?;
     let source = &mut found.trace.sources[file];
     source.cut_off = source.cut_off.or(lines.broken_off());
+    source.has_trailer = lines.has_trailer();
     Ok(())
+}
+
+/// Returns the index of the format of a file that starts with this text, and `is_long` if it has
+/// more.
+fn format_of(start: &str, is_long: bool) -> Option<usize> {
+    let first = FORMATS.iter().position(|format| (format.recognises)(start))?;
+    if first == ETCD || trace::has_header(start) {
+        return Some(first);
+    }
+    // A test's log may quote a few lines of etcd.
+    let is_of_test = |line: &&str| line.contains("jepsen.") && jepsen::has_call(line);
+    let events = start.lines().filter(is_of_test).count();
+    if etcd::lines_of_members(start).nth(events.saturating_sub(1)).is_some() {
+        return Some(ETCD);
+    }
+    let is_chance = is_long && events == 0 && etcd::is_journal(start);
+    (!is_chance || trace::has_known_event(start)).then_some(first)
+}
+
+/// Looks for etcd's first line in the trace's last source, and hands it to `reader`. Returns
+/// whether there is one.
+fn find_etcd(
+    lines: &mut Lines<'_>,
+    reader: &mut dyn Reader,
+    found: &mut Found,
+) -> Result<bool, Problem> {
+    let (file, mut count) = (found.trace.sources.len() - 1, 0);
+    // A file of no known format is left out, whatever else is wrong with it.
+    while let Ok(Some((line, text))) = lines.next() {
+        count += 1;
+        if (etcd::FORMAT.recognises)(&text) {
+            found.trace.sources[file].lines = count;
+            reader.line(&text, Place { file, line }, found)?;
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn within_limits(trace: &Trace) -> Result<(), Cause> {
@@ -196,7 +253,15 @@ fn count_left_out(source: &mut Source) {
     }
 }
 
-fn nothing_to_show(sources: &[Source]) -> Problem {
+fn nothing_to_show(sources: &[Source], crash: Option<Place>) -> Problem {
+    if let Some(Place { file, line }) = crash {
+        let problem = Problem { line: Some(line), ..Cause::TestCrashed.into() };
+        return problem.in_file(&sources[file].name);
+    }
+    let of_tests = [Some(jepsen::FORMAT.name), Some(maelstrom::FORMAT.name)];
+    if let Some(test) = sources.iter().find(|it| of_tests.contains(&it.format.as_deref())) {
+        return Problem::from(Cause::NoOperations).in_file(&test.name);
+    }
     let are_all_skipped = sources.iter().all(|source| source.skipped.is_some());
     match sources {
         [Source { name, skipped: Some(cause), .. }, ..] if are_all_skipped => {

@@ -11,6 +11,7 @@ use super::operations::{self, in_words};
 use super::{Format, Found, Reader, within_limits};
 use crate::check::linearizability::format::json::Time;
 use crate::raft::store::Text;
+use crate::recording::change::{Settings, Trouble};
 use crate::recording::history::Model;
 use crate::recording::problem::Problem;
 use crate::recording::time::{MAX_TIME_US, Scale, Stamp};
@@ -26,10 +27,24 @@ pub(super) const FORMAT: Format = Format {
         // A list of operations may have a field of that name too.
         let is_list =
             start.trim_start().strip_prefix('[').is_some_and(|it| it.trim_start().starts_with('{'));
-        start.contains("\"lockstep_trace\"") || !is_list && start.lines().any(is_event)
+        has_header(start) || !is_list && start.lines().any(is_event)
     },
     reader: || Box::new(TraceFile::default()),
 };
+
+/// Tells whether a text has the line that a trace may start with.
+pub(super) fn has_header(start: &str) -> bool {
+    start.contains("\"lockstep_trace\"")
+}
+
+/// Tells whether a text has an event that other programs' logs are unlikely to have.
+pub(super) fn has_known_event(start: &str) -> bool {
+    let is_known = |rest: &str| {
+        let name = rest.trim_start_matches([':', ' ', '"']).split('"').next();
+        matches!(name, Some("state" | "sent" | "delivered" | "operation"))
+    };
+    start.split("\"event\"").skip(1).any(is_known)
+}
 
 #[derive(Default)]
 struct TraceFile {
@@ -116,6 +131,8 @@ impl TraceFile {
         self.scale = fields.take("axis", "\"lines\" or \"events\"")?;
         trace.initial = fields.text("initial")?.map(|it| it.to_string()).or(trace.initial.take());
         trace.lacks = trace.lacks.max(fields.take("times_lack", "\"zone\" or \"year\"")?);
+        let apart: Option<[String; 2]> = fields.take("apart", "a list of two names")?;
+        trace.apart = apart.map(|names| names.map(Text::from));
         trace.shown_from_us = fields.number("shown_from_us")?;
         Ok(())
     }
@@ -156,11 +173,15 @@ fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<What, Str
             look: fields.text("look")?,
             is_earlier: fields.flag("earlier")?,
         },
-        "follows" => What::Follows {
-            leader: needed("leader", fields.node("leader", trace)?)?,
-            term: needed("term", fields.number("term")?)?,
-            is_earlier: fields.flag("earlier")?,
-        },
+        "follows" => {
+            let leader = needed("leader", fields.node("leader", trace)?)?;
+            match (fields.number("term")?, fields.flag("earlier")?) {
+                (None, true) => What::Followed { leader },
+                (term, is_earlier) => {
+                    What::Follows { leader, term: needed("term", term)?, is_earlier }
+                }
+            }
+        }
         "lost_leader" => {
             What::LostLeader { leader: needed("leader", fields.node("leader", trace)?)? }
         }
@@ -188,7 +209,21 @@ fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<What, Str
         "started" => What::Started { is_empty: fields.flag("empty")? },
         "stopped" => What::Stopped,
         "alive" => What::Alive,
-        _ => What::Noted,
+        // Programs may have used the names below for notes, so a wrong field is only shown.
+        "higher_term" => {
+            let peer = fields.node("peer", trace).unwrap_or(None);
+            peer.map_or(What::Noted, |peer| What::HigherTerm { peer })
+        }
+        "terms_restarted" => What::Rewound,
+        "raft_settings" => What::Configured(Settings {
+            election_us: fields.length_us("election_us"),
+            heartbeat_us: fields.length_us("heartbeat_us"),
+            has_pre_vote: fields.switch("pre_vote"),
+        }),
+        _ => Trouble::named(event).map_or(What::Noted, |kind| What::Trouble {
+            kind,
+            length_us: fields.length_us("length_us"),
+        }),
     })
 }
 
@@ -246,6 +281,21 @@ impl Fields {
         Ok(self.take::<Time>(name, "a whole number")?.map(|Time(number)| number))
     }
 
+    /// Takes a length of time, if the field is one.
+    fn length_us(&mut self, name: &str) -> Option<u64> {
+        self.number(name).ok()?.filter(|length_us| *length_us <= MAX_TIME_US)
+    }
+
+    /// Takes `"on"`, `"off"`, `true` or `false`, if the field is one of them.
+    fn switch(&mut self, name: &str) -> Option<bool> {
+        let is_on = match self.0.get(name)? {
+            Value::String(word) if word == "on" || word == "off" => word == "on",
+            other => other.as_bool()?,
+        };
+        self.0.remove(name);
+        Some(is_on)
+    }
+
     fn node(&mut self, name: &str, trace: &mut Trace) -> Result<Option<usize>, String> {
         Ok(self.text(name)?.map(|name| trace.node(&name)))
     }
@@ -260,7 +310,8 @@ impl Fields {
     }
 
     fn time(&mut self) -> Result<Stamp, String> {
-        let resolution_us = self.take::<u32>("resolution_us", "a whole number")?;
+        let resolution_us = self.number("resolution_us")?.map(u32::try_from).transpose();
+        let resolution_us = resolution_us.map_err(|_| "`resolution_us` is too large")?;
         // `time.time() * 1e6` has a fraction.
         let number = self.0.remove("time_us").map(|number| number.to_string());
         let stamp = match (number, self.text("time")) {

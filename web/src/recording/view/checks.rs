@@ -30,12 +30,14 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                 </li>
             }
         };
+        let line = |(index, line)| html! { <li key={index}>{ super::quote(summary, line) }</li> };
+        let lines = (causes.len()..).zip(summary.evidence_of(*check)).map(line);
         html! {
             <li key={*check as u8} data-verdict={verdict.name()}>
                 <b>{ language.recorded_check(*check, summary.model) }</b>
                 <span>{ language.recorded_verdict_name(verdict) }</span>
                 <p>{ language.recorded_verdict(summary, *check, verdict) }</p>
-                <ul class="causing">{ for causes.iter().enumerate().map(cause) }</ul>
+                <ul class="causing">{ for causes.iter().enumerate().map(cause).chain(lines) }</ul>
             </li>
         }
     };

@@ -223,7 +223,13 @@ fn legend(shown: &Shown, page: &Page<Action>) -> Html {
     let has_fate = |fates: &[Fate]| excerpt.messages.iter().any(|it| fates.contains(&it.fate));
     let signs = [
         (
-            spans().any(|it| it.is_presumed),
+            spans().any(|it| it.is_inferred),
+            "stretch leader presumed inferred",
+            LINE,
+            choose!(language, "inferred from a later line", "disimpulkan dari baris berikutnya"),
+        ),
+        (
+            spans().any(|it| it.is_presumed && !it.is_inferred),
             "stretch leader presumed",
             LINE,
             choose!(language, "presumed: its log is silent", "dugaan: log-nya diam"),

@@ -1,6 +1,7 @@
 //! Draws the view of recordings: the invitation to open files, or the sentences, the timeline and
 //! the lists of a recording.
 
+mod changes;
 mod checks;
 mod events;
 mod files;
@@ -8,7 +9,7 @@ mod lanes;
 mod leaders;
 mod start;
 
-use lockstep_core::recording::Verdict;
+use lockstep_core::recording::{Quote, Reason, Summary, Verdict};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
@@ -63,7 +64,11 @@ fn recording(viewer: &Viewer, shown: &Shown, page: &Page<Action>) -> Html {
             { files::remarks(shown, page) }
             { lanes::card(viewer, shown, page) }
             <div class="recording-lists">
-                <div>{ leaders::card(shown, page) }{ checks::card(shown, page) }</div>
+                <div>
+                    { leaders::card(shown, page) }
+                    { changes::card(shown, page) }
+                    { checks::card(shown, page) }
+                </div>
                 <div>{ events::card(shown, page) }</div>
             </div>
             { files::card(shown, page) }
@@ -161,7 +166,12 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
         })
     });
     let failures: Vec<Html> = failures.collect();
-    let told = [language.leaders_headline(summary), language.history_headline(summary)];
+    let change = summary.changes.first().filter(|change| {
+        Some(&change.leadership) == summary.leaders.first() && change.reason != Reason::Unknown
+    });
+    let why = change.map(|change| language.change_reason(summary, change));
+    let told =
+        [language.leaders_headline(summary, why.as_deref()), language.history_headline(summary)];
     let told = match told.into_iter().flatten().collect::<Vec<_>>().join(" ") {
         told if told.is_empty() && failures.is_empty() => language.plain_headline(&shown.excerpt),
         told => told,
@@ -172,6 +182,11 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
             <p>{ told }</p>
         </section>
     }
+}
+
+/// Draws a line of a file, with its place.
+fn quote(summary: &Summary, line: &Quote) -> Html {
+    html! { <code>{ format!("{}: {}", summary.place(line.place), line.text) }</code> }
 }
 
 fn button(page: &Page<Action>, label: &str, action: Action) -> Html {

@@ -3,8 +3,9 @@
 
 use lockstep_core::recording::time::{Lack, Scale};
 use lockstep_core::recording::{
-    Cause, Check, Contradiction, Ending, Failure, Finding, Leadership, MAX_BYTES, MAX_EVENTS,
-    MAX_LANES, MAX_WHOLE_BYTES, Model, Operation, Problem, Remark, Summary, Verdict, Why, english,
+    Begin, Cause, Check, Contradiction, Ending, Failure, Finding, Leadership, MAX_BYTES,
+    MAX_EVENTS, MAX_LANES, MAX_WHOLE_BYTES, Model, Operation, Problem, Remark, Summary, Verdict,
+    Why, english,
 };
 
 use crate::words::{Language, choose};
@@ -60,7 +61,9 @@ impl Language {
             Verdict::Fails(_) => choose!(self, "fails", "gagal"),
             Verdict::NoEvidence | Verdict::Unfit(_) => choose!(self, "no evidence", "tanpa bukti"),
             Verdict::Undecided => choose!(self, "undecided", "belum diputuskan"),
-            Verdict::DataLost(_) => choose!(self, "not applicable", "tidak berlaku"),
+            Verdict::DataLost(_) | Verdict::Rewound(_) => {
+                choose!(self, "not applicable", "tidak berlaku")
+            }
         }
     }
 
@@ -71,6 +74,19 @@ impl Language {
         it: &Verdict,
     ) -> String {
         choose!(self, english::verdict(summary, check, it), verdict(summary, check, it))
+    }
+
+    pub(in crate::recording) const fn recorded_begin(
+        self,
+        leader: &Leadership,
+    ) -> Option<&'static str> {
+        let indonesian = match (leader.begin, leader.term) {
+            (Begin::Elected, _) => None,
+            (Begin::Reported, _) => Some("menurut node lain"),
+            (Begin::Earlier, Some(_)) => Some("disimpulkan"),
+            (Begin::Earlier, None) => Some("disimpulkan, term tak diketahui"),
+        };
+        choose!(self, english::begin(leader), indonesian)
     }
 
     pub(in crate::recording) fn recorded_ending(self, scale: Scale, leader: &Leadership) -> String {
@@ -123,6 +139,13 @@ fn cause(cause: &Cause) -> String {
             .to_owned(),
         Cause::SecondHistory(first) => format!("{first} sudah memuat riwayat; buka satu per satu"),
         Cause::Malformed(what) => what.clone(),
+        Cause::TwoGroups([one, other]) => format!(
+            "log ini tampaknya dari dua klaster: {one} dan {other} memimpin term yang sama, dan \
+             tidak ada baris yang menghubungkan mereka atau rekannya; buka satu per satu"
+        ),
+        Cause::Folder => "ini folder; berikan berkas di dalamnya".to_owned(),
+        Cause::NoOperations => "pengujian ini tidak menjalankan operasi apa pun".to_owned(),
+        Cause::TestCrashed => "pengujian gagal di sini, sebelum menjalankan operasi".to_owned(),
     }
 }
 
@@ -148,6 +171,12 @@ fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
         (Verdict::DataLost(node), _) => {
             return format!(
                 "Baru dilanggar setelah {} mulai ulang tanpa datanya.",
+                summary.name(*node)
+            );
+        }
+        (Verdict::Rewound(node), _) => {
+            return format!(
+                "Terpenuhi sebelum dan sesudah term {} dimulai ulang, tetapi tidak jika digabung.",
                 summary.name(*node)
             );
         }
@@ -265,7 +294,7 @@ fn remark(summary: &Summary, remark: Remark) -> String {
             "Sebagian waktu tidak menyebut zona, dan dianggap UTC.".to_owned()
         }
         Remark::Lacks(Lack::Year) => {
-            "Waktunya tidak menyebut tahun, dan ditampilkan pada tahun 2000.".to_owned()
+            "Waktunya tidak menyebut tahun, dan ditampilkan mulai tahun 2000.".to_owned()
         }
         Remark::WholeSeconds => {
             "Sebagian waktu dalam detik bulat, jadi durasi bisa meleset hingga satu detik."
@@ -279,6 +308,23 @@ fn remark(summary: &Summary, remark: Remark) -> String {
         Remark::CutOff(file) => {
             let source = &summary.sources[file];
             format!("{} terpotong di baris {}.", source.name, source.cut_off.unwrap_or_default())
+        }
+        Remark::Trailer(file) => {
+            let name = &summary.sources[file].name;
+            format!("{name} memuat byte lain setelah data gzip-nya; byte itu tidak dibaca.")
+        }
+        Remark::Rewound(node, time_us) => format!(
+            "Pada {}, {} kembali ke term yang lebih rendah, seperti setelah pemulihan dari \
+             snapshot atau kehilangan data. Term sebelum dan sesudahnya diperiksa terpisah.",
+            moment(summary.scale, time_us),
+            summary.name(node)
+        ),
+        Remark::Apart(nodes) => {
+            let [one, other] = nodes.map(|node| summary.name(node));
+            format!(
+                "Tidak ada baris yang menghubungkan {one} dan {other} atau rekannya: mungkin \
+                 mereka dari dua klaster."
+            )
         }
         Remark::Skipped(file) => {
             let source = &summary.sources[file];

@@ -1,6 +1,8 @@
 //! The words for a recording's events, messages, operations and states.
 
-use lockstep_core::recording::{Event, Excerpt, Fate, Message, Operation, Outcome, Period, What};
+use lockstep_core::recording::{
+    Event, Excerpt, Fate, Message, Operation, Outcome, Period, Trouble, What,
+};
 
 use crate::recording::Item;
 use crate::words::{Language, choose, say};
@@ -63,6 +65,12 @@ impl Language {
                 let span = &summary.lanes[lane].spans[index];
                 let state = with_term(&span.state, span.term);
                 let what = match span.is_presumed {
+                    true if span.is_inferred => say!(
+                        self,
+                        "{state}, inferred: no line states it, but a later one loses the leader",
+                        "{state}, disimpulkan: tidak ada baris yang menyatakannya, tetapi baris \
+                         berikutnya kehilangan leader",
+                    ),
                     true => say!(
                         self,
                         "{state}, presumed: it logs nothing in this time, and no other node \
@@ -121,14 +129,16 @@ impl Language {
             what: self
                 .recorded_event(&event.what, |node| node.map_or("?", |node| summary.name(node))),
             text: event.text.to_string(),
-            place: format!("{}:{}", summary.sources[event.place.file].name, event.place.line),
+            place: summary.place(event.place),
         }
     }
 
     fn recorded_event<'a>(self, what: &What, name: impl Fn(Option<usize>) -> &'a str) -> String {
         let peer = name(match *what {
             What::Follows { leader: node, .. }
+            | What::Followed { leader: node }
             | What::LostLeader { leader: node }
+            | What::HigherTerm { peer: node }
             | What::Connection { peer: node, .. } => Some(node),
             What::Sent { to: node, .. } | What::Ended { from: node, .. } => node,
             _ => None,
@@ -137,11 +147,20 @@ impl Language {
             What::State { name, term, is_earlier, .. } => {
                 let state = with_term(name, *term);
                 if *is_earlier {
-                    say!(self, "is already {state}", "sudah menjadi {state}")
+                    say!(
+                        self,
+                        "is already {state} (inferred)",
+                        "sudah menjadi {state} (disimpulkan)"
+                    )
                 } else {
                     say!(self, "becomes {state}", "menjadi {state}")
                 }
             }
+            What::Follows { is_earlier: true, .. } | What::Followed { .. } => say!(
+                self,
+                "already follows {peer} (inferred)",
+                "sudah mengikuti {peer} (disimpulkan)"
+            ),
             What::Follows { term, .. } => {
                 say!(self, "follows {peer}, term {term}", "mengikuti {peer}, term {term}")
             }
@@ -175,7 +194,28 @@ impl Language {
             What::Started { .. } => say!(self, "starts", "mulai berjalan"),
             What::Stopped => say!(self, "stops", "berhenti"),
             What::Alive => say!(self, "is running", "masih berjalan"),
+            What::HigherTerm { .. } => say!(
+                self,
+                "hears of a higher term from {peer}",
+                "mendengar term yang lebih tinggi dari {peer}"
+            ),
+            What::Trouble { kind, .. } => self.recorded_trouble(*kind).to_owned(),
+            What::Rewound => say!(self, "is back in a lower term", "kembali ke term lebih rendah"),
+            What::Configured(_) => say!(self, "names its settings", "menyebut pengaturannya"),
             What::Noted => String::new(),
+        }
+    }
+
+    const fn recorded_trouble(self, kind: Trouble) -> &'static str {
+        match kind {
+            Trouble::QuorumLost => choose!(self, "loses its quorum", "kehilangan kuorum"),
+            Trouble::SlowDisk => choose!(self, "has a slow disk", "disknya lambat"),
+            Trouble::LateHeartbeat => {
+                choose!(self, "sends a heartbeat late", "heartbeat terlambat")
+            }
+            Trouble::Removed => choose!(self, "is removed", "dikeluarkan"),
+            Trouble::Fatal => choose!(self, "has a fatal error", "mengalami galat fatal"),
+            Trouble::Killed => choose!(self, "is killed", "dimatikan paksa"),
         }
     }
 }

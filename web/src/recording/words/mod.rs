@@ -1,5 +1,6 @@
 //! The words of recordings: times, labels, and the sentences above the timeline.
 
+mod changes;
 mod findings;
 mod items;
 
@@ -7,7 +8,7 @@ use std::cmp::Ordering;
 
 use lockstep_core::recording::time::{Lack, Scale, date};
 use lockstep_core::recording::{
-    Begin, Ending, Excerpt, Finding, Gap, Lane, Leadership, Model, Period, Remark, Summary,
+    Begin, Ending, Excerpt, Finding, Gap, Lane, Leadership, Model, Period, Remark, Span, Summary,
     Verdict, english,
 };
 
@@ -66,8 +67,13 @@ impl Language {
         Some(say!(self, "clock {sign}{by}", "jam {sign}{by}"))
     }
 
-    pub(super) const fn presumed(self) -> &'static str {
-        choose!(self, "presumed", "dugaan")
+    /// Labels a span that no line of its node confirms.
+    pub(super) const fn doubt(self, span: &Span) -> Option<&'static str> {
+        match (span.is_inferred, span.is_presumed) {
+            (true, _) => Some(choose!(self, "inferred", "disimpulkan")),
+            (false, true) => Some(choose!(self, "presumed", "dugaan")),
+            (false, false) => None,
+        }
     }
 
     pub(super) fn gap_length(self, gap: Gap) -> String {
@@ -94,20 +100,32 @@ impl Language {
         }
     }
 
-    /// Names a leader with its term.
+    /// Names a leader with its term, and says if it is inferred or only reported.
     pub(super) fn leader_name(self, summary: &Summary, leader: &Leadership) -> String {
         let name = summary.name(leader.node);
-        leader.term.map_or_else(|| name.to_owned(), |term| format!("{name} (term {term})"))
+        let (term, begin) =
+            (leader.term.map(|it| format!("term {it}")), self.recorded_begin(leader));
+        match (term, begin) {
+            (Some(term), Some(begin)) => format!("{name} ({term}, {begin})"),
+            (Some(term), None) => format!("{name} ({term})"),
+            (None, Some(begin)) => format!("{name} ({begin})"),
+            (None, None) => name.to_owned(),
+        }
     }
 
-    /// Tells of the excerpt's first change of leader; `None` if no line tells of a leader.
-    pub(super) fn leaders_headline(self, summary: &Summary) -> Option<String> {
+    /// Tells of the excerpt's first change of leader, and `why` it came; `None` if no line tells of
+    /// a leader.
+    pub(super) fn leaders_headline(self, summary: &Summary, why: Option<&str>) -> Option<String> {
+        let explained = |change: String| match why {
+            Some(why) => format!("{change} {why}"),
+            None => change,
+        };
         let at = |time_us| self.recorded_moment(summary.scale, time_us);
         let (first, next) = (summary.leaders.first()?, summary.leaders.get(1));
         let (one, from, to) =
             (self.leader_name(summary, first), at(first.period.from_us), at(first.period.to_us));
         let Some(next) = next else {
-            return Some(match (first.begin, first.ending) {
+            return Some(explained(match (first.begin, first.ending) {
                 (Begin::Earlier, Ending::NotLogged) => say!(
                     self,
                     "{one} is the only leader that the logs tell of.",
@@ -123,7 +141,7 @@ impl Language {
                     "{one} led until {to}. No later leader is logged.",
                     "{one} memimpin sampai {to}. Tidak ada leader berikutnya di log."
                 ),
-            });
+            }));
         };
         let (other, elected) = (self.leader_name(summary, next), at(next.period.from_us));
         let between = Period::new(first.period.to_us, next.period.from_us);
@@ -151,6 +169,7 @@ impl Language {
                  leader selama {apart}.",
             ),
         };
+        let change = explained(change);
         let more = summary.leaders.len() - 2;
         let longest = summary.gaps.iter().max_by_key(|gap| gap.period.length_us());
         let longest = longest.map(|gap| self.gap_length(*gap));

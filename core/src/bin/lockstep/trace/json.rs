@@ -2,11 +2,12 @@
 
 use lockstep_core::recording::time::{POSITION_US, Scale, rfc_3339};
 use lockstep_core::recording::{
-    Begin, Ending, Fate, Leadership, Model, Period, Recording, Report, Source, Summary, english,
+    Begin, Change, Ending, Fate, Leadership, Model, Period, Quote, Recording, Report, Source,
+    Summary, english,
 };
 use serde_json::{Value, json};
 
-/// Describes the recording, with the leaders, gaps and messages that touch `period`.
+/// Describes the recording, with the leaders, changes, gaps and messages that touch `period`.
 pub(super) fn result(recording: &Recording, period: Period) -> Value {
     let summary = &recording.summary;
     let leaders = summary.leaders.iter().filter(|leader| leader.period.touches(period));
@@ -18,6 +19,7 @@ pub(super) fn result(recording: &Recording, period: Period) -> Value {
             "at_least": gap.is_minimum,
         })
     });
+    let changes = summary.changes.iter().filter(|it| period.contains(it.leadership.period.to_us));
     let nodes = summary.lanes.iter().map(|lane| {
         json!({ "name": lane.name, "has_log": lane.has_log, "clock_shift_us": lane.shift_us })
     });
@@ -29,6 +31,7 @@ pub(super) fn result(recording: &Recording, period: Period) -> Value {
         "to": time(summary, summary.extent.to_us),
         "nodes": Value::from_iter(nodes),
         "leaders": Value::from_iter(leaders.map(|it| leader(summary, it))),
+        "changes": Value::from_iter(changes.map(|it| change(summary, it))),
         "no_leader": Value::from_iter(gaps),
         "messages": {
             "arrived": count(&[Fate::Arrived]),
@@ -62,9 +65,37 @@ fn leader(summary: &Summary, leader: &Leadership) -> Value {
         "from": time(from_us),
         "to": time(to_us),
         "begin": leader.begin,
+        "inferred": leader.begin == Begin::Earlier,
         "end": leader.ending,
         "last_line": time(leader.last_line_us),
     })
+}
+
+fn change(summary: &Summary, change: &Change) -> Value {
+    let settings = change.settings.map(|(node, settings)| {
+        json!({
+            "node": summary.name(node),
+            "election_us": settings.election_us,
+            "heartbeat_us": settings.heartbeat_us,
+            "pre_vote": settings.has_pre_vote,
+        })
+    });
+    json!({
+        "node": summary.name(change.leadership.node),
+        "term": change.leadership.term,
+        "at": time(summary, change.leadership.period.to_us),
+        "cause": change.reason.name(),
+        "inferred": change.reason.is_inferred(),
+        "text": english::reason(summary, change),
+        "line": change.line.as_ref().map(|it| line(summary, it)),
+        "settings": settings,
+        "cure": english::cure(change.reason),
+        "story": change.reason.story(),
+    })
+}
+
+fn line(summary: &Summary, Quote { place, text }: &Quote) -> Value {
+    json!({ "file": summary.sources[place.file].name, "line": place.line, "text": text })
 }
 
 fn check(summary: &Summary, report: &Report) -> Value {
@@ -72,6 +103,7 @@ fn check(summary: &Summary, report: &Report) -> Value {
         "name": english::check_name(report.check, summary.model),
         "verdict": report.verdict.name(),
         "text": english::verdict(summary, report.check, &report.verdict),
+        "lines": Value::from_iter(summary.evidence_of(report.check).map(|it| line(summary, it))),
     })
 }
 

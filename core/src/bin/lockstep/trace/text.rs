@@ -1,16 +1,16 @@
 //! The part of the output of `lockstep trace` that is for people.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use lockstep_core::recording::english::{self, moment};
 use lockstep_core::recording::time::{DAY_US, Scale, date};
-use lockstep_core::recording::{Begin, Ending, Finding, Period, Recording, Summary};
+use lockstep_core::recording::{Begin, Ending, Finding, Period, Quote, Recording, Summary};
 
 /// The most rows of a list. The JSON has them all.
 const MAX_ROWS: usize = 100;
 
-/// Replaces the control characters of a log's text, which a terminal would obey.
+/// Replaces the control characters of a log's text. A line ending in it would forge a row.
 pub(super) fn printable(text: &str) -> String {
     text.replace(|letter: char| letter.is_control() && letter != '\t', "\u{fffd}")
 }
@@ -31,6 +31,7 @@ pub(super) fn write(
         ("Files", files(summary)),
         ("Remarks", remarks),
         (&*leaders_title, leaders(summary, period)),
+        ("Why the leader changed", changes(summary, period)),
         (
             "Votes and requests for votes whose arrival is not logged",
             missing_votes(recording, period),
@@ -59,12 +60,21 @@ fn files(summary: &Summary) -> Vec<String> {
     .collect()
 }
 
-fn leaders(summary: &Summary, period: Period) -> Vec<String> {
+/// Writes a moment, with its date if the recording has several.
+fn dated(summary: &Summary, time_us: u64) -> String {
     let is_one_day = summary.extent.from_us / DAY_US == summary.extent.to_us / DAY_US;
-    let at = |time_us| match moment(summary.scale, time_us) {
+    match moment(summary.scale, time_us) {
         time if summary.scale == Scale::Dates && !is_one_day => format!("{} {time}", date(time_us)),
         time => time,
-    };
+    }
+}
+
+fn cited(summary: &Summary, line: &Quote) -> String {
+    format!("{}: {}", summary.place(line.place), line.text)
+}
+
+fn leaders(summary: &Summary, period: Period) -> Vec<String> {
+    let at = |time_us| dated(summary, time_us);
     let led = summary.leaders.iter().map(|leader| {
         let from = if leader.begin == Begin::Earlier {
             "earlier".to_owned()
@@ -77,10 +87,11 @@ fn leaders(summary: &Summary, period: Period) -> Vec<String> {
             at(leader.period.to_us)
         };
         let term = leader.term.map_or_else(String::new, |term| format!(", term {term}"));
+        let begin = english::begin(leader).map(|it| format!(" [{it}]")).unwrap_or_default();
         let ending = english::ending(summary.scale, leader);
         (
             leader.period,
-            format!("{from:12} – {to:12}  {}{term} ({ending})", summary.name(leader.node)),
+            format!("{from:12} – {to:12}  {}{term}{begin} ({ending})", summary.name(leader.node)),
         )
     });
     let gaps = summary.gaps.iter().map(|gap| {
@@ -90,6 +101,25 @@ fn leaders(summary: &Summary, period: Period) -> Vec<String> {
     let mut rows: Vec<_> = led.chain(gaps).filter(|(time, _)| time.touches(period)).collect();
     rows.sort_by_key(|(time, _)| time.from_us);
     rows.into_iter().map(|(_, row)| row).collect()
+}
+
+/// Lists the causes. The settings and the cure are given only where they are new.
+fn changes(summary: &Summary, period: Period) -> Vec<String> {
+    let (mut rows, mut settings, mut cures) = (Vec::new(), None, BTreeSet::new());
+    for change in summary.changes.iter().filter(|it| period.contains(it.leadership.period.to_us)) {
+        let at = dated(summary, change.leadership.period.to_us);
+        rows.push(format!("{at:12}  {}", english::reason(summary, change)));
+        let mut details = Vec::from_iter(change.line.iter().map(|line| cited(summary, line)));
+        if let Some((cure, story)) = english::cure(change.reason).zip(change.reason.story()) {
+            let logged = Some(change.settings.map(|(_, settings)| settings));
+            if std::mem::replace(&mut settings, logged) != logged {
+                details.push(english::settings(summary, change));
+            }
+            details.extend(cures.insert(cure).then(|| format!("{cure} See {story} in the page.")));
+        }
+        rows.extend(details.iter().map(|detail| format!("{:12}  {detail}", "")));
+    }
+    rows
 }
 
 fn missing_votes(recording: &Recording, period: Period) -> Vec<String> {
@@ -114,6 +144,8 @@ fn checks(summary: &Summary) -> Vec<String> {
             "{name:20}  {verdict:11}  {}",
             english::verdict(summary, report.check, &report.verdict)
         ));
+        let lines = summary.evidence_of(report.check);
+        rows.extend(lines.map(|line| format!("  * {}", cited(summary, line))));
     }
     if let Some(model) = summary.model {
         let initial = summary.initial.as_deref().unwrap_or("none");

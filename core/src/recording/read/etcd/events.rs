@@ -2,28 +2,51 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::claims::{Claims, Earlier};
+use super::groups::Groups;
 use super::members::Members;
 use super::statement::{Ballot, Kind, Statement};
+use super::terms::Terms;
 use super::votes::{Clue, Votes};
 use super::{Id, Record, START_US, Writer};
 use crate::raft::store::Text;
+use crate::recording::MAX_LANES;
+use crate::recording::change::Trouble;
+use crate::recording::problem::Cause;
 use crate::recording::time::Stamp;
 use crate::recording::trace::{Event, Trace, What};
+use crate::sim::time::SECOND_US;
 
 /// The most neighbours of a record that are searched for a copy of it, or for the rest of a start.
 const MAX_NEARBY: usize = 64;
+/// A process that was told to stop has ended within this time. A hand-over and its clients can each
+/// hold it up for seven seconds.
+const STOP_US: u64 = 30 * SECOND_US;
+/// The last lines of a process can seem this much later than its end, in whole seconds.
+const EXIT_US: u64 = 2 * SECOND_US;
 
 /// Adds the events of `records`, which are sorted by member and time.
-pub(super) fn add(records: Vec<Record>, members: &Members, trace: &mut Trace) {
+///
+/// # Errors
+/// The records are of two clusters, or name too many members.
+pub(super) fn add(records: Vec<Record>, members: &Members, trace: &mut Trace) -> Result<(), Cause> {
     let ids: BTreeSet<Id> = records.iter().flat_map(named).flatten().collect();
+    if ids.len() > MAX_LANES {
+        return Err(Cause::TooManyLanes);
+    }
     let names = members.names(&ids, &trace.sources);
     let nodes: BTreeMap<Id, usize> =
         names.iter().map(|(id, name)| (*id, trace.node(name))).collect();
-    let mut votes = Votes::default();
+    let (mut votes, mut claims) = (Votes::default(), Claims::default());
+    let mut groups = Groups::new(trace.nodes.len());
+    groups.join(members.in_cluster().filter_map(|id| nodes.get(&id).copied()));
     trace.events.reserve(records.len());
     for log in records.chunk_by(|one, next| one.writer == next.writer) {
         let Writer::Member(id) = log[0].writer else { continue };
-        let mut member = Member::new(nodes[&id], log[0].stamp, &nodes, trace, &mut votes);
+        let peers: BTreeSet<Id> = log.iter().flat_map(named).flatten().collect();
+        groups.join(peers.iter().map(|id| nodes[id]));
+        let since = log[0].stamp;
+        let mut member = Member::new(nodes[&id], since, &nodes, trace, &mut votes, &mut claims);
         for (index, record) in log.iter().enumerate() {
             if !is_repeated(record, &log[..index]) {
                 member.read(record, &log[index + 1..]);
@@ -33,6 +56,8 @@ pub(super) fn add(records: Vec<Record>, members: &Members, trace: &mut Trace) {
     }
     drop(records);
     votes.pair(&mut trace.events);
+    let leaders = claims.settle(&mut trace.events);
+    groups.judge(leaders, trace)
 }
 
 /// Lists the members that a record names.
@@ -56,9 +81,24 @@ fn is_repeated(record: &Record, before: &[Record]) -> bool {
     let same_time = before.iter().rev().take_while(|it| it.stamp.time_us == record.stamp.time_us);
     // Within a whole second, a member can say the same twice.
     let is_precise = record.stamp.resolution_us <= 1_000 && record.stream.is_some();
-    let is_copy =
-        |it: &Record| it.text == record.text && (is_precise || it.stream != record.stream);
+    let is_copy = |it: &Record| {
+        (&it.text, it.statement) == (&record.text, record.statement)
+            && (is_precise || it.stream != record.stream)
+    };
     same_time.take(MAX_NEARBY).any(is_copy)
+}
+
+/// Tells whether a member logs on after a line that tells of its end, without a start. That line is
+/// then about another process.
+fn logs_on(end: &Record, later: &[Record]) -> bool {
+    let is_late = |it: &Record| it.stamp.time_us > end.stamp.time_us + EXIT_US;
+    let mut later = later.iter().take(MAX_NEARBY);
+    // The first lines of a process come before the one that shows its start.
+    let telling = |it: &&Record| it.statement.is_start() || is_late(it) && it.stream.is_some();
+    match later.clone().find(telling) {
+        Some(next) => !next.statement.is_start() && !matches!(next.statement, Statement::Exited(_)),
+        None => later.any(is_late),
+    }
 }
 
 /// The reading of one member's log.
@@ -67,14 +107,14 @@ struct Member<'a> {
     nodes: &'a BTreeMap<Id, usize>,
     trace: &'a mut Trace,
     votes: &'a mut Votes,
+    claims: &'a mut Claims,
     /// The log's first timestamp, while the member's role at that time is unknown.
     unknown_since: Option<Stamp>,
-    /// The first term that the log names as the member's own.
-    first_term: Option<u64>,
+    terms: Terms,
     /// Whether the process has started, and has not taken a role yet.
     is_booting: bool,
-    /// The latest line, if the process has been told to stop.
-    stopping: Option<Event>,
+    /// The latest line, and the time at which the process was told to stop, if it was.
+    stopping: Option<(Event, u64)>,
     /// The request whose arrival an earlier line has told of, with its term.
     heard_request: Option<(Id, u64)>,
     /// The peers' connections, as last logged. Each peer has four, which change together.
@@ -90,6 +130,7 @@ impl<'a> Member<'a> {
         nodes: &'a BTreeMap<Id, usize>,
         trace: &'a mut Trace,
         votes: &'a mut Votes,
+        claims: &'a mut Claims,
     ) -> Self {
         Self {
             node,
@@ -97,8 +138,9 @@ impl<'a> Member<'a> {
             first_event: trace.events.len(),
             trace,
             votes,
+            claims,
             unknown_since: Some(first),
-            first_term: None,
+            terms: Terms::default(),
             is_booting: false,
             stopping: None,
             heard_request: None,
@@ -108,24 +150,29 @@ impl<'a> Member<'a> {
 
     /// Reads one record. `later` has the member's records after it.
     fn read(&mut self, record: &Record, later: &[Record]) {
-        self.first_term = self.first_term.or(own_term(record.statement));
+        if self.has_restarted_unseen(record) {
+            self.end_life();
+        }
+        if self.terms.read(record) {
+            self.push(record, What::Rewound);
+        }
         match record.statement {
             Statement::Booting => self.start(record, later),
             Statement::Started { .. } if self.is_booting => {}
             Statement::Started { .. } => self.start(record, later),
-            Statement::ShuttingDown | Statement::Removed => {
-                self.push(record, What::Noted);
-                self.stopping = Some(self.event(record, What::Stopped));
-            }
-            Statement::Exited => {
-                self.stopping = None;
+            Statement::ShuttingDown | Statement::Closed => self.begin_stop(record, What::Noted),
+            Statement::Removed => self.begin_stop(record, trouble(Trouble::Removed)),
+            Statement::Exited(_) if logs_on(record, later) => self.push(record, What::Noted),
+            Statement::Exited(cause) => {
+                cause.into_iter().for_each(|kind| self.push(record, trouble(kind)));
+                (self.stopping, self.terms.role) = (None, None);
                 self.push(record, What::Stopped);
             }
-            Statement::Role { name, term } => {
-                self.is_booting = false;
-                self.push(record, role(name, term, false));
+            Statement::Role { name, term } => self.take_role(record, name, term),
+            Statement::Leader { lost, new, term, may_be_old } => {
+                let [lost, new] = [lost, new].map(|id| id.map(|id| self.nodes[&id]));
+                self.change_leader(record, [lost, new], term, may_be_old);
             }
-            Statement::Leader { lost, new, term } => self.change_leader(record, lost, new, term),
             Statement::Asks { peer, ballot: Ballot { is_pre, log, term } } => {
                 let clue =
                     Clue { term: Some(term), log: Some(log), ..Clue::of(Kind::Request { is_pre }) };
@@ -143,6 +190,9 @@ impl<'a> Member<'a> {
                 );
             }
             Statement::Hears { peer, kind, own_term, term } => {
+                if term > own_term && !kind.is_of_leader() {
+                    self.hear_higher_term(record, peer, kind, term);
+                }
                 self.heard_request =
                     (kind == Kind::Request { is_pre: false }).then_some((peer, term));
                 // A pre-vote belongs to the term that its candidate is in.
@@ -163,20 +213,22 @@ impl<'a> Member<'a> {
                 }
             }
             Statement::Campaigns { .. } | Statement::Note => self.push(record, What::Noted),
+            Statement::Trouble(kind, length_us) => {
+                self.push(record, What::Trouble { kind, length_us });
+            }
+            Statement::Configured(settings) => self.push(record, What::Configured(settings)),
             Statement::Alive => self.alive(record, later),
         }
-        if let Some(stopping) = &mut self.stopping {
+        if let Some((stopping, _)) = &mut self.stopping {
             (stopping.time_us, stopping.place) = (record.stamp.time_us, record.place);
         }
     }
 
     /// Keeps a line that only shows that the process runs, if it is the last one of its life.
     fn alive(&mut self, record: &Record, later: &[Record]) {
-        let is_start =
-            |it: &Record| matches!(it.statement, Statement::Booting | Statement::Started { .. });
         let is_last = later.first().is_none_or(|next| {
             // The first lines of a process come before the one that shows its start.
-            is_start(next) && next.stamp.time_us > record.stamp.time_us + START_US
+            next.statement.is_start() && next.stamp.time_us > record.stamp.time_us + START_US
         });
         let has_later_time = self.trace.events[self.first_event..]
             .last()
@@ -197,40 +249,103 @@ impl<'a> Member<'a> {
             What::Started { is_empty: started == Some(Statement::Started { is_empty: true }) },
         );
         (self.is_booting, self.unknown_since) = (record.statement == Statement::Booting, None);
+        self.terms.role = None;
         self.connections.clear();
     }
 
     /// Ends a process that was told to stop at its last line.
     fn end_life(&mut self) {
-        let Some(stopped) = self.stopping.take() else { return };
+        let Some((stopped, _)) = self.stopping.take() else { return };
         self.trace.use_line(stopped.place);
         self.trace.events.push(Event { text: "".into(), ..stopped });
     }
 
-    fn change_leader(&mut self, record: &Record, lost: Option<Id>, new: Option<Id>, term: u64) {
-        let (node, since) = (self.node, self.unknown_since.take());
-        let [lost, new] = [lost, new].map(|id| id.map(|id| self.nodes[&id]));
-        // A log that starts long after the election names the old leader only when it loses it.
-        if let (Some(leader), Some(Stamp { time_us, .. }), Some(term)) =
-            (lost, since, self.first_term)
-        {
-            let state = role(if leader == node { "leader" } else { "follower" }, term, true);
-            let follows =
-                (leader != node).then_some(What::Follows { leader, term, is_earlier: true });
-            for what in std::iter::once(state).chain(follows) {
-                self.trace.events.push(Event { time_us: time_us - 1, ..self.event(record, what) });
+    fn begin_stop(&mut self, record: &Record, what: What) {
+        self.push(record, what);
+        self.stopping = Some((self.event(record, What::Stopped), record.stamp.time_us));
+    }
+
+    /// Tells whether a line must be of the process after the one that was told to stop, although
+    /// the lines of its start are missing.
+    fn has_restarted_unseen(&self, record: &Record) -> bool {
+        let Some((last, since_us)) = &self.stopping else { return false };
+        let is_part_of_stop = matches!(
+            record.statement,
+            Statement::Closed
+                | Statement::Exited(_)
+                | Statement::Trouble(..)
+                | Statement::Note
+                | Statement::HandsOver { .. }
+                | Statement::Connection { is_open: false, .. }
+        );
+        let time_us = record.stamp.time_us;
+        time_us > since_us + STOP_US || !is_part_of_stop && time_us > last.time_us + START_US
+    }
+
+    fn take_role(&mut self, record: &Record, name: &'static str, term: u64) {
+        match self.terms.role.replace((name, term)) {
+            _ if name == "leader" => {
+                self.claims.state((term, self.node), record.stamp.time_us);
+                self.unknown_since = None;
             }
+            Some(("candidate", lost)) => drop(self.claims.unlikely.insert((lost, self.node))),
+            _ => {}
         }
-        let lost = lost.filter(|it| *it != node).map(|leader| What::LostLeader { leader });
-        let new = new.filter(|it| *it != node).map(|leader| What::Follows {
-            leader,
-            term,
-            is_earlier: false,
-        });
-        if lost.is_none() && new.is_none() {
+        self.is_booting = false;
+        let name = name.into();
+        self.push(record, What::State { name, term: Some(term), look: None, is_earlier: false });
+    }
+
+    /// Reads a line in which a node that need not lead tells of a higher term.
+    fn hear_higher_term(&mut self, record: &Record, peer: Id, kind: Kind, term: u64) {
+        let peer = self.nodes[&peer];
+        // Such a message is an answer, which followers and candidates send.
+        if !matches!(kind, Kind::Request { .. }) {
+            self.claims.unlikely.insert((term, peer));
+        }
+        if self.terms.role.is_none_or(|(name, _)| name == "leader") {
+            self.push(record, What::HigherTerm { peer });
+        }
+    }
+
+    fn change_leader(
+        &mut self,
+        record: &Record,
+        [lost, new]: [Option<usize>; 2],
+        term: u64,
+        may_be_old: bool,
+    ) {
+        let (node, time_us) = (self.node, record.stamp.time_us);
+        // A log that starts long after the election names the old leader only when it loses it.
+        if let (Some(since), Some(leader)) = (self.unknown_since.take(), lost)
+            && self.terms.is_first_step(time_us)
+        {
+            let event = Event { time_us: since.time_us - 1, ..self.event(record, What::Noted) };
+            let (lost, term) = ((term, time_us), self.terms.before(term, time_us));
+            self.claims.earlier.push(Earlier { event, leader, term, lost });
+        }
+        // The line also states the member's own role, whose line may have been filtered out.
+        let events = self.trace.events.len();
+        let led = self.terms.role.map_or(lost == Some(node), |(name, _)| name == "leader");
+        if new == Some(node) && self.terms.role != Some(("leader", term)) {
+            self.take_role(record, "leader", term);
+        } else if new != Some(node) && led {
+            self.take_role(record, "follower", term);
+        }
+        if let Some(leader) = lost.filter(|it| *it != node) {
+            self.push(record, What::LostLeader { leader });
+        }
+        if let Some(leader) = new.filter(|it| *it != node) {
+            if may_be_old && self.terms.sure_term != Some(term) {
+                self.claims.doubtful.push(((term, leader), self.trace.events.len()));
+            } else {
+                self.claims.state((term, leader), time_us);
+            }
+            self.push(record, What::Follows { leader, term, is_earlier: false });
+        }
+        if self.trace.events.len() == events {
             self.push(record, What::Noted);
         }
-        lost.into_iter().chain(new).for_each(|what| self.push(record, what));
     }
 
     fn answer(&mut self, record: &Record, peer: Id, ballot: Ballot, is_granted: Option<bool>) {
@@ -290,18 +405,6 @@ impl<'a> Member<'a> {
     }
 }
 
-fn role(name: &str, term: u64, is_earlier: bool) -> What {
-    What::State { name: name.into(), term: Some(term), look: None, is_earlier }
-}
-
-/// Returns the term that the writer of a line was in before it.
-const fn own_term(statement: Statement) -> Option<u64> {
-    match statement {
-        Statement::Campaigns { term }
-        | Statement::Role { term, .. }
-        | Statement::TakesOver { term, .. }
-        | Statement::Hears { own_term: term, .. }
-        | Statement::Answers { ballot: Ballot { term, .. }, .. } => Some(term),
-        _ => None,
-    }
+const fn trouble(kind: Trouble) -> What {
+    What::Trouble { kind, length_us: None }
 }

@@ -15,7 +15,26 @@ use serde::Deserialize;
 use crate::recording::time::{HOUR_US, Lack, Stamp};
 
 /// The most words and timestamps of a prefix.
-const MAX_PREFIX_PARTS: usize = 8;
+const MAX_PREFIX_PARTS: usize = 10;
+/// The most bytes of a word of a prefix.
+const MAX_WORD_BYTES: usize = 512;
+/// The starts of the names of etcd's packages and source files that can end its process.
+const SOURCES: [&str; 14] = [
+    "etcdserver",
+    "etcdmain",
+    "embed",
+    "osutil",
+    "pkg/osutil",
+    "raft",
+    "v3@",
+    "wal",
+    "snap",
+    "mvcc",
+    "backend/ba",
+    "membership",
+    "schema",
+    "storage/",
+];
 /// Every time zone is a multiple of this.
 const ZONE_STEP_US: u64 = HOUR_US / 4;
 
@@ -23,12 +42,30 @@ const ZONE_STEP_US: u64 = HOUR_US / 4;
 pub(super) struct Line<'a> {
     /// The pod, container or host that the prefix names; empty if there is none.
     pub origin: &'a str,
+    /// The program that the prefix names, without its process ID; empty if there is none.
+    pub program: &'a str,
     pub stamp: Stamp,
     pub message: Cow<'a, str>,
-    /// Whether systemd has written the line, about etcd's process.
-    pub is_of_systemd: bool,
     /// The JSON object with the fields; empty in the text forms.
     fields: &'a str,
+    form: Form<'a>,
+}
+
+/// The form of a line, with the level and the source if they are not among its fields.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form<'a> {
+    Json,
+    Console {
+        level: &'a str,
+        caller: &'a str,
+    },
+    Text {
+        level: u8,
+        package: &'a str,
+    },
+    Raft,
+    /// The message alone, behind the prefix of journald.
+    Bare,
 }
 
 /// The part of a line that etcd has written.
@@ -36,6 +73,7 @@ struct Body<'a> {
     stamp: Option<Stamp>,
     message: Cow<'a, str>,
     fields: &'a str,
+    form: Form<'a>,
 }
 
 impl<'a> Line<'a> {
@@ -48,33 +86,78 @@ impl<'a> Line<'a> {
                 b'{' => Some(json(rest)?),
                 _ => text_form(rest),
             };
-            let is_of_systemd = program.starts_with("systemd");
-            let is_bare = is_of_systemd || program.starts_with("etcd");
-            let bare = || Body { stamp: None, message: rest.into(), fields: "" };
-            if let Some(Body { stamp, message, fields }) = body.or_else(|| is_bare.then(bare)) {
+            let is_bare = program == "systemd" || program.starts_with("etcd");
+            let bare = || Body { stamp: None, message: rest.into(), fields: "", form: Form::Bare };
+            if let Some(Body { stamp, message, fields, form }) = body.or_else(|| is_bare.then(bare))
+            {
                 let stamp = better(stamp, outer)?;
-                return Some(Self { origin, stamp, message, is_of_systemd, fields });
+                return Some(Self { origin, program, stamp, message, fields, form });
             }
-            if let Some((stamp, after)) = Stamp::parse(rest).or_else(|| Stamp::parse_syslog(rest)) {
+            if let Some((stamp, after)) = any_stamp(rest) {
                 (outer, rest) = (Some(stamp), after);
                 continue;
             }
-            if let Some((file, after)) = grep_prefix(rest).filter(|_| origin.is_empty()) {
-                (origin, rest) = (file, after);
+            if let Some((file, after)) = grep_prefix(rest).filter(|_| outer.is_none()) {
+                (origin, rest) = (if origin.is_empty() { file } else { origin }, after);
                 continue;
             }
-            let (word, after) = rest.split_once(' ')?;
+            let (word, after) = first_word(rest)?;
             if let Some(stamp) = Stamp::parse_seconds(word) {
                 outer = Some(stamp);
             } else if outer.is_some() && word.ends_with(if origin.is_empty() { "]:" } else { ":" })
             {
-                program = word;
+                if program.is_empty() {
+                    program = word.split(['[', ':']).next().unwrap_or(word);
+                }
             } else if origin.is_empty() && is_origin(word) {
-                origin = word;
+                origin = if after.starts_with([' ', '\t']) { word } else { file_of(word) };
             }
             rest = after;
         }
         None
+    }
+
+    /// Tells whether systemd has written the line, about some unit.
+    pub(super) fn is_of_systemd(&self) -> bool {
+        self.program == "systemd"
+    }
+
+    /// Tells whether the line has a form that etcd 3.1 writes.
+    pub(super) const fn may_be_old(&self) -> bool {
+        matches!(self.form, Form::Text { .. } | Form::Bare)
+    }
+
+    /// Tells whether the source that the line names is one of etcd's; `None` if it names none.
+    /// Many programs log in the same forms.
+    pub(super) fn has_own_source(&self) -> Option<bool> {
+        let source = match self.form {
+            Form::Json => self.field("\"caller\"")?,
+            Form::Console { caller: source, .. } | Form::Text { package: source, .. } => {
+                source.into()
+            }
+            Form::Raft | Form::Bare => return None,
+        };
+        Some(SOURCES.iter().any(|own| source.starts_with(own)))
+    }
+
+    /// Tells whether the line has a level after which its program ends.
+    pub(super) fn is_fatal(&self) -> bool {
+        let is_fatal = |level: &str| matches!(level, "fatal" | "panic");
+        match self.form {
+            // The level comes first, unless a tool has sorted the fields.
+            Form::Json => match self.fields.strip_prefix("{\"level\":\"") {
+                Some(rest) => rest.split('"').next().is_some_and(is_fatal),
+                None => self.field("\"level\"").is_some_and(|level| is_fatal(&level)),
+            },
+            Form::Console { level, .. } => is_fatal(level),
+            Form::Text { level, .. } => level == b'C',
+            Form::Raft | Form::Bare => false,
+        }
+    }
+
+    /// Returns the value of a field that holds `true` or `false`.
+    pub(super) fn flag(&self, quoted_name: &str) -> Option<bool> {
+        Some(value(self.fields, quoted_name)?.starts_with("true"))
     }
 
     /// Returns the value of a field that holds a string.
@@ -88,10 +171,52 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Splits off the `NAME.log:` that `grep` puts before the lines of several files.
+fn any_stamp(text: &str) -> Option<(Stamp, &str)> {
+    Stamp::parse(text).or_else(|| Stamp::parse_syslog(text))
+}
+
+/// Splits off the `NAME.log:` or `NUMBER:` that `grep` puts before a line. Returns the name, which
+/// is empty for a number.
 fn grep_prefix(text: &str) -> Option<(&str, &str)> {
-    let (file, rest) = text.split_once(':').filter(|(file, _)| !file.contains(' '))?;
-    Some((file.split_once(".log")?.0, rest))
+    let end = text.bytes().position(|byte| matches!(byte, b':' | b' ' | b'\t' | b'{'))?;
+    let (first, rest) = (&text[..end], text[end..].strip_prefix(':')?);
+    if is_number(first) {
+        let is_time_of_day = end == 2 && rest.as_bytes().get(2) == Some(&b':');
+        return (!is_time_of_day).then_some(("", rest));
+    }
+    // In a line of context, the first colon is that of the line's own time.
+    let (file, ending) = first.split_once(".log")?;
+    (!ending.contains('T')).then_some((file, rest))
+}
+
+/// Splits off the first word. It ends at a blank, or where etcd's own text or a timestamp begins.
+fn first_word(text: &str) -> Option<(&str, &str)> {
+    let bytes = text.as_bytes();
+    let is_end = |at: &usize| match (bytes[at - 1], bytes[*at]) {
+        (_, b' ' | b'\t') => true,
+        (_, b'{') => bytes.get(at + 1) == Some(&b'"'),
+        (b':' | b'-' | b'|' | b'C', b'0'..=b'9' | b'A'..=b'S' | b'r') => {
+            let rest = &text[*at..];
+            any_stamp(rest.strip_prefix("raft").unwrap_or(rest)).is_some()
+        }
+        _ => false,
+    };
+    (1..bytes.len().min(MAX_WORD_BYTES)).find(is_end).map(|end| text.split_at(end))
+}
+
+/// Returns the name in a word that touches the line after it, such as `NAME.txt-221-`. It is empty
+/// if the word has none.
+fn file_of(word: &str) -> &str {
+    let word = word.trim_start_matches("^C").trim_end_matches([':', '-', '|']);
+    if let Some((file, _)) = [".log", ".txt"].iter().find_map(|ending| word.split_once(ending)) {
+        return file;
+    }
+    let file = word.rsplit_once([':', '-']).filter(|it| is_number(it.1)).map_or(word, |it| it.0);
+    if is_number(file) { "" } else { file }
+}
+
+fn is_number(word: &str) -> bool {
+    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Tells whether a word of a prefix can name a pod or host.
@@ -101,7 +226,7 @@ fn is_origin(word: &str) -> bool {
     let is_time_of_day = word.as_bytes().get(2) == Some(&b':');
     let is_zone =
         matches!(word.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'T'] | [_, _, b'S' | b'D', b'T']);
-    !(is_of_runtime || is_weekday || is_time_of_day || is_zone)
+    !(is_of_runtime || is_weekday || is_time_of_day || is_zone || is_number(word))
 }
 
 /// Combines a line's own timestamp with that of its prefix.
@@ -131,7 +256,8 @@ fn json(text: &str) -> Option<Body<'_>> {
     };
     // Some versions drop trailing zeros, so a short fraction is no coarse clock.
     let stamp = Stamp { resolution_us: stamp.resolution_us.min(1_000), ..stamp };
-    Some(Body { stamp: Some(stamp), message: string(value(text, "\"msg\"")?)?, fields: text })
+    let message = string(value(text, "\"msg\"")?)?;
+    Some(Body { stamp: Some(stamp), message, fields: text, form: Form::Json })
 }
 
 /// Returns a JSON text from the value of a field on.
@@ -152,16 +278,23 @@ fn string(text: &str) -> Option<Cow<'_, str>> {
 fn text_form(text: &str) -> Option<Body<'_>> {
     let raft = text.strip_prefix("raft");
     let (stamp, rest) = Stamp::parse(raft.unwrap_or(text))?;
-    let (message, fields) = match rest.as_bytes() {
-        _ if raft.is_some() => (rest.split_once(": ")?.1, ""),
-        [b' ', b'A'..=b'Z', b' ', b'|', b' ', ..] => (rest[5..].split_once(": ")?.1, ""),
+    let (message, fields, form) = match rest.as_bytes() {
+        _ if raft.is_some() => (rest.split_once(": ")?.1, "", Form::Raft),
+        [b' ', level @ b'A'..=b'Z', b' ', b'|', b' ', ..] => {
+            let (package, message) = rest[5..].split_once(": ")?;
+            (message, "", Form::Text { level: *level, package })
+        }
         [b'\t', ..] => {
-            let (_, rest) = rest.split_once(".go:")?.1.split_once('\t')?;
-            rest.split_once('\t').unwrap_or((rest, ""))
+            let (before, rest) = rest[1..].split_once(".go:")?;
+            let mut columns = before.split('\t');
+            let (level, caller) = (columns.next()?, columns.next_back().unwrap_or_default());
+            let (_, rest) = rest.split_once('\t')?;
+            let (message, fields) = rest.split_once('\t').unwrap_or((rest, ""));
+            (message, fields, Form::Console { level, caller })
         }
         _ => return None,
     };
-    Some(Body { stamp: Some(stamp), message: message.into(), fields })
+    Some(Body { stamp: Some(stamp), message: message.into(), fields, form })
 }
 
 /// A line inside the JSON of Docker's log files or of `journalctl -o json`.

@@ -8,7 +8,7 @@ use super::{Id, Writer};
 use crate::recording::problem::Cause;
 use crate::recording::trace::Source;
 
-/// A run of lines of one file with the same prefix.
+/// The lines of one process in one file, as far as their prefix and the starts among them tell.
 #[derive(Default)]
 struct Stream {
     file: usize,
@@ -17,12 +17,12 @@ struct Stream {
     members: BTreeSet<Id>,
     /// The name that its lines give their writer.
     name: Option<String>,
-}
-
-impl Stream {
-    fn only_member(&self) -> Option<Id> {
-        self.members.first().copied().filter(|_| self.members.len() == 1)
-    }
+    /// The index of the first stream of the same log: of the process that this one succeeds.
+    log: usize,
+    /// Whether one of its lines names the cluster.
+    names_cluster: bool,
+    /// The member that has written its lines, once [`Members::settle`] has found that.
+    writer: Option<Id>,
 }
 
 /// All that the lines tell about members.
@@ -39,8 +39,44 @@ pub(super) struct Members {
 impl Members {
     /// Starts a stream, and returns its index.
     pub(super) fn add_stream(&mut self, file: usize, origin: &str) -> usize {
-        self.streams.push(Stream { file, origin: origin.to_owned(), ..Stream::default() });
+        let log = self.streams.len();
+        self.streams.push(Stream { file, origin: origin.to_owned(), log, ..Stream::default() });
+        log
+    }
+
+    /// Starts the stream of the process after that of `stream`, and returns its index. A member
+    /// that has been replaced has another ID, in the same log.
+    pub(super) fn add_successor(&mut self, stream: usize) -> usize {
+        let Stream { file, log, ref origin, .. } = self.streams[stream];
+        self.streams.push(Stream { file, origin: origin.clone(), log, ..Stream::default() });
         self.streams.len() - 1
+    }
+
+    /// Tells whether the lines of a stream have named a writer, but not this one.
+    pub(super) fn is_of_another(&self, stream: usize, member: Id) -> bool {
+        let members = &self.streams[stream].members;
+        !members.is_empty() && !members.contains(&member)
+    }
+
+    /// Finds each stream's writer. A process that names no member is taken for the one before it,
+    /// or else after it. In a log that mixes several members, no stream has a writer.
+    pub(super) fn settle(&mut self) {
+        let mixed = self.streams.iter().filter(|stream| stream.members.len() > 1);
+        let mixed: BTreeSet<usize> = mixed.map(|stream| stream.log).collect();
+        let mut writers = BTreeMap::new();
+        for stream in self.streams.iter().rev() {
+            writers.extend(stream.members.first().map(|member| (stream.log, *member)));
+        }
+        for stream in self.streams.iter_mut().filter(|stream| !mixed.contains(&stream.log)) {
+            writers.extend(stream.members.first().map(|member| (stream.log, *member)));
+            stream.writer = writers.get(&stream.log).copied();
+        }
+    }
+
+    /// Lists the members that lines place in the cluster whose ID is logged.
+    pub(super) fn in_cluster(&self) -> impl Iterator<Item = Id> {
+        let writers = self.streams.iter().filter(|it| it.names_cluster).filter_map(|it| it.writer);
+        writers.chain(self.urls.keys().copied())
     }
 
     /// Looks at a line of a stream. `member` is its writer, if the line names it.
@@ -61,7 +97,7 @@ impl Members {
         if ["starting", "restarting", "added", "removed", "published"].contains(&first_word) {
             let cluster = line.field("\"cluster-id\"");
             let in_text = || word_after(" in cluster ").or_else(|| word_after(" to cluster "));
-            self.learn_cluster(cluster.as_deref().or_else(in_text))?;
+            self.learn_cluster(stream, cluster.as_deref().or_else(in_text))?;
         }
         match first_word {
             "name" => name = word_after("name = ").map(str::to_owned),
@@ -96,8 +132,9 @@ impl Members {
         self.names_of_urls.extend(pairs.map(|(name, url)| (url.to_owned(), name.to_owned())));
     }
 
-    fn learn_cluster(&mut self, cluster: Option<&str>) -> Result<(), Cause> {
+    fn learn_cluster(&mut self, stream: usize, cluster: Option<&str>) -> Result<(), Cause> {
         let Some(cluster) = cluster.filter(|cluster| id(cluster).is_some()) else { return Ok(()) };
+        self.streams[stream].names_cluster = true;
         let first = self.cluster.get_or_insert_with(|| cluster.to_owned());
         if first == cluster {
             Ok(())
@@ -106,11 +143,11 @@ impl Members {
         }
     }
 
-    /// Returns the member that a writer is. A stream in which several members write has none.
+    /// Returns the member that a writer is, if that is known.
     pub(super) fn of(&self, writer: Writer) -> Option<Id> {
         match writer {
             Writer::Member(member) => Some(member),
-            Writer::Stream(stream) => self.streams[stream].only_member(),
+            Writer::Stream(stream) => self.streams[stream].writer,
         }
     }
 
@@ -121,7 +158,7 @@ impl Members {
         for stream in &self.streams {
             in_file.entry(stream.file).or_default().extend(&stream.members);
         }
-        let own = || self.streams.iter().filter_map(|stream| Some((stream.only_member()?, stream)));
+        let own = || self.streams.iter().filter_map(|stream| Some((stream.writer?, stream)));
         let by_stream = own().filter_map(|(member, stream)| Some((member, stream.name.clone()?)));
         let by_url = self
             .urls

@@ -7,15 +7,23 @@
 //! - `statement`: recognises what a line says.
 //! - `members`: finds out which member wrote a line, and what the members are called.
 //! - `events`: turns each member's lines into events.
+//! - `terms`: follows a member's role and term through its log.
+//! - `claims`: weighs what followers say about leaders, and infers the leader before a log begins.
+//! - `groups`: tells clusters apart whose IDs are not logged.
+//! - `years`: completes timestamps without a year.
 //! - `votes`: pairs the two ends of each message.
 
+mod claims;
 mod events;
+mod groups;
 mod line;
 mod members;
 mod statement;
+mod terms;
 mod votes;
+mod years;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use self::line::Line;
 use self::members::Members;
@@ -23,6 +31,7 @@ use self::statement::Statement;
 use super::{Format, Found, Reader};
 use crate::raft::store::Text;
 use crate::recording::MAX_EVENTS;
+use crate::recording::change::Trouble;
 use crate::recording::problem::{Cause, Problem};
 use crate::recording::time::{Lack, Stamp};
 use crate::recording::trace::{Place, shortened};
@@ -39,6 +48,24 @@ pub(super) const FORMAT: Format = Format {
     reader: || Box::new(Etcd::default()),
 };
 
+/// Lists the lines of a text that name a member as their writer. No other program writes those.
+pub(super) fn lines_of_members(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().filter(|text| {
+        let text = line::unwrapped(text.trim_ascii_end());
+        Line::parse(&text).is_some_and(|line| statement::of(&line).0.is_some())
+    })
+}
+
+/// Tells whether a text starts like a journal or syslog: a time, a host, and `PROGRAM[PID]:`.
+pub(super) fn is_journal(text: &str) -> bool {
+    let has_prefix = |line: &str| {
+        let rest = Stamp::parse(line).or_else(|| Stamp::parse_syslog(line));
+        rest.and_then(|it| it.1.split_ascii_whitespace().nth(1)).is_some_and(|it| it.ends_with(':'))
+    };
+    // The first line may be a heading.
+    text.lines().take(3).any(has_prefix)
+}
+
 /// A process writes its first lines within this time before the line that shows its start.
 const START_US: u64 = SECOND_US;
 /// If the time in a file goes back by more than this, another log was appended to it.
@@ -51,7 +78,7 @@ type Id = u64;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Writer {
     Member(Id),
-    /// The member whose stream has this index. A stream is a run of lines with the same prefix.
+    /// The member whose stream has this index. A stream has the lines of one process.
     Stream(usize),
 }
 
@@ -78,11 +105,11 @@ struct Latest {
 struct Etcd {
     records: Vec<Record>,
     members: Members,
-    /// The streams of the current file by their prefix, each with its latest time.
-    streams: BTreeMap<String, (usize, Stamp)>,
+    /// The streams of the current file by their origin and program, each with its latest time.
+    streams: BTreeMap<String, BTreeMap<String, (usize, Stamp)>>,
+    /// The program that is etcd at each origin: the last one whose line has named a member.
+    programs: BTreeMap<String, String>,
     latest: BTreeMap<Writer, Latest>,
-    /// The streams whose member has been removed from the cluster.
-    removed: BTreeSet<usize>,
 }
 
 impl Reader for Etcd {
@@ -93,40 +120,32 @@ impl Reader for Etcd {
             return Ok(());
         };
         let (member, statement) = statement::of(&line);
-        if line.is_of_systemd && statement.is_none() {
+        if line.is_of_systemd() && statement.is_none() {
             return Ok(());
         }
-        if statement == Some(Statement::Booting) {
-            self.end_stream_if_removed(&line);
-        }
-        let (stream, stamp) = self.stream(&line, place);
-        if statement == Some(Statement::Removed) {
-            self.removed.insert(stream);
-        }
+        let (stream, stamp) = self.stream(&line, place, member, statement);
         self.members.learn(&line, stream, member)?;
         let writer = member.map_or(Writer::Stream(stream), Writer::Member);
-        if matches!(statement, Some(Statement::Booting | Statement::Started { .. })) {
+        if statement.is_some_and(Statement::is_start) {
             self.end_life(writer, stamp);
         }
-        if !line.is_of_systemd {
+        if !line.is_of_systemd() {
             self.saw(writer, stamp, place);
         }
         if let Some(statement) = statement {
-            let text = shortened(&line.message);
-            self.records.push(Record {
-                writer,
-                stream: Some(stream),
-                stamp,
-                place,
-                statement,
-                text,
-            });
+            let text = words(&line, statement);
+            let settings = (statement == Statement::Booting).then(|| statement::settings(&line));
+            for statement in [Some(statement), settings.flatten()].into_iter().flatten() {
+                let (stream, text) = (Some(stream), text.clone());
+                self.records.push(Record { writer, stream, stamp, place, statement, text });
+            }
         }
         if self.records.len() > MAX_EVENTS { Err(Cause::TooManyEvents.into()) } else { Ok(()) }
     }
 
     fn end_file(&mut self, _: usize, _: &mut Found) -> Result<(), Problem> {
         self.streams.clear();
+        self.programs.clear();
         for (writer, latest) in std::mem::take(&mut self.latest) {
             self.alive(writer, latest.last);
         }
@@ -134,54 +153,78 @@ impl Reader for Etcd {
     }
 
     fn finish(&mut self, found: &mut Found) -> Result<(), Problem> {
-        let Self { mut records, members, .. } = std::mem::take(self);
-        let dated = records.iter().find(|record| record.stamp.lacks != Some(Lack::Year));
-        let dated_us = dated.map(|record| record.stamp.time_us);
+        let Self { mut records, mut members, .. } = std::mem::take(self);
+        members.settle();
         records.retain_mut(|record| {
-            let Some(member) = members.of(record.writer) else { return false };
-            if let (Some(Lack::Year), Some(dated_us)) = (record.stamp.lacks, dated_us) {
-                record.stamp = record.stamp.near(dated_us);
-            }
-            (record.writer, record.stamp) = (Writer::Member(member), found.utc(record.stamp));
-            true
+            members.of(record.writer).map(|member| record.writer = Writer::Member(member)).is_some()
         });
+        years::complete(&mut records);
+        records.iter_mut().for_each(|record| record.stamp = found.utc(record.stamp));
         // A member's log may come in several files, in any order.
         records.sort_by_key(|record| (record.writer, record.stamp.time_us));
-        events::add(records, &members, &mut found.trace);
-        Ok(())
+        Ok(events::add(records, &members, &mut found.trace)?)
     }
+}
+
+/// Returns a line's message, with the field that says what or how long, if it tells of trouble.
+fn words(line: &Line<'_>, statement: Statement) -> Text {
+    let detail = match statement {
+        Statement::Exited(_) => line.field("\"error\""),
+        Statement::Trouble(Trouble::SlowDisk, _) => line.field("\"took\""),
+        Statement::Trouble(Trouble::LateHeartbeat, _) => line.field("\"exceeded-duration\""),
+        _ => None,
+    };
+    let whole = |detail| shortened(&format!("{} ({detail})", line.message));
+    detail.map_or_else(|| shortened(&line.message), whole)
 }
 
 impl Etcd {
     /// Finds the stream of a line, and narrows a time in whole seconds by the line before it.
-    fn stream(&mut self, line: &Line<'_>, place: Place) -> (usize, Stamp) {
-        let mut stamp = line.stamp;
-        if let Some((stream, last)) = self.streams.get_mut(line.origin) {
-            let end_us = stamp.time_us + u64::from(stamp.resolution_us);
-            if last.lacks != stamp.lacks || last.time_us < end_us + JUMP_BACK_US {
-                if (stamp.time_us..end_us).contains(&last.time_us) {
-                    stamp.resolution_us = u32::try_from(end_us - last.time_us).unwrap_or(1);
-                    stamp.time_us = last.time_us;
-                }
-                *last = stamp;
-                return (*stream, stamp);
-            }
-        }
-        let stream = self.members.add_stream(place.file, line.origin);
-        self.streams.insert(line.origin.to_owned(), (stream, stamp));
-        (stream, stamp)
-    }
-
-    /// Ends the stream of a removed member, given the first line of the next process. That process
-    /// is a new member, with another ID.
-    fn end_stream_if_removed(&mut self, start: &Line<'_>) {
-        if let Some(&(stream, _)) = self.streams.get(start.origin)
-            && self.removed.remove(&stream)
+    fn stream(
+        &mut self,
+        line: &Line<'_>,
+        place: Place,
+        member: Option<Id>,
+        statement: Option<Statement>,
+    ) -> (usize, Stamp) {
+        let Line { origin, mut program, mut stamp, .. } = *line;
+        if member.is_some()
+            && !program.is_empty()
+            && self.programs.get(origin).is_none_or(|known| known != program)
         {
-            self.end_life(Writer::Stream(stream), start.stamp);
-            self.latest.remove(&Writer::Stream(stream));
-            self.streams.remove(start.origin);
+            self.programs.insert(origin.to_owned(), program.to_owned());
         }
+        if line.is_of_systemd() {
+            program = self.programs.get(origin).map_or("etcd", String::as_str);
+        }
+        let known = self.streams.get_mut(origin).and_then(|programs| programs.get_mut(program));
+        let Some((stream, last)) = known.filter(|(_, last)| !jumps_back(*last, stamp)) else {
+            let stream = self.members.add_stream(place.file, origin);
+            let programs = self.streams.entry(origin.to_owned()).or_default();
+            programs.insert(program.to_owned(), (stream, stamp));
+            return (stream, stamp);
+        };
+        let end_us = stamp.time_us + u64::from(stamp.resolution_us);
+        if (stamp.time_us..end_us).contains(&last.time_us) {
+            stamp.resolution_us = u32::try_from(end_us - last.time_us).unwrap_or(1);
+            stamp.time_us = last.time_us;
+        }
+        *last = stamp;
+        let is_next_process = match (statement, member) {
+            (Some(Statement::Booting), _) => true,
+            (Some(Statement::Started { .. }), Some(id)) => self.members.is_of_another(*stream, id),
+            _ => false,
+        };
+        if !is_next_process {
+            return (*stream, stamp);
+        }
+        let next = self.members.add_successor(*stream);
+        let ended = Writer::Stream(std::mem::replace(stream, next));
+        self.end_life(ended, stamp);
+        self.latest.remove(&ended);
+        self.latest
+            .insert(Writer::Stream(next), Latest { last: (stamp, place), before_pause: None });
+        (next, stamp)
     }
 
     /// Notes that a writer has written a line.
@@ -211,4 +254,11 @@ impl Etcd {
         let (statement, text) = (Statement::Alive, "".into());
         self.records.push(Record { writer, stream: None, stamp, place, statement, text });
     }
+}
+
+/// Tells whether the time goes back so far that another log must have been appended.
+fn jumps_back(last: Stamp, next: Stamp) -> bool {
+    let back_us = last.time_us.saturating_sub(next.time_us + u64::from(next.resolution_us));
+    let is_new_year = next.lacks == Some(Lack::Year) && back_us > years::HALF_YEAR_US;
+    last.lacks == next.lacks && back_us >= JUMP_BACK_US && !is_new_year
 }

@@ -3,18 +3,17 @@
 
 use super::Id;
 use super::line::Line;
+use crate::recording::change::{Settings, Trouble};
+use crate::recording::time::MAX_TIME_US;
+use crate::sim::time::SECOND_US;
 
 /// The most words of a sentence that are looked at.
 const MAX_WORDS: usize = 12;
 
-/// The starts of the messages that are shown as notes: they often explain an election.
-const NOTES: [&str; 5] = [
-    "leader failed to send out heartbeat on time",
-    "failed to send out heartbeat on time",
-    "slow fdatasync",
-    "sync duration of",
-    "the clock difference against peer",
-];
+/// The starts of the messages that are shown as notes: they can explain an election.
+const NOTES: [&str; 2] = ["the clock difference against peer", "prober found high clock drift"];
+/// The names of etcd's unit in systemd, without an instance or a number at their end.
+const UNITS: [&str; 4] = ["etcd", "etcd-member", "etcd-server", "snap.etcd.etcd"];
 
 /// The meaning of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,14 +26,21 @@ pub(super) enum Statement {
     ShuttingDown,
     /// A member has been removed from the cluster, and stops.
     Removed,
-    /// systemd has seen the process end.
-    Exited,
+    /// A member has closed its server, and its process ends.
+    Closed,
+    /// The process has ended: with a fatal error, by a signal, or as systemd has seen.
+    Exited(Option<Trouble>),
+    /// A member has trouble, which has lasted this long.
+    Trouble(Trouble, Option<u64>),
+    /// A process names its settings.
+    Configured(Settings),
     /// A member has taken a role.
     Role { name: &'static str, term: u64 },
     /// A member's election timer has expired.
     Campaigns { term: u64 },
-    /// A member knows another leader than before, or none.
-    Leader { lost: Option<Id>, new: Option<Id>, term: u64 },
+    /// A member knows another leader than before, or none. etcd 3.1 also takes the sender of any
+    /// higher term for its leader, so it matters whether the line `may_be_old`.
+    Leader { lost: Option<Id>, new: Option<Id>, term: u64, may_be_old: bool },
     /// A member has sent a request for a vote.
     Asks { peer: Id, ballot: Ballot },
     /// A request for a vote has arrived. `is_granted` is `None` if the member has ignored it.
@@ -53,6 +59,13 @@ pub(super) enum Statement {
     Note,
     /// The line only shows that the process runs.
     Alive,
+}
+
+impl Statement {
+    /// Tells whether the line shows the start of a process.
+    pub(super) const fn is_start(self) -> bool {
+        matches!(self, Self::Booting | Self::Started { .. })
+    }
 }
 
 /// The contents of a request for a vote, as a line tells them.
@@ -81,13 +94,13 @@ pub(super) enum Kind {
 
 /// Returns the member that a line names as its writer, and what the line says.
 pub(super) fn of(line: &Line<'_>) -> (Option<Id>, Option<Statement>) {
-    if line.is_of_systemd {
-        return (None, line.message.contains("Main process exited").then_some(Statement::Exited));
+    if line.is_of_systemd() {
+        return (None, of_systemd(&line.message));
     }
     let message = line.message.strip_prefix("raft.node: ").unwrap_or(&line.message);
     if let Some((first, rest)) = message.split_once(' ')
         && let Some(member) = id(first)
-        && let Some(statement) = of_raft(member, rest)
+        && let Some(statement) = of_raft(member, rest, line.may_be_old())
     {
         return (Some(member), Some(statement));
     }
@@ -107,6 +120,55 @@ pub(super) fn id(text: &str) -> Option<Id> {
     Id::from_str_radix(text, 16).ok().filter(|id| *id != 0)
 }
 
+/// Returns the settings that the first line of a start has among its fields.
+pub(super) fn settings(line: &Line<'_>) -> Option<Statement> {
+    let length_us = |name| length_us(&line.field(name)?);
+    let settings = Settings {
+        election_us: length_us("\"election-timeout\""),
+        heartbeat_us: length_us("\"heartbeat-interval\""),
+        has_pre_vote: line.flag("\"pre-vote\""),
+    };
+    (settings != Settings::default()).then_some(Statement::Configured(settings))
+}
+
+/// Parses the duration of Go that a text starts with, such as `1m2.5s` or `100ms`.
+fn length_us(text: &str) -> Option<u64> {
+    let is_numeric = |letter: char| letter.is_ascii_digit() || letter == '.';
+    let (mut rest, mut sum_us) = (text.split([' ', ',', ')']).next()?, None);
+    while !rest.is_empty() {
+        let (number, after) = rest.split_at(rest.find(|letter| !is_numeric(letter))?);
+        let (unit, after) = after.split_at(after.find(is_numeric).unwrap_or(after.len()));
+        let unit_us = match unit {
+            "h" => 3_600 * SECOND_US,
+            "m" => 60 * SECOND_US,
+            "s" => SECOND_US,
+            "ms" => 1_000,
+            "µs" => 1,
+            "ns" => 0,
+            _ => return None,
+        };
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        let thousandths: u64 = format!("{fraction:0<3.3}").parse().ok()?;
+        let whole = u64::from(whole.parse::<u32>().ok()?);
+        let part_us = whole.checked_mul(unit_us)?.checked_add(thousandths * unit_us / 1_000)?;
+        (rest, sum_us) = (after, Some(part_us.checked_add(sum_us.unwrap_or(0))?));
+    }
+    sum_us.filter(|sum_us| *sum_us <= MAX_TIME_US)
+}
+
+/// Recognises `etcd.service: Main process exited, code=killed, status=9/KILL`. A journal has such
+/// lines about all units.
+fn of_systemd(message: &str) -> Option<Statement> {
+    let (unit, rest) = message.split_once(".service: ")?;
+    let name =
+        unit.split('@').next()?.trim_end_matches(|it: char| it.is_ascii_digit() || it == '-');
+    let how = rest.strip_prefix(['M', 'm'])?.strip_prefix("ain process exited")?;
+    // etcd ends an orderly stop by sending itself the signal again.
+    let is_killed = (how.contains("code=killed") || how.contains("code=dumped"))
+        && !["/TERM", "/INT"].iter().any(|signal| how.ends_with(signal));
+    UNITS.contains(&name).then_some(Statement::Exited(is_killed.then_some(Trouble::Killed)))
+}
+
 fn of_server(line: &Line<'_>, message: &str) -> Option<Statement> {
     let starts = |texts: &[&str]| texts.iter().any(|text| message.starts_with(text));
     let connection = |is_open| {
@@ -114,6 +176,11 @@ fn of_server(line: &Line<'_>, message: &str) -> Option<Statement> {
         let peer = line.field("\"remote-peer-id\"").and_then(|it| id(&it)).or_else(in_text)?;
         Some(Statement::Connection { peer, is_open })
     };
+    let trouble = |kind, field, before: &str| {
+        let in_text = || length_us(message.split_once(before)?.1);
+        Statement::Trouble(kind, line.field(field).and_then(|it| length_us(&it)).or_else(in_text))
+    };
+    let none = Settings::default();
     if starts(&["lost TCP streaming", "lost the TCP streaming"]) {
         connection(false)
     } else if starts(&["established TCP streaming", "established a TCP streaming"]) {
@@ -124,17 +191,31 @@ fn of_server(line: &Line<'_>, message: &str) -> Option<Statement> {
         Some(Statement::Started { is_empty: true })
     } else if starts(&["restarting local member", "restarting member "]) {
         Some(Statement::Started { is_empty: false })
-    } else if starts(&["received "]) && message.contains("shutting down") {
-        Some(Statement::ShuttingDown)
+    } else if message == "received signal; shutting down"
+        || starts(&["received "]) && message.contains(" signal, shutting down")
+    {
+        (line.has_own_source() != Some(false)).then_some(Statement::ShuttingDown)
+    } else if message == "closed etcd server" {
+        Some(Statement::Closed)
     } else if starts(&["data-dir used by this member", "the data-dir used by this member"]) {
         Some(Statement::Removed)
+    } else if starts(&["slow fdatasync", "sync duration of"]) {
+        Some(trouble(Trouble::SlowDisk, "\"took\"", " of "))
+    } else if starts(&["leader failed to send out heartbeat", "failed to send out heartbeat"]) {
+        Some(trouble(Trouble::LateHeartbeat, "\"exceeded-duration\"", " for "))
+    } else if let Some(length) = message.strip_prefix("heartbeat = ") {
+        Some(Statement::Configured(Settings { heartbeat_us: Some(length_us(length)?), ..none }))
+    } else if let Some(length) = message.strip_prefix("election = ") {
+        Some(Statement::Configured(Settings { election_us: Some(length_us(length)?), ..none }))
+    } else if line.is_fatal() && line.has_own_source() == Some(true) {
+        Some(Statement::Exited(Some(Trouble::Fatal)))
     } else {
         starts(&NOTES).then_some(Statement::Note)
     }
 }
 
 /// Recognises a sentence of Raft, without the ID of `member` that it starts with.
-fn of_raft(member: Id, sentence: &str) -> Option<Statement> {
+fn of_raft(member: Id, sentence: &str, may_be_old: bool) -> Option<Statement> {
     let Sentence { words, count, brackets: [first, second] } = Sentence::parse(sentence);
     let words = &words[..count];
     let term = || {
@@ -150,7 +231,7 @@ fn of_raft(member: Id, sentence: &str) -> Option<Statement> {
         peer if peer == member => Some(Statement::Note),
         peer => Some(Statement::Counts { peer, is_pre: is_pre(kind)?, is_granted, term: term()? }),
     };
-    let leader = |lost, new| Some(Statement::Leader { lost, new, term: term()? });
+    let leader = |lost, new| Some(Statement::Leader { lost, new, term: term()?, may_be_old });
     match *words {
         ["became", role, ..] => {
             let roles = ["follower", "pre-candidate", "candidate", "leader"];
@@ -181,6 +262,9 @@ fn of_raft(member: Id, sentence: &str) -> Option<Statement> {
         }
         ["received", kind, "from", peer, ..] => counts(kind, peer, true),
         ["received", kind, "rejection", "from", peer, ..] => counts(kind, peer, false),
+        ["stepped", "down", "to", "follower", "since", "quorum", ..] => {
+            Some(Statement::Trouble(Trouble::QuorumLost, None))
+        }
         ["stepped", "down", ..] | ["starts", "to", "transfer", ..] | ["has", "received", ..] => {
             Some(Statement::Note)
         }
@@ -205,6 +289,13 @@ fn kind(name: &str) -> Kind {
         ("MsgApp", _) => Kind::Other("entries"),
         ("MsgSnap", _) => Kind::Other("snapshot"),
         _ => Kind::Other("message"),
+    }
+}
+
+impl Kind {
+    /// Tells whether only a leader sends such a message.
+    pub(super) fn is_of_leader(self) -> bool {
+        matches!(self, Self::HandOver | Self::Other("heartbeat" | "entries" | "snapshot"))
     }
 }
 
