@@ -2,18 +2,21 @@
 //!
 //! - `exercise_class`: the students, and the marking of their attempts.
 //! - `exercise_solving`: a solution and a plausible wrong attempt for each exercise.
+//! - `exercise_playing`: the solutions, made move by move as on the page.
 //! - `exercise_cheats`: shortcuts that must not pass.
 //!
 //! `LOCKSTEP_STUDENTS` changes the size of the class, and `--nocapture` shows how often a copied
-//! solution passes.
+//! solution passes; with `LOCKSTEP_ALL`, also how often it passes as a recipe.
 
 #![allow(clippy::print_stdout, reason = "the share of copies that pass is a documented figure")]
 
 use std::collections::BTreeSet;
 
+use lockstep_core::exercise::recipe::{Count, Recipe};
 use lockstep_core::exercise::{Attempt, BuiltIn};
 
 use crate::exercise_class::{Case, Student};
+use crate::exercise_playing::{check_as_played, class_size, is_long_sample};
 use crate::exercise_solving::{self as rules, Attempts};
 
 /// Checks one exercise for a whole class. The previous student's moves may pass for at most
@@ -22,17 +25,32 @@ fn check(name: &str, rule: fn(&Student<'_>) -> Attempts, max_copied_percent: usi
     let case = Case::named(name);
     let fewest_moves = case.exercise.exercise().fewest_moves.map(usize::from);
     let (mut previous, mut copied) = (None::<Attempt>, 0);
+    let (mut recipe, mut retold) = (None::<Recipe>, 0);
     let size = std::env::var("LOCKSTEP_STUDENTS").map_or(200, |size| size.parse().unwrap());
-    for student in (0..size).map(|index| case.student(index)) {
+    for (index, student) in (0..size).map(|index| (index, case.student(index))) {
         let (who, Attempts { right, wrong }) = (&student.number, rule(&student));
         assert_eq!(Some(right.moves.len()), fewest_moves, "{who}: the number of moves");
         let verdict = student.verdict(&right);
         assert!(verdict.is_reached(), "{who}: {right:?} gives {verdict:?}");
         assert!(!student.verdict(&Attempt::default()).is_reached(), "{who}: doing nothing passes");
         assert!(!student.verdict(&wrong).is_reached(), "{who}: the wrong attempt passes");
+        if index < class_size() {
+            check_as_played(name, &student, &right);
+        }
+        if is_long_sample() {
+            let given = recipe.replace(Recipe::new(&student.own, &right.moves, &mut 0));
+            retold += usize::from(given.is_some_and(|recipe| {
+                let follow = |count| recipe.follow(&student.own, count, &mut 0);
+                let passes = |moves| student.passes(&Attempt { moves, setting: right.setting });
+                Count::ALL.into_iter().map(follow).any(passes)
+            }));
+        }
         copied += usize::from(previous.replace(right).is_some_and(|it| student.passes(&it)));
     }
     println!("{name}: {copied} of {} copied solutions pass", size - 1);
+    if is_long_sample() {
+        println!("{name}: {retold} of {} recipes pass", size - 1);
+    }
     assert!(copied * 100 <= max_copied_percent * (size - 1), "{copied} copied solutions pass");
 }
 

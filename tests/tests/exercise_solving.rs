@@ -2,7 +2,7 @@
 //!
 //! A rule uses only what a student sees: the roles, times and value of the variant, and the run.
 
-use lockstep_core::exercise::Attempt;
+use lockstep_core::exercise::{Assignment, Attempt};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
@@ -144,11 +144,20 @@ pub(crate) fn stale_lease(student: &Student<'_>) -> Attempts {
 /// Lets n1 spread the old entry, and n5 campaign as soon as it has learned n1's term (the paper's
 /// figure 8). If n5 waits, n1 overwrites the entry that would have won it the election.
 pub(crate) fn overwritten_majority(student: &Student<'_>) -> Attempts {
+    figure_8(student, |_, moves| moves.to_vec())
+}
+
+/// Does the same. The last move reacts to the run in which `make` has made the others.
+pub(crate) fn figure_8(
+    student: &Student<'_>,
+    make: fn(&Assignment, &[Timed]) -> Vec<Timed>,
+) -> Attempts {
     let elect = "{ at: '600ms', timeout: 'n1' }, { at: '700ms', timeout: 'n1' }";
     let restart = "{ at: '1200ms', restart: 'n5' }";
     let timeout = "{ at: '1500ms', timeout: 'n5' }";
     let mut right = student.attempt(&format!("{elect}, {restart}, {timeout}"));
     let (_, campaign) = right.moves.pop().unwrap();
+    right.moves = make(&student.own, &right.moves);
     let term = format!("term {}", student.own.config().names().name(student.node("n5")));
     let ((), heard_us) = student.watch(&right.moves, |it| (it.answer(&term) == "3").then_some(()));
     right.moves.push(at(heard_us + 1, campaign));

@@ -1,10 +1,11 @@
 //! The trial of a new exercise, and the rules and goal lines that are proposed for it.
 
 use lockstep_core::exercise::proposal::{NO_FAILURE, propose_goal, propose_rules};
+use lockstep_core::exercise::recipe::{Count, Recipe};
 use lockstep_core::exercise::trial::{Flaw, MAX_TRIAL_STEPS, Trial};
 use lockstep_core::exercise::{Assignment, Attempt};
-use lockstep_core::lab::Timed;
 use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{Exercise, MoveKind, Requirement};
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
@@ -28,6 +29,11 @@ const WORKED_TWICE: &str = r#"{ lockstep: 1, lab: "queue", seed: 1, until: "1500
     config: { brokers: 1, ledger: true, work: ["50ms", "250ms"] },
     choices: [{ at: "100ms", client: "p1", put: "pay 10" },
         { at: "214.284ms", crash: "c2", by_hand: true }] }"#;
+/// The coordinator crashes after the votes, and before its decision is sent.
+const IN_DOUBT: &str = r#"{ lockstep: 1, lab: "commit", until: "1500ms",
+    config: { network: { delay: ["40ms", "60ms"] } },
+    choices: [{ at: "100ms", client: "c1", spread: { from: "n1", amount: 30 } },
+        { at: "240ms", crash: "coordinator", by_hand: true }] }"#;
 const SHARED_GOAL: [&str; 3] = ["state n1 x is S", "state n2 x is S", "memory x is 7"];
 
 fn scenario(file: &str) -> Scenario {
@@ -117,7 +123,7 @@ fn roles_and_the_value_vary_and_a_needless_move_is_found() {
     assert_eq!(vary.roles, [[NodeId(0), NodeId(1), NodeId(2)]]);
     assert_eq!((vary.value, vary.has_common_seed), (Some(7), false));
     assert_eq!((report.students, report.random.of, report.is_cut_short), (40, 200, false));
-    assert!(report.copied.hits < 4, "{report:?}");
+    assert!(report.copied.hits < 4 && report.recipes.hits < 4, "{report:?}");
     assert_eq!((assignment.exercise().fewest_moves, report.shortest.len()), (Some(2), 2));
     let shortest = Attempt { moves: report.shortest, setting: None };
     assert!(assignment.judge(&shortest).unwrap().is_reached());
@@ -130,6 +136,40 @@ fn the_solution_follows_each_variants_leader_and_guessing_is_noticed() {
     assert!(report.adapted > report.students / 2, "{report:?}");
     assert!((1..report.copied.of / 2).contains(&report.copied.hits), "{report:?}");
     assert!((1..report.random.of / 2).contains(&report.random.hits), "{report:?}");
+}
+
+#[test]
+fn a_recipe_passes_where_only_the_delay_stops_a_copy() {
+    let Trial { report, .. } = trial(&scenario(IN_DOUBT), &["doubters at least 3"]).unwrap();
+    assert!(report.copied.hits * 4 < report.copied.of, "{report:?}");
+    assert!(report.recipes.of == 40 && report.recipes.hits > 36, "{report:?}");
+}
+
+#[test]
+fn a_recipe_counts_steps_or_time_from_each_students_earliest_move() {
+    let Trial { assignment, .. } = trial(&scenario(IN_DOUBT), &["doubters at least 3"]).unwrap();
+    let stepped = |own: &Assignment| {
+        let mut session = own.handout().open();
+        session.go(Goal::Moment(own.cursor_after(&[])));
+        session.go(Goal::Steps(session.steps() + 8));
+        let coordinator = own.config().names().id("coordinator".parse().unwrap()).unwrap();
+        vec![(session.moment(), Choice::Crash(coordinator))]
+    };
+    let waited_us =
+        |own: &Assignment, moves: &[Timed]| moves[0].0.time_us - own.exercise().allow.from_us;
+    let [giver, own] = ["1", "2"].map(|student| assignment.for_student(student));
+    let recipe = Recipe::new(&giver, &stepped(&giver), &mut 0);
+    assert_eq!(recipe.follow(&own, Count::Steps, &mut 0), stepped(&own));
+    let timed = recipe.follow(&own, Count::Time, &mut 0);
+    assert_eq!(waited_us(&own, &timed), waited_us(&giver, &stepped(&giver)));
+}
+
+#[test]
+fn a_count_is_not_proposed_again_as_the_size_of_a_list() {
+    let lines = propose_goal(&scenario(IN_DOUBT)).unwrap();
+    let of_doubt: Vec<_> = lines.iter().filter(|line| line.contains("doubt")).collect();
+    assert!(of_doubt.contains(&&"doubters at least 3".to_owned()), "{lines:?}");
+    assert!(!of_doubt.iter().any(|line| line.starts_with("in_doubt at least")), "{lines:?}");
 }
 
 #[test]

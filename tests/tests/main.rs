@@ -27,6 +27,7 @@ mod exercise_cheats;
 mod exercise_class;
 mod exercise_declared;
 mod exercise_files;
+mod exercise_playing;
 mod exercise_rules;
 mod exercise_solutions;
 mod exercise_solving;

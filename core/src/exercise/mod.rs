@@ -4,7 +4,9 @@
 //! which moves are allowed, and judges an [`Attempt`].
 //!
 //! - `built_in`: the exercises that come with Lockstep.
+//! - `cursor`: the moments that a student sees after a move and after a check.
 //! - [`proposal`]: rules and goal lines that follow from a lecturer's solution.
+//! - [`recipe`]: a solution that is passed on as counts of steps or milliseconds.
 //! - `review`: the comparison of a hand-in with the lecturer's exercise.
 //! - [`trial`]: the test of a new exercise on variants and random moves.
 //! - `variant`: a student's own roles, times, value and seed.
@@ -13,7 +15,9 @@
 //! language of goals in [`analysis::goal`](crate::analysis::goal).
 
 mod built_in;
+mod cursor;
 pub mod proposal;
+pub mod recipe;
 mod review;
 pub mod trial;
 mod variant;
@@ -27,7 +31,7 @@ use serde::{Deserialize, Serialize};
 use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate_counting, value_names};
 use crate::lab::numbered::AnySetting;
 use crate::lab::session::Excess;
-use crate::lab::{Choice, LabConfig, NodeName, Timed};
+use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
 use crate::scenario::exercise::{Exercise, HandIn, MoveKind, Permission};
 use crate::scenario::{Problem, Scenario};
 use crate::sim::history::keep_ascending;
@@ -257,6 +261,11 @@ impl Assignment {
             setting.map(|(setting, value)| (at, Choice::Set { setting: setting.number(), value }));
         let moves: Vec<Timed> = change.into_iter().chain(moves.iter().cloned()).collect();
         merge(&self.start.choices, &moves).0
+    }
+
+    /// Opens the run with these moves, at its start.
+    fn open(&self, moves: &[Timed]) -> Session {
+        Session::open(self.config(), self.start.seed, self.replayed(moves, None))
     }
 }
 

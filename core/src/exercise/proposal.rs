@@ -105,6 +105,8 @@ struct Observed {
     on_the_way: Vec<Answered>,
     /// Those that a move makes true in its own step.
     immediate: BTreeSet<Answered>,
+    /// Those of each sampled moment.
+    samples: Vec<Vec<Answered>>,
 }
 
 impl Observed {
@@ -120,12 +122,13 @@ impl Observed {
         let mut stops: Vec<_> = samples.chain(moves).collect();
         stops.retain(|(at, _)| at.time_us <= solved.until_us);
         stops.sort_unstable();
-        let (mut at_end, mut on_the_way) = (Vec::new(), Vec::new());
+        let (mut at_end, mut on_the_way, mut samples) = (Vec::new(), Vec::new(), Vec::new());
         let (mut seen, mut immediate) = (BTreeSet::new(), BTreeSet::new());
         for (at, is_move) in stops {
             session.go(Goal::Moment(at));
             at_end = facts(&session);
             on_the_way.extend(at_end.iter().filter(|fact| seen.insert((*fact).clone())).cloned());
+            samples.push(at_end.clone());
             if is_move {
                 let before = session.clone();
                 session.go(Goal::Steps(session.steps() + 1));
@@ -133,7 +136,16 @@ impl Observed {
                 immediate.extend(after.filter(|(query, answer)| before.answer(query) != *answer));
             }
         }
-        Self { at_end, on_the_way, immediate }
+        Self { at_end, on_the_way, immediate, samples }
+    }
+
+    /// Tells whether another query always answers with the number of nodes that `list` names.
+    fn has_count_of(&self, list: &str) -> bool {
+        let agrees = |count: &str, facts: &[Answered]| {
+            let answer = |query: &str| facts.iter().find(|it| it.0 == query).map(|it| &*it.1);
+            answer(list).map(|it| node_count(it).to_string()).as_deref() == answer(count)
+        };
+        self.at_end.iter().any(|(count, _)| self.samples.iter().all(|facts| agrees(count, facts)))
     }
 
     /// Rates how little a fact tells about the solution's idea.
@@ -151,6 +163,10 @@ impl Observed {
     }
 }
 
+fn node_count(answer: &str) -> usize {
+    answer.split(' ').filter(|word| word.parse::<NodeName>().is_ok()).count()
+}
+
 /// Lists goal lines that the solution may meet, each with its dullness.
 fn candidates(solved: &Scenario, idle: &Scenario) -> Vec<(u32, String)> {
     let lab = solved.config.lab();
@@ -159,7 +175,7 @@ fn candidates(solved: &Scenario, idle: &Scenario) -> Vec<(u32, String)> {
     lines.extend((2..=SMALL_COUNT).map(|count| (1, format!("leader {count} times"))));
     let (with, without) = (Observed::of(solved), Observed::of(idle));
     let claim = |(query, answer): &Answered, usual: Option<&Answered>| {
-        let nodes = answer.split(' ').filter(|word| word.parse::<NodeName>().is_ok()).count();
+        let nodes = node_count(answer);
         let usual = usual.and_then(|(_, usual)| usual.parse::<u64>().ok());
         // Bounds and sizes hold in more variants than exact counts and particular nodes.
         match answer.parse::<u64>().ok().zip(usual).filter(|_| is_count(solved, query)) {
@@ -170,11 +186,14 @@ fn candidates(solved: &Scenario, idle: &Scenario) -> Vec<(u32, String)> {
         }
     };
     let usual = |fact: &Answered| without.at_end.iter().find(|(query, _)| *query == fact.0);
-    let ends = with.at_end.iter().filter(|fact| !without.at_end.contains(fact));
+    // The size of a list would repeat the line about its count.
+    let is_distinct =
+        |(query, answer): &&Answered| node_count(answer) < 2 || !with.has_count_of(query);
+    let ends = with.at_end.iter().filter(|fact| !without.at_end.contains(fact)).filter(is_distinct);
     lines.extend(ends.map(|fact| (with.dullness(fact), claim(fact, usual(fact)))));
     let is_new =
         |fact: &&Answered| !without.on_the_way.contains(fact) && !with.at_end.contains(fact);
-    let passing = with.on_the_way.iter().filter(is_new);
+    let passing = with.on_the_way.iter().filter(is_new).filter(is_distinct);
     let passing = passing.map(|it| (with.dullness(it) + 1, claim(it, usual(it)) + " at any time"));
     let mut passing: Vec<_> = passing.collect();
     passing.sort_by_key(|(dullness, _)| *dullness);

@@ -39,8 +39,7 @@ struct Situation {
 
 /// Plays an exercise with these moves up to a moment.
 fn played(assignment: &Assignment, moves: &[Timed], to: Moment, runner: &mut Runner) -> Session {
-    let choices = assignment.replayed(moves, None);
-    let mut session = Session::open(assignment.config(), assignment.start.seed, choices);
+    let mut session = assignment.open(moves);
     session.go(Goal::Moment(to));
     runner.steps += session.steps();
     session

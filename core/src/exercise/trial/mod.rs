@@ -1,5 +1,5 @@
 //! The trial of a new exercise: whether its author's solution works for other students, and how
-//! often a copy or random moves pass.
+//! often a copy, a [recipe](super::recipe) or random moves pass.
 //!
 //! A trial is deterministic. Each phase stops once it has taken its share of
 //! [`MAX_TRIAL_STEPS`], so a long exercise gets smaller samples.
@@ -14,6 +14,7 @@ mod variation;
 
 use serde::{Deserialize, Serialize};
 
+use super::recipe::{Count, Recipe};
 use super::{Assignment, Attempt};
 use crate::analysis::futures::Share;
 use crate::analysis::goal::Replay;
@@ -36,6 +37,8 @@ const RANDOM_ATTEMPTS: u64 = 200;
 /// The percentage of the steps, and of the progress, that is used up after each phase.
 const AFTER_SHORTENING: u64 = 10;
 const AFTER_VARIANTS: u64 = 70;
+/// The percentage of the steps that recipes may take.
+const FOR_RECIPES: u64 = 15;
 
 /// The result of a trial that the exercise has passed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,13 +58,16 @@ pub struct Report {
     pub adapted: u64,
     /// The variants in which the previous student's moves pass unchanged.
     pub copied: Share,
+    /// The variants in which the previous student's moves pass unchanged or as a [`Recipe`]. A long
+    /// run gets a smaller sample than [`Self::copied`].
+    pub recipes: Share,
     /// The random attempts that pass.
     pub random: Share,
     /// The shortest solution found.
     pub shortest: Vec<Timed>,
     /// The number and value of a setting that solves the lines `with your setting`.
     pub setting: Option<(u16, u64)>,
-    /// Whether the limit on steps made a sample smaller, or left a variation untried.
+    /// Whether the limit on steps cut the variants or the random attempts short.
     pub is_cut_short: bool,
 }
 
@@ -77,6 +83,9 @@ pub enum Flaw {
     /// Doing nothing reaches the goal.
     NeedsNoMove,
 }
+
+/// A student's exercise, and moves that solve it.
+type Solved = (Assignment, Vec<Timed>);
 
 /// A judge of attempts that counts its steps.
 struct Runner {
@@ -121,6 +130,35 @@ impl Runner {
                 return Err(Flaw::TooLarge);
             }
         }
+    }
+
+    /// Gives each student's solution to the next student, as it is and as a recipe.
+    fn try_copies(&mut self, class: &[Solved], report: &mut Report) {
+        let mut recipe_steps = 0;
+        for ((giver, moves), (own, _)) in class.iter().zip(class.iter().cycle().skip(1)) {
+            if !self.is_below(100) {
+                return;
+            }
+            let is_copied = self.passes(own, moves);
+            report.copied.hits += u64::from(is_copied);
+            report.copied.of += 1;
+            if recipe_steps < self.max_steps / 100 * FOR_RECIPES {
+                let before = self.steps;
+                let passes = is_copied || self.passes_as_recipe(giver, moves, own);
+                report.recipes.hits += u64::from(passes);
+                report.recipes.of += 1;
+                recipe_steps += self.steps - before;
+            }
+        }
+    }
+
+    /// Tells whether the moves that solve `giver` solve `own` when counted in steps or in time.
+    fn passes_as_recipe(&mut self, giver: &Assignment, moves: &[Timed], own: &Assignment) -> bool {
+        let recipe = Recipe::new(giver, moves, &mut self.steps);
+        Count::ALL.into_iter().any(|count| {
+            let moves = recipe.follow(own, count, &mut self.steps);
+            self.passes(own, &moves)
+        })
     }
 
     /// Drops moves one by one, as long as the rest passes and `percent` of the steps are not used.
@@ -195,26 +233,28 @@ impl Assignment {
         let adapter = Adapter::new(self, moves, runner);
         for varied in variation::candidates(self, moves).into_iter().map(with) {
             let count = report.students;
-            if let Some(class) = varied.try_class(count, &adapter, runner, progress) {
-                (report.adapted, report.copied) = class;
+            if let Some((adapted, class)) = varied.try_class(count, &adapter, runner, progress) {
+                report.adapted = adapted;
+                runner.try_copies(&class, report);
                 return varied;
             }
             report.is_cut_short |= !runner.is_below(AFTER_VARIANTS);
         }
         // Every student gets the exercise that the author has solved.
         report.copied = Share { hits: report.students, of: report.students };
+        report.recipes = report.copied;
         with(variation::none())
     }
 
-    /// Solves the variants of `count` students. Returns the number of adapted solutions and the
-    /// share of copies that pass; `None` if a variant is unsolved or needs no move.
+    /// Solves the variants of `count` students. Returns the number of adapted solutions and each
+    /// student's exercise with its solution; `None` if a variant is unsolved or needs no move.
     fn try_class(
         &self,
         count: u64,
         adapter: &Adapter<'_>,
         runner: &mut Runner,
         progress: &mut dyn FnMut(u64),
-    ) -> Option<(u64, Share)> {
+    ) -> Option<(u64, Vec<Solved>)> {
         let (mut adapted, mut solved) = (0, Vec::new());
         for index in 0..count {
             let student = format!("T{index}");
@@ -230,14 +270,7 @@ impl Assignment {
             solved.push((own, moves));
             progress(AFTER_SHORTENING + (AFTER_VARIANTS - AFTER_SHORTENING) * index / count);
         }
-        let mut copied = Share::default();
-        for ((_, moves), (own, _)) in solved.iter().zip(solved.iter().cycle().skip(1)) {
-            if runner.is_below(100) {
-                copied.hits += u64::from(runner.passes(own, moves));
-                copied.of += 1;
-            }
-        }
-        Some((adapted, copied))
+        Some((adapted, solved))
     }
 
     /// Counts the random attempts that pass, and looks among them for a shorter solution.
