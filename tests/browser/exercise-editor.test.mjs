@@ -42,6 +42,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
 
     await button("Copy the link").click();
     await page.getByText("It works in all 40 student variants").waitFor();
+    await page.getByText(/As a recipe, .* passes in \d+ of \d+/).waitFor();
     await assertAccessible(page);
     const link = await page.getByLabel("Link for the students").inputValue();
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);

@@ -17,7 +17,7 @@ async function assertInSight(page, locator) {
   assert.ok(y >= 0 && y + height <= page.viewportSize().height, "it is in sight without scrolling");
 }
 
-test("a round on a phone ends with its score, and its mistakes are still there after a reload", () =>
+test("a round on a phone outlasts a reload and ends with its score, and its mistakes are kept", () =>
   withPage(phone, async (page) => {
     await open(page, { fragment: "#practice", told: true });
     await button(topic(page, "Locks"), "Start").click();
@@ -32,6 +32,12 @@ test("a round on a phone ends with its score, and its mistakes are still there a
       assert.deepEqual(await page.locator(".room").boundingBox(), room, "the picture keeps its place");
       assert.equal(await page.locator(".asking").count(), 0, "the picture hides nothing any more");
       wrong += await page.locator(".practice-verdict.is-wrong").count();
+      if (number === 3) {
+        const texts = await page.locator(".practice-texts").innerText();
+        await page.reload();
+        await page.getByText("Question 3 of 10").waitFor();
+        assert.equal(await page.locator(".practice-texts").innerText(), texts);
+      }
       await button(page, number < 10 ? "Next question" : "Show my score").click();
     }
     await page.getByRole("heading", { name: `${10 - wrong} of 10 right` }).waitFor();
@@ -41,6 +47,8 @@ test("a round on a phone ends with its score, and its mistakes are still there a
 
     await page.reload();
     await started(page);
+    await page.getByRole("heading", { name: `${10 - wrong} of 10 right` }).waitFor();
+    await page.locator(".practice-head").getByRole("button").click();
     await topic(page, "Locks").getByText(`${10 - wrong} right, ${wrong} wrong`).waitFor();
     await assertAccessible(page);
     await button(topic(page, "Locks"), "Repeat my mistakes").click();

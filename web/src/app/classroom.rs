@@ -9,7 +9,7 @@ use yew::Html;
 use crate::app::action::Action;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::parts::{Part, classroom, is_here};
+use crate::app::parts::{Part, classroom};
 use crate::app::update::arrival;
 use crate::app::view::Context;
 use crate::app::{features, view};
@@ -43,10 +43,8 @@ impl Classroom for WholeClassroom {
     }
 
     fn settle(&self, model: &mut Model) -> Vec<Effect> {
-        if let Some(solving) = model.exercise.as_mut().filter(|_| is_here(Part::Judge)) {
-            solving.judge_received();
-        }
         let mut effects = features::practice::keep_up(model);
+        effects.extend(features::exercise::keep_work(model));
         effects.extend(features::exercise_editor::keep_up(model));
         effects.extend(features::marking::keep_up(model));
         effects

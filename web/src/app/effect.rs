@@ -61,6 +61,10 @@ pub enum Effect {
     RememberTour(&'static str),
     /// Add these records to the reader's progress; an empty text: forget it.
     RememberProgress(String),
+    /// Read a student's work.
+    Recall(Slot),
+    /// Replace a student's work by this text.
+    Store(Slot, String),
     /// Termination of the web worker, even if it is busy.
     DismissWorker,
     /// Have no more futures counted.
@@ -86,4 +90,13 @@ pub enum Effect {
     OpenWindow(String),
     /// Fetch a part of the program.
     Fetch(Part),
+}
+
+/// A place for a student's work in the browser's storage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Slot {
+    /// The attempts at one exercise with one student number, by their record's name.
+    Attempts(String),
+    /// This tab's round of practice.
+    Round,
 }

@@ -35,12 +35,12 @@ const RUN: &str = "run:";
 const LAST: &str = "last:";
 
 /// The browser's memory, unless it keeps none for this page.
-fn storage() -> Option<Storage> {
+pub(super) fn storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
 /// Where something is kept from now on.
-fn key(name: &str) -> String {
+pub(super) fn key(name: &str) -> String {
     format!("{}{name}", PREFIXES[0])
 }
 

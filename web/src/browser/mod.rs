@@ -15,6 +15,7 @@ pub mod runner;
 pub mod surroundings;
 pub mod timeline;
 pub mod visits;
+mod work;
 pub mod worker;
 
 use std::cell::RefCell;

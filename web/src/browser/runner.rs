@@ -14,7 +14,7 @@ use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Fetch;
 use crate::browser::measure::Measure;
 use crate::browser::worker::WebWorker;
-use crate::browser::{camera, chores, files, memory, surroundings, visits, worker};
+use crate::browser::{camera, chores, files, memory, surroundings, visits, work, worker};
 use crate::new_run;
 use crate::practice;
 use crate::quiz;
@@ -56,6 +56,8 @@ pub struct Runner {
     reader: Option<WebWorker>,
     /// The effects that wait for the lazy UI chunk, in order.
     deferred: Vec<Effect>,
+    /// The listener for attempts that other tabs write, once a student's work has been read.
+    other_tabs: Option<EventListener>,
     measures: [Measure; 2],
     _listeners: Vec<EventListener>,
 }
@@ -82,6 +84,7 @@ impl Runner {
             tuner: None,
             reader: None,
             deferred: Vec::new(),
+            other_tabs: None,
             measures,
             _listeners: listeners,
         }
@@ -203,6 +206,14 @@ impl Runner {
             Effect::RememberTour(number) => memory::remember_tour(number),
             Effect::RememberProgress(records) => memory::remember_progress(&records),
             Effect::RememberSeen(lab, text) => memory::remember_seen(lab, &text),
+            Effect::Recall(slot) => {
+                let listen = || work::listen(self.dispatch.clone());
+                self.other_tabs = self.other_tabs.take().or_else(listen);
+                self.dispatch.emit(work::recall(slot));
+            }
+            Effect::Store(slot, text) => {
+                work::store(&slot, &text).into_iter().for_each(|it| self.dispatch.emit(it));
+            }
             Effect::Download { name, text } => {
                 // A browser that refuses says so itself.
                 let _ = files::download(&name, &Array::of1(&text.into()));

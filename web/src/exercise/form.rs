@@ -192,7 +192,7 @@ impl MoveForm {
             (MoveKind::Heal, &[from, to]) => Choice::Heal { from, to, both_ways },
             (MoveKind::Clock, &[node]) => Choice::ClockRate { node, rate_ppm: self.number(6)? },
             (MoveKind::Request(verb), &[node]) => {
-                Choice::Operate { node, operation: Ask::parse(config.lab(), verb, &self.text)? }
+                Choice::Operate { node, operation: request(verb, &self.text, config)? }
             }
             (MoveKind::Set(setting), _) => {
                 Choice::Set { setting: setting.number(), value: parse_whole(self.text.trim())? }
@@ -252,6 +252,15 @@ impl MoveForm {
         let groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
         (groups.len() > 1).then_some(groups)
     }
+}
+
+/// Parses a request's arguments. A key and its value may be written as tasks write them: `x = 7`.
+fn request(verb: &str, text: &str, config: &LabConfig) -> Option<Ask> {
+    let takes_pair = example(verb, config).split(' ').count() == 2;
+    let pair = text.split_once('=').filter(|_| takes_pair);
+    let assigned =
+        pair.and_then(|(key, it)| Ask::parse(config.lab(), verb, &format!("{key} {it}")));
+    assigned.or_else(|| Ask::parse(config.lab(), verb, text))
 }
 
 /// Returns an example of a request's arguments.

@@ -4,12 +4,16 @@
 //! opened again whenever they change.
 //!
 //! - `form`: a move that is being put together;
+//! - `kept`: the attempts in the browser's storage;
 //! - `list`: the built-in exercises;
 //! - `update`: action handling;
 //! - `view`: the parts of the student's page;
 //! - `words`: the wording of moves and goals, which the editor and marking share.
 
 mod form;
+mod kept;
+#[cfg(test)]
+mod kept_tests;
 pub(crate) mod list;
 #[cfg(test)]
 mod tests;
@@ -26,6 +30,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 pub use crate::exercise::form::MoveForm;
+use crate::exercise::kept::Kept;
 
 /// An exercise that a student works on.
 #[derive(Debug)]
@@ -45,6 +50,11 @@ pub struct Solving {
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
     checked: Option<Checked>,
+    /// The moment that shows that result, unless it is the end.
+    decisive: Option<Moment>,
+    kept: Kept,
+    /// News about the stored attempts, until the moves change.
+    note: Option<Note>,
     /// Whether this is a finished hand-in that is still to be judged for its reader.
     is_received: bool,
     /// The hand-in's whole link, and whether it is in the clipboard, until the hand-in changes.
@@ -71,7 +81,18 @@ enum Checked {
     TooLarge,
 }
 
-/// An input of the student.
+/// News about the stored attempts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Note {
+    /// The last attempt is continued.
+    Continued,
+    /// This tab has taken another tab's change.
+    Followed,
+    /// This tab's change has displaced a stored attempt, which is set aside.
+    SetAside,
+}
+
+/// An input of the student, or of the browser's storage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// Changes the text of the student number.
@@ -86,15 +107,26 @@ pub enum Action {
     Form(Option<MoveForm>),
     /// Picks a node for the form.
     Pick(NodeId),
+    /// Changes the form's text.
+    Type(String),
+    /// Makes the form's move, if it is complete. The action holds no move, because Enter can come
+    /// before the last keys are drawn.
+    Submit,
     /// Makes a move at the cursor.
     Make(Choice),
     /// Removes the move with this index.
     Remove(usize),
-    /// Removes all moves.
+    /// Sets the attempt aside, and starts an empty one.
     StartAgain,
+    /// Sets the attempt aside, and goes on with the other attempt with this index.
+    Resume(usize),
+    /// Deletes the other attempt with this index.
+    Discard(usize),
+    /// Moves the cursor.
+    GoTo(Moment),
     /// Names the setting that the goal asks for.
     Name(Option<(AnySetting, u64)>),
-    /// Plays the attempt to the end and evaluates the goal.
+    /// Evaluates the goal, and shows the moment that decides it.
     Check,
     /// Opens or closes the form for handing in.
     HandingIn(bool),
@@ -104,6 +136,12 @@ pub enum Action {
     CopyLink,
     /// Shows the whole link, and whether the browser has copied it.
     Copied(String, bool),
+    /// Delivers the name and the stored text of a record of attempts.
+    Recalled(String, String),
+    /// Reports that another tab has stored an attempt.
+    ChangedElsewhere,
+    /// Reports that the browser has refused to store the attempt.
+    Refused,
 }
 
 /// Work that an exercise needs from the rest of the page.
@@ -113,6 +151,8 @@ pub enum Request {
     Replay(Moment),
     /// Record that the exercise with this name is solved.
     Solved(&'static str),
+    /// Store this text as the record of attempts with this name.
+    Store(String, String),
     /// Share this link.
     Share(String),
     /// Put the focus on the element with this id.
@@ -134,7 +174,7 @@ impl Solving {
         };
         let built_in = BuiltIn::all().find(is_this);
         let handout = variant_of.is_empty().then(|| assignment.clone());
-        Ok(Self {
+        let mut solving = Self {
             handout: handout.or_else(|| built_in.map(BuiltIn::assignment)),
             number: if handed_in.is_some() { variant_of } else { student }.to_owned(),
             built_in,
@@ -144,10 +184,22 @@ impl Solving {
             own: handed_in.unwrap_or_default(),
             form: None,
             checked: None,
+            decisive: None,
+            kept: Kept::default(),
+            note: None,
             link: None,
             // Work that the browser has kept has a cursor.
             is_received: scenario.hand_in.is_some() && scenario.cursor.is_none(),
-        })
+        };
+        solving.detach();
+        Ok(solving)
+    }
+
+    /// Prefers the stored attempt to this one, which is from the history and may be older.
+    pub(crate) fn come_back(&mut self) {
+        if self.stage != Stage::Number {
+            self.continue_last();
+        }
     }
 
     /// Returns the student number.
@@ -182,10 +234,19 @@ impl Solving {
             Ok(()) => self.assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
             Err(_) => Checked::NotAllowed,
         });
+        self.decisive = match &self.checked {
+            Some(Checked::Judged(verdict)) => self.assignment.decisive_moment(&attempt, verdict),
+            _ => None,
+        };
     }
 
     fn attempt(&self) -> Attempt {
         Attempt { moves: self.moves.clone(), setting: self.own.setting }
+    }
+
+    /// Returns the moment that shows the result of the last check.
+    fn result_moment(&self) -> Moment {
+        self.decisive.unwrap_or_else(|| Moment::after(self.assignment.start().until_us))
     }
 
     fn moves_left(&self) -> usize {

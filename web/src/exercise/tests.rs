@@ -1,5 +1,6 @@
 //! A student's work on an exercise, through the whole page.
 
+use lockstep_core::analysis::goal::GoalLine;
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
@@ -23,16 +24,31 @@ fn send(model: &mut Model, action: Action) -> Vec<Effect> {
     update(model, Any::Exercise(action))
 }
 
-fn solving(model: &Model) -> &Solving {
+pub(super) fn solving(model: &Model) -> &Solving {
     model.exercise.as_ref().expect("an exercise is open")
 }
 
 fn started() -> Model {
+    started_as(NAME, STUDENT)
+}
+
+fn started_as(name: &str, student: &str) -> Model {
     let mut model = page();
-    act(&mut model, [Any::Open(Open::Link(format!("#exercise={NAME}")))]);
-    send(&mut model, Action::Number(STUDENT.into()));
+    act(&mut model, [Any::Open(Open::Link(format!("#exercise={name}")))]);
+    send(&mut model, Action::Number(student.into()));
     send(&mut model, Action::Start);
     model
+}
+
+/// Fills in the form of a request, for the node that has the role of `role` in the exercise's file.
+fn request(model: &mut Model, (kind, role): (usize, &str), text: &str) {
+    let Solving { handout: Some(handout), own, .. } = solving(model) else { panic!("no handout") };
+    let node = handout.config().names().id(role.parse().unwrap()).unwrap();
+    let node = handout.variant(&own.student).node(node);
+    open_form(model, kind);
+    send(model, Action::Pick(node));
+    send(model, Action::Type(text.to_owned()));
+    send(model, Action::Submit);
 }
 
 fn open_form(model: &mut Model, index: usize) {
@@ -224,4 +240,68 @@ fn a_node_and_a_place_make_a_move_that_is_worded_in_both_languages() {
     let languages = [crate::words::Language::English, crate::words::Language::Indonesian];
     let sentences = languages.map(|language| language.choice(config.names(), &choice));
     assert_eq!(sentences, ["n2 moves to Singapore.", "n2 pindah ke Singapura."]);
+}
+
+#[test]
+fn a_write_as_the_task_spells_it_and_then_a_read_pass_for_every_number() {
+    let handout = BuiltIn::named("reach-a-state").unwrap().assignment();
+    for student in (99_230_417..=99_230_428).map(|number: u32| number.to_string()) {
+        let mut model = started_as("reach-a-state", &student);
+        let (_, value) = handout.variant(&student).value.unwrap();
+        request(&mut model, (1, "n1"), &format!("x = {value}"));
+        request(&mut model, (0, "n2"), "x");
+        send(&mut model, Action::Check);
+        assert!(solving(&model).is_reached(), "{student}");
+    }
+}
+
+#[test]
+fn an_equals_sign_joins_only_a_key_and_its_value() {
+    let typed = |lab, text: &str| {
+        let permission = Permission { kind: MoveKind::Request("put".into()), nodes: Vec::new() };
+        let form = MoveForm::new(&permission, &BuiltIn::named(NAME).unwrap().assignment());
+        let (config, form) = (LabConfig::usual(lab), MoveForm { text: text.into(), ..form });
+        let mut nodes = config.names().nodes();
+        match nodes.find_map(|it| MoveForm { picked: vec![it.0], ..form.clone() }.choice(&config)) {
+            Some(Choice::Operate { operation, .. }) => operation.typed().1,
+            _ => String::new(),
+        }
+    };
+    let texts = ["x=7", "x = 7", "x =7", "x 7", "x a=b", "x ="];
+    assert_eq!(texts.map(|it| typed(Lab::Raft, it)), ["x 7", "x 7", "x 7", "x 7", "x a=b", "x ="]);
+    assert_eq!(typed(Lab::Brokers, "x = 7"), "x = 7");
+}
+
+#[test]
+fn check_shows_the_deadlock_and_not_the_end() {
+    for student in (99_230_417..=99_230_428).map(|number: u32| number.to_string()) {
+        let mut model = started_as("cycle-of-three", &student);
+        request(&mut model, (0, "c2"), "lock stock x; work 100ms; lock ledger x");
+        request(&mut model, (0, "c3"), "lock ledger x; work 100ms; lock orders x");
+        send(&mut model, Action::Check);
+        assert!(solving(&model).is_reached(), "{student}");
+        assert_eq!(model.run.scene.view.locks().unwrap().cycle.len(), 3, "{student}");
+    }
+}
+
+#[test]
+fn an_exercise_starts_with_the_whole_picture_and_the_next_run_does_not() {
+    let mut model = started();
+    assert!(model.run.window.wants_whole);
+    act(&mut model, [Any::Open(Open::Lab(Lab::Raft))]);
+    assert!(!model.run.window.wants_whole);
+}
+
+#[test]
+fn a_goal_about_participants_in_doubt_is_a_sentence() {
+    let config = LabConfig::usual(Lab::Commit);
+    let sentence = |text| {
+        let line = GoalLine::read(text, &config, &[]).unwrap();
+        words::condition(crate::words::Language::English, &config, &line)
+    };
+    let expected = "At the end, the number of participants in doubt is at least 3.";
+    assert_eq!(sentence("doubters at least 3"), expected);
+    for text in ["in_doubt is nobody", "in_doubt at least 3", "refusals is 1", "total is 9"] {
+        assert!(!sentence(text).contains(':'), "{}", sentence(text));
+    }
 }

@@ -7,13 +7,23 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::exercise::form::valid;
-use crate::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NUMBER, REASON, TASK};
+use crate::exercise::kept::Work;
+use crate::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NOTE, NUMBER, REASON, TASK};
 use crate::exercise::{Action, Request, Solving, Stage};
 use crate::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
 pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
-    solving.link = None;
+    let is_stale = matches!(action, Action::ChangedElsewhere);
+    if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
+        solving.link = None;
+    }
+    let requests = apply(solving, run, action);
+    solving.notice_change(is_stale);
+    requests
+}
+
+fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
     match action {
         Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
         Action::Start if student_key(&solving.number).is_empty() => {
@@ -25,7 +35,6 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
             (solving.stage, solving.form) = (Stage::Number, None);
             return vec![Request::Focus(NUMBER)];
         }
-        Action::ChangeNumber => {}
         Action::Form(form) => {
             // The move is meant for the moment that the student sees.
             run.player.playing = false;
@@ -35,16 +44,31 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
             }
         }
         Action::Pick(node) => return pick(solving, run, node),
+        Action::Type(text) => {
+            if let Some(form) = &mut solving.form {
+                form.text = text;
+            }
+        }
+        Action::Submit => {
+            let choice = solving.form.as_ref().and_then(|form| form.choice(run.session.config()));
+            return choice.map(|choice| make(solving, run, choice)).unwrap_or_default();
+        }
         Action::Make(choice) => return make(solving, run, choice),
         Action::Remove(index) if index < solving.moves.len() => {
             let (at, _) = solving.moves.remove(index);
             return changed(solving, at);
         }
-        Action::Remove(_) => {}
-        Action::StartAgain => {
-            solving.moves.clear();
-            return changed(solving, first_moment(solving));
+        Action::StartAgain => return switch(solving, Work::default()),
+        Action::Resume(index) if index < solving.kept.set_aside.len() => {
+            let other = solving.kept.set_aside.remove(index);
+            return switch(solving, other);
         }
+        Action::Discard(index) if index < solving.kept.set_aside.len() => {
+            solving.kept.set_aside.remove(index);
+            solving.note = None;
+            return vec![Request::Focus(GOAL)];
+        }
+        Action::GoTo(moment) => return vec![Request::Replay(moment)],
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
         Action::Check => return check(solving),
         Action::HandingIn(is_open) => {
@@ -62,25 +86,36 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
             solving.link = Some((link, is_copied));
             return vec![Request::Focus(LINK)];
         }
+        Action::Recalled(name, text) => return solving.merge(&name, text),
+        Action::Refused => solving.kept.refuse(),
+        Action::ChangeNumber
+        | Action::Remove(_)
+        | Action::Resume(_)
+        | Action::Discard(_)
+        | Action::ChangedElsewhere => {}
     }
     Vec::new()
 }
 
-/// Starts on the variant of `student`. The moves stay if it is the variant that they were made for.
+/// Starts on the variant of `student`. It continues that student's last attempt.
 fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
     let Some(handout) = &solving.handout else { return Vec::new() };
     if student_key(student) != student_key(&solving.own.student) {
         solving.assignment = handout.for_student(student);
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
+        solving.detach();
     }
     student.trim().clone_into(&mut solving.own.student);
-    (solving.stage, solving.checked) = (Stage::Moves, None);
-    vec![Request::Replay(first_moment(solving)), Request::Focus(TASK)]
+    (solving.stage, solving.checked, solving.note) = (Stage::Moves, None, None);
+    solving.continue_last();
+    vec![Request::Replay(solving.assignment.cursor_after(&solving.moves)), Request::Focus(TASK)]
 }
 
-/// Returns the moment from which the student may make moves.
-fn first_moment(solving: &Solving) -> Moment {
-    Moment::before(solving.assignment.exercise().allow.from_us)
+/// Sets the attempt aside, and goes on with `other`.
+fn switch(solving: &mut Solving, other: Work) -> Vec<Request> {
+    solving.kept.set_aside.insert(0, solving.work());
+    solving.show_work(other);
+    changed(solving, solving.assignment.cursor_after(&solving.moves))
 }
 
 fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {
@@ -106,13 +141,12 @@ fn make(solving: &mut Solving, run: &Run, choice: Choice) -> Vec<Request> {
         return Vec::new();
     }
     solving.moves = attempt.moves;
-    // The cursor goes past everything in this microsecond, so that the picture shows the move.
-    changed(solving, Moment::after(at.time_us))
+    changed(solving, solving.assignment.cursor_after(&solving.moves))
 }
 
 /// Forgets the result of the attempt before, and asks for the run of the new one.
 fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
-    (solving.stage, solving.form, solving.checked) = (Stage::Moves, None, None);
+    (solving.stage, solving.form, solving.checked, solving.note) = (Stage::Moves, None, None, None);
     vec![Request::Replay(cursor), Request::Focus(MOVES)]
 }
 
@@ -123,7 +157,8 @@ fn check(solving: &mut Solving) -> Vec<Request> {
     }
     solving.form = None;
     let solved = solving.built_in.filter(|_| solving.is_reached());
-    let end = Moment::after(solving.assignment.start().until_us);
     let solved = solved.map(|exercise| Request::Solved(exercise.name));
-    solved.into_iter().chain([Request::Replay(end), Request::Focus(GOAL)]).collect()
+    // On a phone, the note is above the picture, and the lines that are missing are far below it.
+    let focus = Request::Focus(if solving.is_reached() { NOTE } else { GOAL });
+    solved.into_iter().chain([Request::Replay(solving.result_moment()), focus]).collect()
 }

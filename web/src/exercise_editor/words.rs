@@ -1,6 +1,7 @@
 //! The editor's texts in both languages.
 
 use lockstep_core::analysis::futures::Share;
+use lockstep_core::exercise::trial::Report;
 use lockstep_core::lab::Names;
 use lockstep_core::scenario::exercise::{MAX_MOVES, Variation};
 use lockstep_core::sim::process::NodeId;
@@ -127,8 +128,16 @@ pub(super) const NAMES_NODE: Label = Label(
      persiapan.",
 );
 pub(super) const EASY_TO_COPY: Label = Label(
-    "A goal about a particular node or value is harder to copy.",
-    "Tujuan tentang node atau nilai tertentu lebih sulit disalin.",
+    "Other times do not stop a recipe. A goal about a particular node or value is harder to copy. \
+     Mark the explanation too.",
+    "Waktu yang berbeda tidak menghalangi resep. Tujuan tentang node atau nilai tertentu lebih \
+     sulit disalin. Nilai juga penjelasannya.",
+);
+pub(super) const IDEA_IS_FREE: Label = Label(
+    "A recipe that names roles, such as “crash the leader”, can still be passed on. Mark the \
+     explanation too.",
+    "Resep yang menyebut peran, misalnya “matikan leader”, tetap bisa diteruskan. Nilai juga \
+     penjelasannya.",
 );
 pub(super) const EASY_TO_GUESS: Label = Label(
     "Guessing works: add a condition, or allow fewer moves.",
@@ -263,11 +272,14 @@ pub(super) fn sample(language: Language, task: &str) -> String {
     say!(language, "One student reads: “{task}”", "Seorang mahasiswa membaca: “{task}”")
 }
 
-pub(super) fn copied(language: Language, Share { hits, of }: Share) -> String {
+pub(super) fn copied(language: Language, report: &Report) -> String {
+    let (Share { hits, of }, Share { hits: retold, of: tried }) = (report.copied, report.recipes);
     say!(
         language,
-        "A copied solution passes in {hits} of {of} variants.",
-        "Solusi salinan lolos di {hits} dari {of} varian."
+        "A copied solution passes in {hits} of {of} variants. As a recipe, such as “step 8 times, \
+         then crash”, it passes in {retold} of {tried}.",
+        "Solusi salinan lolos di {hits} dari {of} varian. Sebagai resep, misalnya “maju 8 kali, \
+         lalu matikan”, solusi itu lolos di {retold} dari {tried}."
     )
 }
 

@@ -6,12 +6,14 @@
 //!
 //! - `pool`: the questions that can be reasoned out, by topic, and the drawing of a round;
 //! - `question`: the texts of one question;
+//! - `stored`: a round as the text that outlasts a reload;
 //! - `update`: action handling;
 //! - `view`: the list of topics, a question, and the score;
 //! - `words`: the texts, in every language.
 
 mod pool;
 mod question;
+mod stored;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -89,6 +91,8 @@ pub enum Action {
     Watch(usize),
     /// Ends the round and shows the topics.
     Quit,
+    /// Goes on with the round that this tab has stored as this text, if any.
+    Recalled(String),
 }
 
 /// Work for the rest of the page.
@@ -98,6 +102,8 @@ pub enum Request {
     Draw(Selection),
     /// Store this record of the reader's progress.
     Remember(String),
+    /// Store the round as this text, which is empty without a round.
+    Store(String),
     /// Put the focus on the element with this id.
     Focus(&'static str),
     /// Tell a story at this step, and play the way that leads to it.
@@ -110,10 +116,11 @@ impl Practice {
         Self { topics: pool::topics(), round: None, stage: None, watched: None }
     }
 
-    /// Returns the step of the current question, if its run is still to be opened.
+    /// Returns the step of the current question or of its answer, if its run is still to be opened.
     pub(crate) fn awaited(&self) -> Option<ShortLink> {
         let round = self.round.as_ref().filter(|_| self.stage.is_none())?;
-        round.questions.get(round.position).map(|question| question.link)
+        let question = round.questions.get(round.position)?;
+        Some(if self.is_answered() { question.answered_at() } else { question.link })
     }
 
     /// Tells whether the current question has been answered.

@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::{ExamStory, ShortLink, Story};
 use lockstep_core::sim::run::Goal;
 
 use crate::app::action::{Action as PageAction, Open, Page, Window};
-use crate::app::effect::Effect;
+use crate::app::effect::{Effect, Slot};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::find::progress::Progress;
@@ -260,4 +260,54 @@ fn the_picture_follows_the_window() {
     assert_eq!(stage(&model).run.scene.layout.form, Form::Wide);
     act(&mut model, [PageAction::Page(Page::Window(Window::Form(Form::Narrow)))]);
     assert_eq!(stage(&model).run.scene.layout.form, Form::Narrow);
+}
+
+/// Opens practice in a new page, with the round that `effects` stored last.
+fn reloaded(effects: &[Effect]) -> Model {
+    let stored = effects.iter().rev().find_map(|effect| match effect {
+        Effect::Store(Slot::Round, text) => Some(text.clone()),
+        _ => None,
+    });
+    let mut model = page();
+    let effects = act(&mut model, [PageAction::Find(find::Action::Show(Shown::Practice))]);
+    assert!(effects.contains(&Effect::Recall(Slot::Round)));
+    send(&mut model, Action::Recalled(stored.expect("the round was stored")));
+    model
+}
+
+#[test]
+fn a_round_outlasts_a_reload_at_every_question_answer_and_its_score() {
+    let mut model = practising();
+    let everything = practice(&model).topics.len() - 1;
+    let mut effects = send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
+    let seen = |model: &Model| {
+        let Round { topic, verdicts, position, .. } = round(model);
+        let moment = practice(model).stage.as_ref().map(|stage| stage.run.scene.moment);
+        (*topic, links(model), verdicts.clone(), *position, moment)
+    };
+    for index in 0..ROUND_LENGTH {
+        assert_eq!(seen(&reloaded(&effects)), seen(&model));
+        effects = answer(&mut model, index % 2 == 0);
+        assert_eq!(seen(&reloaded(&effects)), seen(&model));
+        effects = send(&mut model, Action::Next);
+    }
+    assert_eq!(seen(&reloaded(&effects)), seen(&model));
+    assert!(practice(&reloaded(&send(&mut model, Action::Quit))).round.is_none());
+}
+
+#[test]
+fn a_stored_round_that_does_not_fit_is_dropped() {
+    let topics = pool::topics();
+    let (name, link) = (&topics[0].name.english, topics[0].questions[0]);
+    assert!(Round::read(&format!("0\t{name}\n{link}"), &topics).is_some());
+    for text in [
+        format!("0\t{name}"),
+        format!("1\t{name}\n{link}"),
+        format!("0\tAstrology\n{link}"),
+        format!("0\t{name}\nstory=removed"),
+        format!("0\t{name}\n{link}\trun\tyes"),
+        format!("0\t{name}\n{link}\n{link}\trun\tyes\t\tno\t"),
+    ] {
+        assert!(Round::read(&text, &topics).is_none(), "{text}");
+    }
 }

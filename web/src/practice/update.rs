@@ -14,6 +14,7 @@ pub(crate) fn update(
     progress: &mut Progress,
     action: Action,
 ) -> Vec<Request> {
+    let before = stored(practice);
     let requests = match action {
         Action::Start(selection) => Some(vec![Request::Draw(selection)]),
         Action::Drawn(selection, seed) => begin(practice, progress, selection, seed),
@@ -21,8 +22,17 @@ pub(crate) fn update(
         Action::Next => next(practice),
         Action::Watch(index) => watch(practice, index),
         Action::Quit => Some(show(practice, None)),
+        Action::Recalled(text) => {
+            let round = Round::read(&text, &practice.topics).filter(|_| practice.round.is_none());
+            round.map(|round| show(practice, Some(round)))
+        }
     };
-    requests.unwrap_or_default()
+    let changed = Some(stored(practice)).filter(|text| *text != before);
+    requests.into_iter().flatten().chain(changed.map(Request::Store)).collect()
+}
+
+fn stored(practice: &Practice) -> String {
+    practice.round.as_ref().map(|round| round.text(&practice.topics)).unwrap_or_default()
 }
 
 /// Shows a round at its position, or the topics.

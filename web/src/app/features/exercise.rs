@@ -7,8 +7,9 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open, Page};
-use crate::app::effect::Effect;
+use crate::app::effect::{Effect, Slot};
 use crate::app::model::{Model, Notice};
+use crate::app::parts::{Part, is_here};
 use crate::app::update;
 use crate::exercise::{self, Action, Request, Solving};
 use crate::interventions;
@@ -22,12 +23,17 @@ pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
     let before = model.exercise.take();
     // A lecturer's draft has opened in the editor, and an embedded page shows only the run.
     let is_elsewhere = model.exercise_editor.is_some() || model.run.window.embed.is_some();
+    if before.is_some() {
+        model.run.window.wants_whole = false;
+    }
     if scenario.exercise.is_none() || is_elsewhere {
         return;
     }
     match Solving::open(scenario, before.as_ref().map_or("", |before| before.student())) {
         Ok(solving) => {
             (model.exercise, model.story) = (Some(Box::new(solving)), None);
+            // A task can be about any part of the picture.
+            model.run.window.wants_whole = true;
             replay(model, scenario.cursor.map_or(Moment::START, |cursor| cursor.at));
         }
         Err(problem) => model.notice = Some(Notice::BadLink(problem)),
@@ -53,9 +59,20 @@ fn carry_out(model: &mut Model, request: Request) -> Option<Effect> {
             None
         }
         Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
+        Request::Store(name, text) => Some(Effect::Store(Slot::Attempts(name), text)),
         Request::Share(link) => Some(Effect::ShareLink(link)),
         Request::Focus(id) => Some(Effect::Focus(id)),
     }
+}
+
+/// Judges a hand-in that was opened, and asks for the stored attempts when they are due, after
+/// every action.
+pub(crate) fn keep_work(model: &mut Model) -> Option<Effect> {
+    let solving = model.exercise.as_mut()?;
+    if is_here(Part::Judge) {
+        solving.judge_received();
+    }
+    solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name)))
 }
 
 /// Opens the attempt's run, simulates all of it for the timeline, and sets out for `cursor`.

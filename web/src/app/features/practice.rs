@@ -2,7 +2,7 @@
 
 use lockstep_core::scenario::gallery::ShortLink;
 
-use crate::app::effect::Effect;
+use crate::app::effect::{Effect, Slot};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
@@ -24,6 +24,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Draw(selection) => vec![Effect::DrawRound(selection)],
         Request::Remember(record) => vec![Effect::RememberProgress(record)],
+        Request::Store(text) => vec![Effect::Store(Slot::Round, text)],
         Request::Focus(id) => vec![Effect::Focus(id)],
         Request::Watch(link) => watch(model, link),
     }
@@ -47,15 +48,16 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
         }
         return Vec::new();
     }
+    let mut effects =
+        Vec::from_iter(model.practice.is_none().then_some(Effect::Recall(Slot::Round)));
     let mut practice = model.practice.take().unwrap_or_else(|| Box::new(Practice::new()));
-    let mut effects = Vec::new();
     if let Some(link) = practice.awaited() {
         let part = Part::Lab(link.story.section().lab());
         if is_here(part) {
             let Model { run, story, .. } = features::find::told_at(model, link, model.run.window);
             practice.stage = story.map(|telling| Stage { run, telling });
         } else if model.arrivals.missed.is_none() {
-            effects = arrival::fetch(model, part);
+            effects.extend(arrival::fetch(model, part));
         }
     }
     if let Some(stage) = &mut practice.stage {

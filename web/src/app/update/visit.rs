@@ -71,7 +71,11 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
         return Vec::new();
     }
     model.story = is_told.then(Telling::default);
-    decoded(model, &place.link, place.origin)
+    let effects = decoded(model, &place.link, place.origin);
+    if let Some(solving) = &mut model.exercise {
+        solving.come_back();
+    }
+    effects
 }
 
 /// Somebody was sent a link. If it tells a story it is shown as one, else in the laboratory.

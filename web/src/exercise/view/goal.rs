@@ -1,14 +1,12 @@
 //! The card of the goal: its lines with their results, the moves so far, and handing in.
 
-use lockstep_core::lab::Timed;
 use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::{COPY, GOAL, LINK, REASON, button, submit};
+use super::{COPY, GOAL, LINK, REASON, attempts, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
-use crate::ui::icons::{icon_button, paths};
 use crate::words::{Language, choose, say};
 
 pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
@@ -21,10 +19,11 @@ pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
             <div class="goal-body">
                 <h3>{ title }</h3>
                 <ul class="goal-lines">{ for lines }</ul>
-                { moves(solving, page) }
+                { attempts::moves(solving, page) }
                 if solving.stage == Stage::Moves && !solving.own.reason.is_empty() {
                     <blockquote>{ &solving.own.reason }</blockquote>
                 }
+                { attempts::set_aside(solving, page) }
             </div>
             <div class="goal-foot">
                 { named_setting(solving, page) }
@@ -90,25 +89,6 @@ fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
     }
 }
 
-fn moves(solving: &Solving, page: &Page<Action>) -> Html {
-    let (language, names) = (page.language, solving.assignment.config().names());
-    let remove = choose!(language, "Remove this move", "Hapus langkah ini");
-    let item = |(index, timed): (usize, &Timed)| {
-        html! {
-            <li key={index}>
-                <span>{ words::a_move(language, names, timed) }</span>
-                { icon_button(page, remove, paths::CLOSE, Action::Remove(index)) }
-            </li>
-        }
-    };
-    html! {
-        if !solving.moves.is_empty() {
-            <h3>{ choose!(language, "Your moves", "Langkah Anda") }</h3>
-            <ol class="made-moves">{ for solving.moves.iter().enumerate().map(item) }</ol>
-        }
-    }
-}
-
 /// Returns the result of the last check, and the fewest moves known.
 fn result(solving: &Solving, language: Language) -> String {
     let used = words::moves(language, solving.moves.len());
@@ -144,7 +124,12 @@ fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
         ["Check my moves", "Hand in", "Hand in as it is"],
         ["Periksa langkah", "Kumpulkan", "Kumpulkan apa adanya"],
     );
-    let handing_in = Action::HandingIn(true);
+    let (handing_in, tries) = (Action::HandingIn(true), solving.own.tries);
+    let counted = say!(
+        page.language,
+        "Checks: {tries} (stated in your link)",
+        "Pemeriksaan: {tries} (ada di tautan)",
+    );
     html! {
         <div class="exercise-buttons">
             if solving.is_reached() {
@@ -152,6 +137,9 @@ fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
             } else {
                 { button(page, "primary", check, Action::Check) }
                 { button(page, "button", as_it_is, handing_in) }
+                if !solving.own.student.is_empty() {
+                    <small>{ counted }</small>
+                }
             }
         </div>
     }
@@ -164,8 +152,8 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
             "Explain your moves in your own words.",
             "Copy my link",
             "Back",
-            "The link holds your number, moves and explanation. Give it to your lecturer: nothing \
-             is sent from here.",
+            "The link holds your number, moves, explanation and number of checks. Give it to your \
+             lecturer: nothing is sent from here.",
             "A hand-in needs your student number, which gives you your own variant to solve.",
             "Enter my number",
         ],
@@ -173,8 +161,8 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
             "Jelaskan langkah Anda dengan kata-kata sendiri.",
             "Salin tautan saya",
             "Kembali",
-            "Tautan berisi NIM, langkah, dan penjelasan Anda. Berikan kepada dosen: tidak ada yang \
-             dikirim dari sini.",
+            "Tautan berisi NIM, langkah, penjelasan, dan jumlah pemeriksaan Anda. Berikan kepada \
+             dosen: tidak ada yang dikirim dari sini.",
             "Pengumpulan memerlukan NIM, yang memberi Anda varian soal sendiri.",
             "Masukkan NIM",
         ],
@@ -192,7 +180,7 @@ fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
         Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     html! {
-        <form class="hand-in" onsubmit={submit(page, Some(Action::CopyLink))}>
+        <form class="hand-in" onsubmit={submit(page, Action::CopyLink)}>
             if solving.own.student.is_empty() {
                 <p id={REASON} tabindex="-1">{ needs_number }</p>
                 <div class="exercise-buttons">

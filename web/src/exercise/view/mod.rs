@@ -1,11 +1,13 @@
 //! The student's page: the task above, then the moves, the picture and the timeline, with the
 //! goal beside them.
 //!
+//! - `attempts`: the moves so far, and the attempts that are set aside;
 //! - `goal`: the goal's lines, and handing in;
 //! - `moves`: the buttons of the allowed moves, and their forms;
 //! - `number`: the form for the student number.
 
 mod arguments;
+mod attempts;
 mod goal;
 mod moves;
 mod number;
@@ -14,7 +16,7 @@ use lockstep_core::lab::{Choice, Timed};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::exercise::{Action, Solving, Stage, words};
+use crate::exercise::{Action, Note, Solving, Stage, words};
 use crate::playback::view as playback;
 use crate::run::{self, Play, Run};
 use crate::story::course::{self, Extent};
@@ -28,6 +30,7 @@ const NUDGE_MS: i64 = 10;
 /// The ids of the elements that take the focus.
 pub(super) const NUMBER: &str = "student-number";
 pub(super) const TASK: &str = "exercise-task";
+pub(super) const NOTE: &str = "exercise-note";
 pub(super) const MOVES: &str = "allowed-moves";
 pub(super) const FORM: &str = "move-form";
 pub(super) const GOAL: &str = "exercise-goal";
@@ -104,6 +107,9 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
                     }
                 </p>
                 <h2 id={TASK} tabindex="-1">{ language.text(&exercise.task) }</h2>
+                <div id={NOTE} class="exercise-note" role="status" tabindex="-1">
+                    { note(solving, page) }
+                </div>
             </div>
             <div class="moves-left">
                 <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>
@@ -112,6 +118,43 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
             { way_back }
         </header>
     }
+}
+
+/// Says when the goal is met, and what has become of the stored attempts.
+fn note(solving: &Solving, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let news = match solving.note {
+        _ if solving.kept.is_refused() => choose!(
+            language,
+            "This browser does not keep your work. Hand it in before you close the page.",
+            "Browser ini tidak menyimpan pekerjaan Anda. Kumpulkan sebelum menutup halaman.",
+        ),
+        Some(Note::SetAside) => choose!(
+            language,
+            "This browser had a different attempt. It is kept under “Other attempts”.",
+            "Browser ini punya percobaan yang berbeda, yang disimpan di “Percobaan lain”.",
+        ),
+        _ if solving.is_reached() => "",
+        Some(Note::Continued) => choose!(
+            language,
+            "You are continuing your last attempt.",
+            "Anda melanjutkan percobaan terakhir.",
+        ),
+        Some(Note::Followed) => choose!(
+            language,
+            "This attempt was changed in another tab.",
+            "Percobaan ini diubah di tab lain.",
+        ),
+        None => "",
+    };
+    let met = solving.is_reached().then(|| {
+        let moment = solving.result_moment();
+        let time = language.seconds(moment.time_us);
+        let label =
+            say!(language, "✓ The goal is met at {time} s", "✓ Tujuan terpenuhi pada {time} s");
+        button(page, "met", &label, Action::GoTo(moment))
+    });
+    html! { <>{ met.unwrap_or_default() }{ news }</> }
 }
 
 /// Draws the playback controls, and the whole run as thin lines on which the student picks a time.
@@ -186,13 +229,10 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
     html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
 
-/// Makes the callback of a form that sends `action`, if any, in place of leaving the page.
-fn submit(page: &Page<Action>, action: Option<Action>) -> Callback<SubmitEvent> {
-    let dispatch = page.dispatch.clone();
-    Callback::from(move |event: SubmitEvent| {
+/// Makes the callback of a form that sends `action` in place of leaving the page.
+fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
+    page.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        if let Some(action) = &action {
-            dispatch.emit(action.clone());
-        }
+        action.clone()
     })
 }

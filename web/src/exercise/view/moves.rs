@@ -21,6 +21,8 @@ use crate::words::{Language, choose, say};
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
 const MAX_TEXT_CHARS: usize = 400;
+/// The id of the text that says how a form's field is filled in.
+const HELP: &str = "move-help";
 
 /// Draws the allowed moves, their open form, or the reason why no move can be made now.
 pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
@@ -56,18 +58,25 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
             </>
         },
     };
-    let [label, undo, again, check] = choose!(
+    let [label, undo, again, check, hand_in] = choose!(
         language,
-        ["Moves", "Undo", "Start again", "Check"],
-        ["Langkah", "Urungkan", "Mulai lagi", "Periksa"],
+        ["Moves", "Undo", "Start again", "Check", "Explain and hand in"],
+        ["Langkah", "Urungkan", "Mulai lagi", "Periksa", "Jelaskan dan kumpulkan"],
     );
+    let last = solving.moves.len().checked_sub(1);
+    let (next, action) = match solving.is_reached() {
+        true => (hand_in, Action::HandingIn(true)),
+        false => (check, Action::Check),
+    };
     html! {
         <div id={MOVES} class="exercise-moves" role="group" aria-label={label} tabindex="-1">
             { content }
-            if let Some(last) = solving.moves.len().checked_sub(1) {
+            if let Some(last) = last {
                 { button(page, "button", undo, Action::Remove(last)) }
+            }
+            if last.is_some() || !solving.own.reason.is_empty() {
                 { button(page, "button", again, Action::StartAgain) }
-                { button(page, "primary near-check", check, Action::Check) }
+                { button(page, "primary near-check", next, action) }
             }
         </div>
     }
@@ -85,6 +94,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
         ["All links", "Make the move", "Cancel"],
         ["Semua jalur", "Lakukan", "Batal"],
     );
+    let refused = form.is_refused(config).then_some("refused");
     let liar = form.liar().map(|liar| format!(" ({})", config.names().name(liar)));
     html! {
         <form
@@ -92,7 +102,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             class="exercise-moves move-form"
             aria-label={name.clone()}
             tabindex="-1"
-            onsubmit={submit(page, choice.clone().map(Action::Make))}
+            onsubmit={submit(page, Action::Submit)}
         >
             <p><b>{ name }{ liar }{ ": " }</b>{ hint(language, form, nodes.is_empty()) }</p>
             if *kind == MoveKind::Heal {
@@ -100,6 +110,9 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             }
             <ul>{ for nodes.iter().map(chip) }</ul>
             { arguments.unwrap_or_else(|| details(form, &run.session, page)) }
+            <small id={HELP} class={classes!(refused)} role="status">
+                { help(language, form, config) }
+            </small>
             if is_of_messages {
                 { messages(form, run, page) }
             } else if !form.takes_one_pick() {
@@ -108,7 +121,6 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
                 </button>
             }
             { button(page, "button", cancel, Action::Form(None)) }
-            <small role="status">{ help(language, form, config) }</small>
         </form>
     }
 }
@@ -263,10 +275,9 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
         (MoveKind::Request(verb), _) => verb.clone(),
         _ => return Html::default(),
     };
-    let (before, is_long) = (form.clone(), is_script(&form.permission.kind));
-    let oninput = page.dispatch.reform(move |event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        Action::Form(Some(MoveForm { text, ..before.clone() }))
+    let is_long = is_script(&form.permission.kind);
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::Type(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     html! {
         <label class={classes!("move-text", is_long.then_some("long"))}>
@@ -276,6 +287,8 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
                 autocomplete="off"
                 autocapitalize="none"
                 spellcheck="false"
+                aria-invalid={form.is_refused(session.config()).to_string()}
+                aria-describedby={HELP}
                 maxlength={MAX_TEXT_CHARS.to_string()}
                 value={form.text.clone()}
                 {oninput}

@@ -10,20 +10,22 @@ use crate::ui::Page;
 use crate::words::choose;
 
 pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
-    let [question, why, start, without, changes] = choose!(
+    let [question, why, keeps, start, without, changes] = choose!(
         page.language,
         [
             "What is your student number?",
-            "It gives you your own variant of the task, and goes into the link that you hand in. \
-             Nothing is sent anywhere.",
+            "It gives you your own variant of the task. The link that you hand in holds it, with \
+             your moves, your explanation and how often you checked. Nothing is sent anywhere.",
+            "This browser keeps your work: the same number continues your last attempt.",
             "Start",
             "Practise without a number",
             "Another number gives another variant, so your moves will be removed.",
         ],
         [
             "Berapa NIM Anda?",
-            "NIM menentukan varian soal Anda dan tercantum di tautan yang Anda kumpulkan. Tidak \
-             ada data yang dikirim ke mana pun.",
+            "NIM menentukan varian soal Anda. Tautan yang Anda kumpulkan memuat NIM, langkah, \
+             penjelasan, dan jumlah pemeriksaan. Tidak ada data yang dikirim ke mana pun.",
+            "Browser ini menyimpan pekerjaan Anda: NIM yang sama melanjutkan percobaan terakhir.",
             "Mulai",
             "Berlatih tanpa NIM",
             "NIM lain memberi varian lain, jadi langkah Anda akan dihapus.",
@@ -33,7 +35,7 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
         Action::Number(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     html! {
-        <form class="card" onsubmit={submit(page, Some(Action::Start))}>
+        <form class="card" onsubmit={submit(page, Action::Start)}>
             <p class="kicker">{ kicker(solving, page.language) }</p>
             <h2><label for={NUMBER}>{ question }</label></h2>
             <input
@@ -49,7 +51,9 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
                 {oninput}
             />
             <p>{ why }</p>
-            if !solving.moves.is_empty() {
+            if solving.moves.is_empty() || solving.kept.is_stored() {
+                <p>{ keeps }</p>
+            } else {
                 <p><b>{ changes }</b></p>
             }
             <div class="exercise-buttons">

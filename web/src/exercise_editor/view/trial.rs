@@ -1,7 +1,7 @@
 //! The last step: the result of the trial, and the link to hand out.
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::exercise::trial::Flaw;
+use lockstep_core::exercise::trial::{Flaw, Report};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::scenario::exercise::Variation;
 use yew::prelude::*;
@@ -93,9 +93,9 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
             names_unscripted_node(assignment)
                 .then(|| (false, label(words::NAMES_NODE), Vec::new())),
         );
-        let is_easy = report.copied.hits * 100 > report.copied.of * EASY_COPY_PERCENT;
-        let advice = is_easy.then(|| label(words::EASY_TO_COPY));
-        found.push((!is_easy, words::copied(language, report.copied), Vec::from_iter(advice)));
+        let is_easy = is_easy_to_copy(report);
+        let advice = label(if is_easy { words::EASY_TO_COPY } else { words::IDEA_IS_FREE });
+        found.push((!is_easy, words::copied(language, report), vec![advice]));
     }
     let is_easy = report.random.hits * 100 > report.random.of * EASY_GUESS_PERCENT;
     let advice = is_easy.then(|| label(words::EASY_TO_GUESS));
@@ -116,6 +116,10 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
         }
     };
     html! { <ul class="editor-findings">{ for found.into_iter().enumerate().map(item) }</ul> }
+}
+
+fn is_easy_to_copy(report: &Report) -> bool {
+    [report.copied, report.recipes].iter().any(|it| it.hits * 100 > it.of * EASY_COPY_PERCENT)
 }
 
 /// Tells whether the task names a node whose role the seed may give to another.
@@ -164,10 +168,20 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use lockstep_core::analysis::futures::Share;
     use lockstep_core::exercise::BuiltIn;
     use lockstep_core::scenario::Wording;
 
     use super::*;
+
+    #[test]
+    fn a_recipe_that_passes_is_warned_of_although_a_copy_fails() {
+        let (copied, recipes) = (Share { hits: 6, of: 40 }, Share { hits: 39, of: 40 });
+        let report = Report { copied, recipes, ..Report::default() };
+        assert!(is_easy_to_copy(&report));
+        assert!(words::copied(Language::English, &report).ends_with("passes in 39 of 40."));
+        assert!(!is_easy_to_copy(&Report { recipes: copied, ..report }));
+    }
 
     #[test]
     fn a_task_that_names_a_node_which_the_set_up_does_not_is_warned_of() {

@@ -1,0 +1,98 @@
+//! The student's moves, and the attempts that are set aside.
+
+use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::sim::time::Moment;
+use yew::prelude::*;
+
+use super::button;
+use crate::exercise::kept::Work;
+use crate::exercise::{Action, Note, Solving, words};
+use crate::ui::Page;
+use crate::ui::icons::{icon_button, paths};
+use crate::words::{choose, say};
+
+/// Lists the moves. Each leads to its moment.
+pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, solving.assignment.config().names());
+    let [title, remove, plays_on] = choose!(
+        language,
+        [
+            "Your moves",
+            "Remove this move",
+            "After a request, the run plays on until its messages have arrived. To act sooner, \
+             tap the move.",
+        ],
+        [
+            "Langkah Anda",
+            "Hapus langkah ini",
+            "Setelah sebuah permintaan, simulasi berlanjut sampai pesan-pesannya tiba. Untuk \
+             bertindak lebih awal, ketuk langkahnya.",
+        ],
+    );
+    let item = |(index, timed): (usize, &Timed)| {
+        let onclick = page.on::<MouseEvent>(Action::GoTo(Moment::after(timed.0.time_us)));
+        let twin = solving.moves[..index].iter().position(|(at, _)| at.time_us == timed.0.time_us);
+        let overlap = twin.map(|twin| twin + 1).map(|number| {
+            say!(
+                language,
+                "At the same time as move {number}.",
+                "Bersamaan dengan langkah {number}."
+            )
+        });
+        html! {
+            <li key={index}>
+                <button class="made-move" {onclick}>
+                    { words::a_move(language, names, timed) }
+                    if let Some(overlap) = overlap {
+                        <small>{ overlap }</small>
+                    }
+                </button>
+                { icon_button(page, remove, paths::CLOSE, Action::Remove(index)) }
+            </li>
+        }
+    };
+    let has_request = solving.moves.iter().any(|(_, it)| matches!(it, Choice::Operate { .. }));
+    html! {
+        if !solving.moves.is_empty() {
+            <h3>{ title }</h3>
+            <ol class="made-moves">{ for solving.moves.iter().enumerate().map(item) }</ol>
+            if has_request && solving.moves_left() > 0 {
+                <p class="goal-hint">{ plays_on }</p>
+            }
+        }
+    }
+}
+
+/// Lists the attempts that are set aside, folded unless one has just been displaced.
+pub(super) fn set_aside(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, solving.assignment.config().names());
+    let [resume, discard] =
+        choose!(language, ["Continue this one", "Delete"], ["Lanjutkan yang ini", "Hapus"]);
+    let item = |(index, Work { attempt, reason }): (usize, &Work)| {
+        let moves = attempt.moves.iter().map(|timed| words::a_move(language, names, timed));
+        let setting = attempt.setting.map(|named| words::setting(language, named));
+        html! {
+            <li key={index}>
+                <p>{ moves.chain(setting).collect::<Vec<_>>().join("\n") }</p>
+                if !reason.is_empty() {
+                    <blockquote>{ reason }</blockquote>
+                }
+                <div class="exercise-buttons">
+                    { button(page, "button", resume, Action::Resume(index)) }
+                    { button(page, "button", discard, Action::Discard(index)) }
+                </div>
+            </li>
+        }
+    };
+    let (all, count) = (&solving.kept.set_aside, solving.kept.set_aside.len());
+    html! {
+        if count > 0 {
+            <details class="other-attempts" open={solving.note == Some(Note::SetAside)}>
+                <summary>
+                    { say!(language, "Other attempts ({count})", "Percobaan lain ({count})") }
+                </summary>
+                <ul>{ for all.iter().enumerate().map(item) }</ul>
+            </details>
+        }
+    }
+}
