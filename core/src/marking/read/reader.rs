@@ -102,6 +102,7 @@ impl<'a> Reader<'a> {
 
     fn finish(mut self) -> Result<Reading, ReadError> {
         folders::join(&mut self.reading.submissions, &self.loose);
+        self.reading.submissions.iter_mut().for_each(Submission::prefer_linked_number);
         if self.reading.submissions.is_empty() { Err(ReadError::Empty) } else { Ok(self.reading) }
     }
 

@@ -64,24 +64,7 @@ impl Student {
     }
 
     /// Returns this student's submission, without a time.
-    pub(super) fn submission(mut self, source: Source, content: Content) -> Submission {
-        let linked = students(content.links()).last();
-        let is_linked =
-            |it: &Self| linked.is_some() && it.number.as_deref().map(student_key) == linked;
-        match self.number.as_deref().filter(|_| linked.is_some() && !is_linked(&self)) {
-            // A cell may have words around the number.
-            Some(cell) if self.is_number_stated => {
-                let inner = Some(Self::named(cell)).filter(is_linked);
-                self.number = inner.map_or(self.number, |inner| inner.number);
-            }
-            // A label may have a date or a course's code before the student number.
-            Some(_) => {
-                if let Some(rest) = Some(Self::named(&self.name)).filter(is_linked) {
-                    (self.name, self.number) = (rest.name, rest.number);
-                }
-            }
-            None => {}
-        }
+    pub(super) fn submission(self, source: Source, content: Content) -> Submission {
         let Self { name, number, is_number_stated, id, login, is_late } = self;
         Submission {
             name,
@@ -93,6 +76,25 @@ impl Student {
             is_late,
             content,
             ..Submission::default()
+        }
+    }
+}
+
+impl Submission {
+    /// Takes the link's number if it stands beside the link after all: among words in the number's
+    /// cell, or in a label after a date or a course's code.
+    pub(super) fn prefer_linked_number(&mut self) {
+        let linked = students(self.content.links()).last();
+        let Some((given, linked)) = self.student_number.as_deref().zip(linked) else { return };
+        if student_key(given) == linked {
+            return;
+        }
+        let other = Student::named(if self.is_number_guessed { &self.name } else { given });
+        if other.number.as_deref().is_some_and(|number| student_key(number) == linked) {
+            self.student_number = other.number;
+            if self.is_number_guessed {
+                self.name = other.name;
+            }
         }
     }
 }
