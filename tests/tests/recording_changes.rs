@@ -69,6 +69,19 @@ fn only_a_long_delay_at_the_time_is_taken_for_the_cause() {
 }
 
 #[test]
+fn a_request_for_a_vote_in_the_next_term_may_be_a_hand_over() {
+    for (term, expected) in [(8, "unknown"), (9, "deposed")] {
+        let request = "a1 [term: 7] received a MsgVote message with higher term from b2";
+        let recording = journal(&[
+            "00:00 a a1 became leader at term 7",
+            &format!("05:00 a {request} [term: {term}]"),
+            &format!("05:00 a a1 became follower at term {term}"),
+        ]);
+        assert_eq!(causes(&recording), [expected]);
+    }
+}
+
+#[test]
 fn a_stop_has_its_kind_and_a_bare_step_down_has_no_cause() {
     for (end, expected) in [
         ("etcd[7]: received terminated signal, shutting down...", "stopped"),

@@ -314,6 +314,7 @@ fn a_candidate_that_old_etcd_calls_its_leader_is_none() {
         let kept: Vec<&str> = lines.into_iter().filter(|line| !line.contains(gone)).collect();
         assert_eq!(leaders(&journal(&kept)), ["a 7 09:15:00.000–09:15:05.000"], "{gone}");
     }
+    assert_eq!(leaders(&journal(&[lines[0], lines[4]])), ["a 7 09:15:00.000–09:15:05.000"]);
     let with_rival = journal(&[lines[4], "15:06 c c3 became leader at term 8"]);
     assert_eq!(verdicts(&with_rival)[0], "holds");
 }

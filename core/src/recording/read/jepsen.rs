@@ -37,7 +37,8 @@ pub(super) fn has_call(text: &str) -> bool {
     let is_word = |(at, word): (usize, &str)| {
         is_edge(text[..at].chars().next_back()) && is_edge(text[at + word.len()..].chars().next())
     };
-    text.contains("\"invoke\"") || text.match_indices(":invoke").any(is_word)
+    text.contains("\"invoke\"")
+        || text.contains(":invoke") && text.match_indices(":invoke").any(is_word)
 }
 
 /// The models, each with all its functions.

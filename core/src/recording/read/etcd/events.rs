@@ -191,7 +191,7 @@ impl<'a> Member<'a> {
             }
             Statement::Hears { peer, kind, own_term, term } => {
                 if term > own_term && !kind.is_of_leader() {
-                    self.hear_higher_term(record, peer, kind, term);
+                    self.hear_higher_term(record, peer, kind, [own_term, term]);
                 }
                 self.heard_request =
                     (kind == Kind::Request { is_pre: false }).then_some((peer, term));
@@ -297,13 +297,16 @@ impl<'a> Member<'a> {
     }
 
     /// Reads a line in which a node that need not lead tells of a higher term.
-    fn hear_higher_term(&mut self, record: &Record, peer: Id, kind: Kind, term: u64) {
+    fn hear_higher_term(&mut self, record: &Record, peer: Id, kind: Kind, [own, term]: [u64; 2]) {
         let peer = self.nodes[&peer];
-        // Such a message is an answer, which followers and candidates send.
-        if !matches!(kind, Kind::Request { .. }) {
+        // Any other message is an answer, which followers and candidates send.
+        let is_answer = !matches!(kind, Kind::Request { .. });
+        if is_answer {
             self.claims.unlikely.insert((term, peer));
         }
-        if self.terms.role.is_none_or(|(name, _)| name == "leader") {
+        // A request for a vote in the next term is also how a hand-over ends.
+        let may_lead = self.terms.role.is_none_or(|(name, _)| name == "leader");
+        if may_lead && (is_answer || term - own > 1) {
             self.push(record, What::HigherTerm { peer });
         }
     }
@@ -338,6 +341,8 @@ impl<'a> Member<'a> {
         if let Some(leader) = new.filter(|it| *it != node) {
             if may_be_old && self.terms.sure_term != Some(term) {
                 self.claims.doubtful.push(((term, leader), self.trace.events.len()));
+                // Only a higher term replaces a leader at once, and its message may be any.
+                self.claims.unlikely.extend(lost.map(|_| (term, leader)));
             } else {
                 self.claims.state((term, leader), time_us);
             }

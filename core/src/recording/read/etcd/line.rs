@@ -162,7 +162,7 @@ impl<'a> Line<'a> {
 
     /// Returns the value of a field that holds a string.
     pub(super) fn field(&self, quoted_name: &str) -> Option<Cow<'a, str>> {
-        string(value(self.fields, quoted_name)?)
+        string(value(Some(self.fields).filter(|it| it.contains(quoted_name))?, quoted_name)?)
     }
 
     /// Returns the first value of a field that holds a list of strings.
@@ -262,8 +262,18 @@ fn json(text: &str) -> Option<Body<'_>> {
 
 /// Returns a JSON text from the value of a field on.
 fn value<'a>(text: &'a str, quoted_name: &str) -> Option<&'a str> {
-    let after = |(at, _)| text[at + quoted_name.len()..].trim_ascii_start().strip_prefix(':');
-    text.match_indices(quoted_name).find_map(after).map(str::trim_ascii_start)
+    // Lines are short, so setting up a string search costs more than it saves.
+    let (name, mut rest) = (quoted_name.as_bytes(), text.as_bytes());
+    while let [first, second, ..] = *rest {
+        if second == name[1] && first == b'"' && rest.starts_with(name) {
+            let after = text[text.len() - rest.len() + name.len()..].trim_ascii_start();
+            if let Some(value) = after.strip_prefix(':') {
+                return Some(value.trim_ascii_start());
+            }
+        }
+        rest = &rest[1..];
+    }
+    None
 }
 
 /// Parses the JSON string at the start of `text`.
