@@ -288,7 +288,8 @@ fn a_header_of_several_rows_adds_no_students() {
 #[test]
 fn a_student_s_folder_is_one_hand_in_and_a_section_s_is_not() {
     let own = archive(&[("{name}/answer.txt", "{link}"), ("{name}/shot {i}.pdf", "%PDF-1.7")]);
-    assert_eq!(rows(&[&own]), THREE_ROWS);
+    let expected = [THREE_ROWS[0], "Bagas Cendrawan: not reached Unread", THREE_ROWS[2]];
+    assert_eq!(rows(&[&own]), expected);
     let own = archive(&[("hw/{name}/{name}_text.html", "{link}"), ("hw/{name}/time.txt", "2026")]);
     assert_eq!(rows(&[&own]), THREE_ROWS);
     let links = [0, 1].map(|index| filled("{link}", index));
@@ -317,4 +318,61 @@ fn the_lecturer_s_choice_of_columns_replaces_a_guess() {
     let table = table(&[&form], &corrections);
     assert_eq!(described(&table), THREE_ROWS);
     assert_eq!(table.rows[0].entry.columns, "name B, number none, time none, link D");
+}
+
+#[test]
+fn an_unread_file_is_a_doubt_if_it_may_replace_the_link() {
+    let later = archive(&[
+        ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{link}"),
+        ("3970{i}-2557301 - {name} - Oct 15, 2026 926 PM/fixed.pdf", "%PDF-1.7\n"),
+    ]);
+    assert_eq!(rows(&[&later]), THREE_ROWS.map(|row| format!("{row} Unread")));
+    let earlier = archive(&[
+        ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{link}"),
+        ("3970{i}-2557301 - {name} - Oct 13, 2026 926 PM/draft.pdf", "%PDF-1.7\n"),
+    ]);
+    assert_eq!(rows(&[&earlier]), THREE_ROWS);
+    let beside = archive(&[
+        ("{name}_4810{i}_assignsubmission_file/link.txt", "{link}"),
+        ("{name}_4810{i}_assignsubmission_file/report.pdf", "%PDF-1.7\n"),
+    ]);
+    let expected = [THREE_ROWS[0], "Bagas Cendrawan: not reached Unread", THREE_ROWS[2]];
+    assert_eq!(rows(&[&beside]), expected);
+}
+
+#[test]
+fn the_last_version_in_teams_counts_in_any_order() {
+    let mut files = [
+        ("Submitted files/{name}/Lab 3/Version 10/mine {i}.txt", "{link}"),
+        ("Submitted files/{name}/Lab 3/Version 2/draft {i}.txt", "{opposite}"),
+    ];
+    for _ in 0..2 {
+        assert_eq!(rows(&[&archive(&files)]), THREE_ROWS);
+        files.reverse();
+    }
+}
+
+#[test]
+fn sakai_s_folders_join_its_list_and_leave_out_the_feedback() {
+    let folders = archive(&[
+        ("Lab/{name}, X(user{i})/{name}, X(user{i})_submissionText.html", "<p>{link}</p>"),
+        ("Lab/{name}, X(user{i})/feedbackText.html", "<p>{opposite}</p>"),
+        ("Lab/{name}, X(user{i})/timestamp.txt", "20261014090000000"),
+    ]);
+    let header = "Display ID,ID,Last Name,First Name,grade,Submission date,Late submission";
+    let list = csv(header, "user{i},user{i},{name},X,,2026-10-14T09:00:00Z,Late");
+    let table = table(&[&folders, &list], &[]);
+    assert_eq!(described(&table), THREE_ROWS.map(|row| row.replace(':', ", X:")));
+    assert_eq!(table.replaced_count(), 0);
+    assert!(table.rows.iter().all(|row| row.entry.is_late));
+}
+
+#[test]
+fn a_link_in_an_archive_and_in_its_worksheet_is_one_hand_in() {
+    let folders = archive(&[("{name}_4810{i}_assignsubmission_file/link.txt", "{link}")]);
+    let row = "Teilnehmer/in4810{i},{name},Abgegeben - 1 Tag zu spät,{link}";
+    let table = table(&[&folders, &csv("ID,Vollständiger Name,Status,Text", row)], &[]);
+    assert_eq!(described(&table), THREE_ROWS);
+    assert_eq!(table.replaced_count(), 0);
+    assert!(table.rows.iter().all(|row| row.entry.is_late));
 }

@@ -157,6 +157,7 @@ impl fmt::Display for Doubt {
             Self::RivalLinks => "Has different links in several columns or files.",
             Self::Order => "No time shows which hand-in is the last, and their results differ.",
             Self::Unnamed => "A link without a name replaces a hand-in with its number.",
+            Self::Unread => "A file that is not read, such as a PDF, may hold a later link.",
         })
     }
 }

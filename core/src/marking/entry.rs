@@ -44,6 +44,8 @@ pub struct Entry {
     pub has_rival_links: bool,
     /// The letters of the columns that it was read from; empty unless it is a table's row.
     pub columns: String,
+    /// Whether one of its files cannot be searched for links.
+    pub has_unread_file: bool,
 }
 
 /// A link that opens, and what it says of itself. None of this is verified.
@@ -141,6 +143,7 @@ impl From<Submission> for Entry {
             has_several_students: has_several_students(links),
             has_rival_links: submission.has_rival_links,
             columns: submission.columns,
+            has_unread_file: submission.has_unread_file || content.is_unreadable(),
         }
     }
 }

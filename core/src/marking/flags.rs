@@ -58,6 +58,8 @@ pub enum Doubt {
     Order,
     /// A link that came without a name has replaced a named hand-in with its number.
     Unnamed,
+    /// A file that is not read may hold a later link.
+    Unread,
 }
 
 impl Flag {

@@ -83,11 +83,20 @@ impl<'a> Student<'a> {
                 && result(offer).zip(result(&counting)).is_some_and(|(one, other)| one != other)
         };
         let is_named = |member: &Member<'_>| member.entry.link_count > 0 && !member.is_bare();
+        // A report beside a right answer is no reason to doubt it.
+        let may_hold_later_link = |member: &Member<'_>| {
+            let order = Offer { member, ..counting }.order(&counting);
+            let has_failed = result(&counting).is_some_and(|it| it != (false, Some(true)));
+            member.entry.has_unread_file
+                && order.map_or(has_failed, |order| order == Ordering::Greater)
+        };
         let doubts = [
             entry.has_several_students.then_some(Doubt::SeveralStudents),
             entry.has_rival_links.then_some(Doubt::RivalLinks),
             last.iter().chain(&rivals).any(changes_result).then_some(Doubt::Order),
             (counting.member.is_bare() && self.0.iter().any(is_named)).then_some(Doubt::Unnamed),
+            (counting.claim.is_ok() && self.0.iter().any(may_hold_later_link))
+                .then_some(Doubt::Unread),
         ];
         doubts.into_iter().flatten().collect()
     }
@@ -98,7 +107,10 @@ impl<'a> Student<'a> {
         let all = || [own].into_iter().chain(&self.0);
         let mut merged = own.entry.clone();
         merged.claim = counting.claim.cloned();
-        merged.is_late |= all().any(|it| it.entry.is_late && it.entry.claim == own.entry.claim);
+        let is_of_same_hand_in = |member: &Member<'_>| {
+            member.entry.claim == own.entry.claim || member.entry.claim == Err(Missing::Nothing)
+        };
+        merged.is_late |= all().any(|it| it.entry.is_late && is_of_same_hand_in(it));
         // Of two spellings of one name, the first with the most words stays.
         let named = all().find(|member| !member.entry.name.is_empty()).unwrap_or(own);
         let (name, words) = (Name::new(&named.entry.name), |it: &&String| it.split(' ').count());
@@ -118,9 +130,16 @@ impl<'a> Student<'a> {
         merged
     }
 
-    /// Counts the hand-ins. A line of a class list is none.
+    /// Counts the hand-ins. A line of a class list is none, and a link that several files have,
+    /// such as an archive and its worksheet, is one.
     pub(super) fn hand_in_count(&self) -> usize {
-        self.0.iter().filter(|member| member.entry.claim != Err(Missing::Nothing)).count()
+        let handed_in = self.0.iter().filter(|member| member.entry.claim != Err(Missing::Nothing));
+        let mut first_files = BTreeMap::new();
+        let is_new = |member: &&Member<'a>| match &member.entry.claim {
+            Ok(claim) => *first_files.entry(&claim.link).or_insert(member.file) == member.file,
+            Err(_) => true,
+        };
+        handed_in.filter(is_new).count()
     }
 
     /// Returns the student's ID of each kind.

@@ -64,7 +64,7 @@ fn mark(mut parser: Parser) -> Result<ExitCode, Failure> {
 }
 
 fn remark(message: &str) {
-    eprintln!("lockstep: {}", printable(message));
+    crate::terminal::note(printable(message));
 }
 
 /// Replaces the control characters that a file's name or text may bring into a message.

@@ -55,6 +55,7 @@ impl Submission {
             let has_rival = |link: &Link| known.iter().any(|it| it.is_rival_of(link));
             self.has_rival_links |= !is_known && part.links().iter().any(has_rival);
         }
+        self.has_unread_file |= [&self.content, &part].iter().any(|it| it.is_unreadable());
         self.content.merge(part)
     }
 }
@@ -75,6 +76,11 @@ impl Content {
             Self::Links(links) => links,
             _ => &[],
         }
+    }
+
+    /// Tells whether this is a file that cannot be searched for links.
+    pub(in crate::marking) const fn is_unreadable(&self) -> bool {
+        matches!(self, Self::Unreadable(_))
     }
 
     /// Adds a link, unless it repeats one. A shortened copy, such as an anchor's label, repeats it.

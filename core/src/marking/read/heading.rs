@@ -36,7 +36,7 @@ const HEADINGS: [(Meaning, &str); 24] = [
     (Meaning::Feedback, "right answer|correct answer|model answer|jawaban benar|yang benar"),
     (Meaning::Other, "dosen|lecturer|teacher|tutor|instructor|supervisor|grader|marker|asisten"),
     (Meaning::Email, "email|e mail|surel"),
-    (Meaning::Username, "username|user name|nama pengguna|login id"),
+    (Meaning::Username, "username|user name|nama pengguna|login id|display id"),
     (Meaning::Answer, "link|links|tautan|url|online text|teks daring|teks online"),
     (Meaning::Name, "your name|nama anda|student name|nama mahasiswa"),
     (Meaning::Other, "group|team|kelompok|grup|file|berkas|class|kelas"),
@@ -55,7 +55,7 @@ const HEADINGS: [(Meaning, &str); 24] = [
          matric|matriculation|registration number|roll number|roll no|org defined id",
     ),
     (Meaning::Id, "identifier|pengenal|pengidentifikasi|user id"),
-    (Meaning::Status, "status"),
+    (Meaning::Status, "status|late submission"),
     (Meaning::Start, "start|started|mulai|dimulai"),
     (Meaning::Time, "time|date|waktu|tanggal"),
     (Meaning::Answer, "answer|response|submission|hand in|jawaban"),
@@ -96,7 +96,8 @@ impl Meaning {
 pub(super) fn is_late(status: &str) -> bool {
     let words = spaced_words(status);
     let has = |phrases: &[&str]| phrases.iter().any(|phrase| words.contains(phrase));
-    has(&[" late ", " terlambat "]) && !has(&[" not late ", " tidak terlambat "])
+    has(&[" late ", " terlambat ", " zu spät ", " en retard ", " te laat "])
+        && !has(&[" not late ", " tidak terlambat "])
 }
 
 /// Returns the words of `text` in lower case, with one space before and after each.

@@ -16,6 +16,8 @@ pub(super) struct Owner<'a> {
     pub(super) prefix: &'a str,
     /// The remainder of the path.
     rest: &'a str,
+    /// The number of the version that the file belongs to, or 0.
+    pub(super) version: u32,
 }
 
 /// The student and time that one part of a path names, and the length of the text that names them.
@@ -24,16 +26,36 @@ type Parsed = (Student, Option<Timestamp>, usize);
 impl<'a> Owner<'a> {
     /// Returns the owner that the first part of `path` in a known form names.
     pub(super) fn of_path(path: &'a str) -> Option<Self> {
-        let forms = [moodle, blackboard, brightspace, canvas_quiz, canvas];
+        if let Some(owner) = Self::of_teams(path) {
+            return Some(owner);
+        }
+        let forms = [moodle, blackboard, brightspace, canvas_quiz, canvas, sakai];
         let mut folder_len = 0;
         for part in path.split('/') {
             if let Some((student, time, len)) = forms.iter().find_map(|parse| parse(part)) {
                 let (prefix, rest) = path.split_at(folder_len + len);
-                return Some(Self { student, time, prefix, rest });
+                return Some(Self { student, time, prefix, rest, version: 0 });
             }
             folder_len += part.len() + 1;
         }
         None
+    }
+
+    /// Parses `Submitted files/Name/Assignment/Version N/filename`, as Microsoft Teams writes it.
+    fn of_teams(path: &'a str) -> Option<Self> {
+        let (_, inner) = path.split_once("Submitted files/")?;
+        let [name, _, version, file] = inner.splitn(4, '/').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        let (prefix, rest) = path.split_at(path.len() - file.len() - version.len() - 1);
+        let version = version.rsplit_once(' ')?.1.parse().ok()?;
+        Some(Self { student: Student::named(name), time: None, prefix, rest, version })
+    }
+
+    /// Tells whether Sakai has written the file, with a time or the lecturer's feedback.
+    pub(super) fn is_of_lecturer(&self) -> bool {
+        let names = ["/timestamp.txt", "/comments.txt", "/feedbackText.", "/Feedback Attachment"];
+        self.prefix.ends_with(')') && names.iter().any(|name| self.rest.starts_with(name))
     }
 
     /// Returns the full name in a file that the course system has written itself.
@@ -87,6 +109,15 @@ fn brightspace(part: &str) -> Option<Parsed> {
         rest.split(" - ").next().filter(|it| it.contains(|it: char| it.is_ascii_digit()))?;
     let student = Student { id: Some(id.to_owned()), ..Student::named(name) };
     Some((student, time::parse(stamp).certain(), part.len() - rest.len() + stamp.len()))
+}
+
+/// Parses the folder `Surname, Name(username)`.
+fn sakai(part: &str) -> Option<Parsed> {
+    let (name, user) = part.strip_suffix(')')?.rsplit_once('(')?;
+    let is_sakai =
+        name.contains(", ") && !name.ends_with(' ') && user.len() > 2 && !user.contains(' ');
+    let student = Student { login: Some(user.to_owned()), ..Student::named(name) };
+    is_sakai.then_some((student, None, part.len()))
 }
 
 /// Parses `nameID_question_QUESTION_FILE_filename`.

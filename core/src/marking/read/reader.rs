@@ -22,6 +22,8 @@ pub(super) struct Reader<'a> {
     reading: Reading,
     /// The index of each submission in a course system's archive, by the start of its files' paths.
     owners: BTreeMap<String, usize>,
+    /// The version that each submission's links are from, by its index.
+    versions: BTreeMap<usize, u32>,
     /// The files that are one answer each, and whose paths follow no course system's form.
     loose: Vec<Loose>,
     budget: Budget,
@@ -67,8 +69,8 @@ impl Place {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(corrections: &'a [Correction]) -> Self {
-        let (reading, owners, loose, budget) = Default::default();
-        Self { corrections, reading, owners, loose, budget }
+        let (reading, owners, versions, loose, budget) = Default::default();
+        Self { corrections, reading, owners, versions, loose, budget }
     }
 
     /// Reads a file that the lecturer has given.
@@ -251,6 +253,17 @@ impl<'a> Reader<'a> {
             if named.login.is_some() {
                 (submission.id, submission.login) = (named.login.clone(), named.login);
             }
+        }
+        let newest = self.versions.get(&index).copied().unwrap_or(owner.version);
+        if owner.is_of_lecturer() || owner.version < newest {
+            return Ok(());
+        }
+        if !content.links().is_empty() {
+            // A later version replaces the links of the earlier ones.
+            if owner.version > newest {
+                (submission.content, submission.has_rival_links) = (Content::Nothing, false);
+            }
+            self.versions.insert(index, owner.version);
         }
         if submission.merge(content) {
             submission.source = source;

@@ -37,6 +37,8 @@ pub struct Submission {
     pub has_rival_links: bool,
     /// The letters of the columns that it was read from; empty unless it is a table's row.
     pub columns: String,
+    /// Whether one of its files cannot be searched for links.
+    pub has_unread_file: bool,
 }
 
 /// The place of a submission.

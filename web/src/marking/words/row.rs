@@ -140,6 +140,7 @@ pub(in crate::marking) fn doubt(language: Language, doubt: Doubt) -> String {
         Doubt::RivalLinks => "Berisi tautan yang berbeda di beberapa kolom atau berkas.",
         Doubt::Order => "Tidak jelas tugas mana yang terakhir, padahal hasilnya berbeda.",
         Doubt::Unnamed => "Tautan tanpa nama menggantikan tugas dengan NIM yang sama.",
+        Doubt::Unread => "Berkas yang tidak dibaca, seperti PDF, mungkin berisi tautan terbaru.",
     };
     choose!(language, doubt.to_string(), indonesian.to_owned())
 }
