@@ -279,8 +279,8 @@ fn maelstroms_clients_have_their_messages_and_operations_on_one_lane() {
     assert!(failures(&recording)[0].starts_with("The “read (key 0)” by c5 returned 1"));
 }
 
-/// Writes a log of a register. Each step is a process, a choice of its next event, and a value. All
-/// events have one timestamp, so only their order can tell.
+/// Writes a whole log of a register. Each step is a process, a choice of its next event, and a
+/// value. All events have one timestamp, so only their order can tell.
 fn register_log(steps: &[(usize, u8, u8)]) -> String {
     let mut open_calls = [const { None }; 3];
     let line = |&(process, choice, value): &(usize, u8, u8)| {
@@ -302,7 +302,8 @@ fn register_log(steps: &[(usize, u8, u8)]) -> String {
         };
         format!("2026-03-04 09:15:00,060 INFO jepsen.util: {process} {event}\n")
     };
-    steps.iter().map(line).collect()
+    let start = "2026-03-04 09:15:00,060 INFO jepsen.core: Running test:\n".to_owned();
+    [start].into_iter().chain(steps.iter().map(line)).collect()
 }
 
 proptest! {

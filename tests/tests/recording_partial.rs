@@ -358,3 +358,74 @@ fn a_key_that_looks_like_jepsen_and_a_drifting_clock_are_etcds_lines() {
     assert_eq!(leaders(&recording), ["file 7 09:15:01.000–?"]);
     assert_eq!(&*recording.trace.events[1].text, "prober found high clock drift");
 }
+
+#[test]
+fn a_history_that_may_begin_in_the_middle_is_checked_only_with_an_initial_value() {
+    let log = |calls: &[(&str, &str)]| {
+        let events = calls.iter().flat_map(|(function, value)| {
+            let asked = if *function == "read" { "nil" } else { value };
+            [format!(":invoke :{function} {asked}"), format!(":ok :{function} {value}")]
+        });
+        let line = |(second, event)| {
+            format!("INFO [2026-03-04 09:15:1{second},000] worker 0 - jepsen.util 0 {event}\n")
+        };
+        file(&String::from_iter(events.enumerate().map(line)))
+    };
+    let cut = log(&[("read", "4"), ("write", "5")]);
+    assert_eq!(failures(&open(&cut)), [""; 0]);
+    assert_ne!(verdicts(&open(&cut))[3], "holds");
+    for (initial, verdict) in [("4", "holds"), ("3", "fails"), ("null", "fails")] {
+        let options = Options { initial: Some(initial.to_owned()), ..Options::default() };
+        assert_eq!(verdicts(&open_with(&cut, &options).unwrap())[3], verdict);
+    }
+    assert_eq!(verdicts(&open(&log(&[("write", "5"), ("read", "4")])))[3], "fails");
+}
+
+#[test]
+fn missing_terms_are_no_outage_and_no_step_down() {
+    let recording = journal(&[
+        "00:00 a raft.node: a1 elected leader b2 at term 5",
+        "20:00 b b2 is starting a new election at term 9",
+        "20:00 b b2 became candidate at term 10",
+        "20:00 b raft.node: b2 lost leader c3 at term 10",
+        "40:00 a a1 became leader at term 20",
+    ]);
+    let expected = ["b 5 09:00:00.000–?", "c3 9 ?–09:20:00.000", "a 20 09:40:00.000–?"];
+    assert_eq!(leaders(&recording), expected);
+    assert_eq!(recording.summary.gaps, []);
+    assert!(remarks(&recording).iter().any(|it| it.starts_with("Some terms are missing")));
+}
+
+#[test]
+fn a_campaign_in_the_last_line_ends_the_leadership_before_it() {
+    let recording = journal(&[
+        "00:00 a raft.node: a1 elected leader b2 at term 5",
+        "00:03 a a1 became candidate at term 6",
+    ]);
+    assert_eq!(leaders(&recording), ["b2 5 09:00:00.000–09:00:03.000"]);
+}
+
+#[test]
+fn a_line_of_the_next_process_does_not_show_that_the_leader_lives() {
+    let recording = open(&file(
+        "Mar 04 09:00:00 a etcd[7]: a1 became leader at term 5\n\
+         Mar 04 09:00:09 a etcd[7]: compacted raft log at 20\n\
+         Mar 04 09:30:00 a etcd[8]: recognized environment variable ETCD_NAME\n",
+    ));
+    let leader = recording.summary.leaders[0];
+    assert_eq!(leader.last_line_us, Some(leader.period.from_us + 9_000_000));
+}
+
+#[test]
+fn lines_that_a_paste_has_joined_and_those_of_an_embedded_raft_are_read() {
+    let entry = |second, message| {
+        format!(r#"{{"level":"info","ts":"2026-03-04T09:00:0{second}.000Z","msg":"{message}"}}"#)
+    };
+    let [first, second] =
+        [entry(1, "a1 became leader at term 5"), entry(2, "a1 became follower at term 6")];
+    let embedded = "2026/03/04 09:00:01.000 raft.go:713: [info] a1 became leader at term 5\n\
+                    2026/03/04 09:00:02.000 raft.go:656: [info] a1 became follower at term 6\n";
+    for text in [&*format!("ticks: 4)\"}}{first}{second}\n"), embedded] {
+        assert_eq!(leaders(&open(&file(text))), ["file 5 09:00:01.000–09:00:02.000"], "{text}");
+    }
+}

@@ -177,6 +177,10 @@ pub fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
             return format!("The history cannot be checked: {what}.");
         }
         (Verdict::Unfit(None), _) => "No model has these operations, so they are not checked.",
+        (Verdict::BeginsLate, _) => {
+            "An operation sees a value before any write has completed, so the log may begin in the \
+             middle of a run. To check it, set the initial value; null means none."
+        }
         (Verdict::Undecided, _) => {
             "The search ran out of its budget; try `lockstep check --budget`."
         }
@@ -336,6 +340,9 @@ pub fn remark(summary: &Summary, remark: Remark) -> String {
             "If the times count from 1970, they are not in microseconds, and all durations are \
              wrong."
                 .to_owned()
+        }
+        Remark::MissingTerms => {
+            "Some terms are missing from the logs, so it is unknown who led then.".to_owned()
         }
         Remark::NoOverlap => "The history and the logs have no time in common.".to_owned(),
         Remark::CutOff(file) => {

@@ -290,6 +290,8 @@ pub enum Verdict {
     Unfit(Option<String>),
     /// The property is broken only across the point at which this node's terms began again.
     Rewound(usize),
+    /// An operation sees a value that may be older than the log, and no initial value is known.
+    BeginsLate,
 }
 
 impl Verdict {
@@ -299,7 +301,7 @@ impl Verdict {
         match self {
             Self::Holds => "holds",
             Self::Fails(_) => "fails",
-            Self::NoEvidence | Self::Unfit(_) => "no_evidence",
+            Self::NoEvidence | Self::Unfit(_) | Self::BeginsLate => "no_evidence",
             Self::Undecided => "undecided",
             Self::DataLost(_) | Self::Rewound(_) => "void",
         }
@@ -379,4 +381,6 @@ pub enum Remark {
     Rewound(usize, u64),
     /// No line connects these two nodes, or their peers.
     Apart([usize; 2]),
+    /// Some terms between two leaders have no lines, so it is unknown who led then.
+    MissingTerms,
 }

@@ -110,17 +110,20 @@ impl Recording {
         let (mut checks, evidence) = checks::of_events(ordered, &epochs, &messages, &lanes);
         let verdict = history::check::check(&trace, &mut operations);
         checks.push(Report { check: Check::History, verdict });
+        let (gaps, has_holes) = leaders::gaps(ordered, &leaders, extent.to_us);
+        let mut remarks = remarks(&trace, &lanes, &order, &epochs);
+        remarks.extend(has_holes.then_some(Remark::MissingTerms));
         let summary = Summary {
             scale: trace.scale,
             extent,
-            gaps: leaders::gaps(&leaders, extent.to_us),
+            gaps,
             changes: changes::all(ordered, &leaders, &lanes),
             leaders,
             checks,
             evidence,
             model: trace.model,
             initial: trace.initial.clone(),
-            remarks: remarks(&trace, &lanes, &order, &epochs),
+            remarks,
             lanes,
             sources: trace.sources.clone(),
         };

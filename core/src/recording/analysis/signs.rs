@@ -102,11 +102,14 @@ impl<'a> Signs<'a> {
             Some(last) => (last.is_end.then_some(last.rank), None),
             None => (first_sign, outdated),
         };
+        // The recording may end with the leader's own line, in a term that others have left.
+        let has_sign = first_sign.is_some() || outdated.is_some_and(|rank| rank > silence.start);
+        // The leader's own log begins only later, so no line shows how it has left its role.
+        let begins_later = matches!(next, Some(What::State { is_earlier: true, .. }));
         match first_sign.or(outdated).map(|rank| self.time_us(rank)) {
-            Some(time_us) if time_us < self.end_us || first_sign.is_some() => {
-                (time_us, Ending::Silent)
-            }
+            Some(time_us) if time_us < self.end_us || has_sign => (time_us, Ending::Silent),
             _ if restarts => (self.time_us(silence.end), Ending::Restarted),
+            _ if begins_later => (self.time_us(silence.end), Ending::NotLogged),
             _ if next.is_some() => (self.time_us(silence.end), Ending::SteppedDown),
             _ => (self.end_us, Ending::NotLogged),
         }

@@ -16,6 +16,7 @@ use crate::check::linearizability::{
 use crate::check::total_queue;
 use crate::raft::store::Text;
 use crate::recording::summary::{Failure, Finding, Period, Verdict};
+use crate::recording::time::Scale;
 use crate::recording::trace::{Trace, shortened};
 
 /// The budget for a first-in, first-out queue. Each order of its elements is a state of its own, so
@@ -31,13 +32,17 @@ pub(in crate::recording) fn check(trace: &Trace, operations: &mut [Operation]) -
         return Verdict::NoEvidence;
     }
     let Some(model) = trace.model else { return Verdict::Unfit(None) };
-    let mut history = History { calls: &trace.calls, operations };
+    let has_values = matches!(model, Model::Register | Model::Kv);
+    let may_begin_late = has_values && trace.scale == Scale::Dates && trace.initial.is_none();
+    let mut history = History { calls: &trace.calls, operations, may_begin_late };
     history.check(model, trace.initial.as_deref()).unwrap_or_else(|it| Verdict::Unfit(Some(it)))
 }
 
 struct History<'a> {
     calls: &'a [Call],
     operations: &'a mut [Operation],
+    /// Whether the calls are from a log with dates, and nobody has stated the values at its start.
+    may_begin_late: bool,
 }
 
 /// The operations of one model, each with the index of its call.
@@ -136,7 +141,17 @@ impl History<'_> {
                 let seen = &history[**index];
                 M::found(&seen.action, seen.answer.as_ref()) == Some(&unwritten.value)
             };
-            let last = calls[*core.iter().find(saw_it).expect("one of them has seen the value")];
+            let seen = *core.iter().find(saw_it).expect("one of them has seen the value");
+            let last = calls[seen];
+            // Until its key is written, an operation sees a value from before the log.
+            let has_replaced = |(operation, call): (&checker::Operation<M>, &usize)| {
+                self.calls[*call].key == self.calls[last].key
+                    && operation.returned.is_some_and(|it| it <= history[seen].called)
+                    && M::written(&operation.action, operation.answer.as_ref()).is_some()
+            };
+            if self.may_begin_late && !history.iter().zip(calls).any(has_replaced) {
+                return Verdict::BeginsLate;
+            }
             causes.extend(unwritten.failed.iter().map(|index| failed_calls[*index]));
             return match unwritten.failed.first() {
                 Some(write) => {

@@ -61,8 +61,10 @@ pub(super) struct Jepsen {
 }
 
 impl Jepsen {
-    /// Returns the time of a log's next line, which is later than that of the line before.
+    /// Returns the time of a log's next line, which is later than that of the line before. Notes
+    /// if the line starts a test.
     pub(super) fn time_us(&mut self, text: &str, found: &mut Found) -> Option<u64> {
+        found.has_test_start |= text.contains("jepsen.core") && text.contains("Running test");
         // The timestamp comes first, or after the level: `INFO [2026-03-04 09:15:00,060]`.
         let start = text.bytes().take(16).position(|byte| byte.is_ascii_digit())?;
         let (stamp, _) = Stamp::parse(&text[start..])?;

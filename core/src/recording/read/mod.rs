@@ -70,6 +70,8 @@ struct Found {
     fixed_nodes: usize,
     /// The first line that says that a test has crashed.
     crash: Option<Place>,
+    /// Whether a line tells of the start of a test, before which its registers are empty.
+    has_test_start: bool,
 }
 
 impl Found {
@@ -130,7 +132,7 @@ pub fn read(inputs: Vec<Input<'_>>, options: &Options) -> Result<Trace, Problem>
     for reader in &mut readers {
         reader.finish(&mut found)?;
     }
-    let Found { mut trace, histories, fixed_nodes, crash, .. } = found;
+    let Found { mut trace, histories, fixed_nodes, crash, has_test_start, .. } = found;
     within_limits(&trace)?;
     let mut scales = trace.events.iter().map(|event| (Scale::of(event.time_us), event.place));
     let first = scales.next().map(|(scale, _)| scale);
@@ -146,6 +148,9 @@ pub fn read(inputs: Vec<Input<'_>>, options: &Options) -> Result<Trace, Problem>
     }
     trace.model = options.model.or(trace.model);
     trace.initial = options.initial.clone().or(trace.initial).filter(|it| !it.is_empty());
+    if has_test_start && trace.model == Some(Model::Register) {
+        trace.initial.get_or_insert_with(|| "null".to_owned());
+    }
     Ok(trace)
 }
 

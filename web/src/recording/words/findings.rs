@@ -59,7 +59,9 @@ impl Language {
         match verdict {
             Verdict::Holds => choose!(self, "holds", "terpenuhi"),
             Verdict::Fails(_) => choose!(self, "fails", "gagal"),
-            Verdict::NoEvidence | Verdict::Unfit(_) => choose!(self, "no evidence", "tanpa bukti"),
+            Verdict::NoEvidence | Verdict::Unfit(_) | Verdict::BeginsLate => {
+                choose!(self, "no evidence", "tanpa bukti")
+            }
             Verdict::Undecided => choose!(self, "undecided", "belum diputuskan"),
             Verdict::DataLost(_) | Verdict::Rewound(_) => {
                 choose!(self, "not applicable", "tidak berlaku")
@@ -182,6 +184,10 @@ fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
         }
         (Verdict::Unfit(Some(what)), _) => return format!("Riwayat tidak bisa diperiksa: {what}."),
         (Verdict::Unfit(None), _) => "Tidak ada model untuk operasi ini, jadi tidak diperiksa.",
+        (Verdict::BeginsLate, _) => {
+            "Sebuah operasi melihat nilai sebelum ada penulisan yang selesai, jadi log mungkin \
+             dimulai di tengah jalan. Untuk memeriksanya, isi nilai awal; null berarti kosong."
+        }
         (Verdict::Undecided, _) => "Anggaran pencarian habis; coba `lockstep check --budget`.",
         (Verdict::Holds, Check::ElectionSafety) => "Tidak ada term tercatat dengan dua leader.",
         (Verdict::Holds, Check::OneVotePerTerm) => {
@@ -303,6 +309,9 @@ fn remark(summary: &Summary, remark: Remark) -> String {
         Remark::OtherUnit => {
             "Jika waktu dihitung sejak 1970, satuannya bukan mikrodetik, dan semua durasi salah."
                 .to_owned()
+        }
+        Remark::MissingTerms => {
+            "Beberapa term tidak ada di log, jadi leader pada saat itu tidak diketahui.".to_owned()
         }
         Remark::NoOverlap => "Riwayat dan log tidak mencakup waktu yang sama.".to_owned(),
         Remark::CutOff(file) => {

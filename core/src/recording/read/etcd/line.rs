@@ -6,6 +6,7 @@
 //! | Console (3.5 and later) | time, level, caller, message and JSON fields, between tabs |
 //! | Text | `2026-03-04 09:15:00.060123 I \| raft: …` |
 //! | Raft's text (3.4) | `raft2026/03/04 09:15:00 INFO: …` |
+//! | Raft's text in TiDB's PD | `2026/03/04 09:15:00.060 raft.go:857: [info] …` |
 //! | Text written to journald | `Mar 04 09:15:00 host etcd[7]: …` |
 
 use std::borrow::Cow;
@@ -44,6 +45,8 @@ pub(super) struct Line<'a> {
     pub origin: &'a str,
     /// The program that the prefix names, without its process ID; empty if there is none.
     pub program: &'a str,
+    /// The same with its process ID.
+    pub process: &'a str,
     pub stamp: Stamp,
     pub message: Cow<'a, str>,
     /// The JSON object with the fields; empty in the text forms.
@@ -79,19 +82,20 @@ struct Body<'a> {
 impl<'a> Line<'a> {
     /// Parses a line, behind any prefix of journald, Kubernetes, Docker Compose or `grep`.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
-        let (mut rest, mut origin, mut outer, mut program) = (text, "", None, "");
+        let (mut rest, mut origin, mut outer, mut process) = (text, "", None, "");
         for _ in 0..MAX_PREFIX_PARTS {
             rest = rest.trim_ascii_start();
             let body = match rest.as_bytes().first()? {
                 b'{' => Some(json(rest)?),
                 _ => text_form(rest),
             };
+            let program = process.split(['[', ':']).next().unwrap_or(process);
             let is_bare = program == "systemd" || program.starts_with("etcd");
             let bare = || Body { stamp: None, message: rest.into(), fields: "", form: Form::Bare };
             if let Some(Body { stamp, message, fields, form }) = body.or_else(|| is_bare.then(bare))
             {
                 let stamp = better(stamp, outer)?;
-                return Some(Self { origin, program, stamp, message, fields, form });
+                return Some(Self { origin, program, process, stamp, message, fields, form });
             }
             if let Some((stamp, after)) = any_stamp(rest) {
                 (outer, rest) = (Some(stamp), after);
@@ -107,7 +111,7 @@ impl<'a> Line<'a> {
             } else if outer.is_some() && word.ends_with(if origin.is_empty() { "]:" } else { ":" })
             {
                 if program.is_empty() {
-                    program = word.split(['[', ':']).next().unwrap_or(word);
+                    process = word;
                 }
             } else if origin.is_empty() && is_origin(word) {
                 origin = if after.starts_with([' ', '\t']) { word } else { file_of(word) };
@@ -294,6 +298,9 @@ fn text_form(text: &str) -> Option<Body<'_>> {
             let (package, message) = rest[5..].split_once(": ")?;
             (message, "", Form::Text { level: *level, package })
         }
+        _ if rest.starts_with(" raft.go:") || rest.starts_with(" node.go:") => {
+            (rest.split_once(": [")?.1.split_once("] ")?.1, "", Form::Raft)
+        }
         [b'\t', ..] => {
             let (before, rest) = rest[1..].split_once(".go:")?;
             let mut columns = before.split('\t');
@@ -319,6 +326,13 @@ struct Wrapper {
     host: Option<String>,
     #[serde(rename = "SYSLOG_IDENTIFIER")]
     program: Option<String>,
+}
+
+/// Splits a line in which a paste has run several JSON objects together.
+pub(super) fn pieces(text: &str) -> impl Iterator<Item = &str> {
+    // Inside a JSON string, the quotes would be escaped.
+    let ends = text.match_indices("}{\"level\":").map(|(at, _)| at + 1).chain([text.len()]);
+    ends.scan(0, |start, end| Some(&text[std::mem::replace(start, end)..end]))
 }
 
 /// Removes colours, and turns a wrapped line into a line with a prefix.

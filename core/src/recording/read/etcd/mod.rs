@@ -109,38 +109,14 @@ struct Etcd {
     streams: BTreeMap<String, BTreeMap<String, (usize, Stamp)>>,
     /// The program that is etcd at each origin: the last one whose line has named a member.
     programs: BTreeMap<String, String>,
+    /// The process that has written each stream's last telling line, with its ID.
+    processes: BTreeMap<usize, String>,
     latest: BTreeMap<Writer, Latest>,
 }
 
 impl Reader for Etcd {
     fn line(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem> {
-        let text = line::unwrapped(text);
-        let Some(line) = Line::parse(&text) else {
-            found.trace.sources[place.file].cut_off = Some(place.line);
-            return Ok(());
-        };
-        let (member, statement) = statement::of(&line);
-        if line.is_of_systemd() && statement.is_none() {
-            return Ok(());
-        }
-        let (stream, stamp) = self.stream(&line, place, member, statement);
-        self.members.learn(&line, stream, member)?;
-        let writer = member.map_or(Writer::Stream(stream), Writer::Member);
-        if statement.is_some_and(Statement::is_start) {
-            self.end_life(writer, stamp);
-        }
-        if !line.is_of_systemd() {
-            self.saw(writer, stamp, place);
-        }
-        if let Some(statement) = statement {
-            let text = words(&line, statement);
-            let settings = (statement == Statement::Booting).then(|| statement::settings(&line));
-            for statement in [Some(statement), settings.flatten()].into_iter().flatten() {
-                let (stream, text) = (Some(stream), text.clone());
-                self.records.push(Record { writer, stream, stamp, place, statement, text });
-            }
-        }
-        if self.records.len() > MAX_EVENTS { Err(Cause::TooManyEvents.into()) } else { Ok(()) }
+        line::pieces(&line::unwrapped(text)).try_for_each(|piece| self.read(piece, place, found))
     }
 
     fn end_file(&mut self, _: usize, _: &mut Found) -> Result<(), Problem> {
@@ -179,6 +155,49 @@ fn words(line: &Line<'_>, statement: Statement) -> Text {
 }
 
 impl Etcd {
+    /// Reads one entry of the log.
+    fn read(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem> {
+        let Some(line) = Line::parse(text) else {
+            found.trace.sources[place.file].cut_off = Some(place.line);
+            return Ok(());
+        };
+        let (member, statement) = statement::of(&line);
+        if line.is_of_systemd() && statement.is_none() {
+            return Ok(());
+        }
+        let (stream, stamp) = self.stream(&line, place, member, statement);
+        self.members.learn(&line, stream, member)?;
+        let writer = member.map_or(Writer::Stream(stream), Writer::Member);
+        if statement.is_some_and(Statement::is_start) {
+            self.end_life(writer, stamp);
+        }
+        if self.is_sign_of_life(&line, stream, member.is_some() || statement.is_some()) {
+            self.saw(writer, stamp, place);
+        }
+        if let Some(statement) = statement {
+            let text = words(&line, statement);
+            let settings = (statement == Statement::Booting).then(|| statement::settings(&line));
+            for statement in [Some(statement), settings.flatten()].into_iter().flatten() {
+                let (stream, text) = (Some(stream), text.clone());
+                self.records.push(Record { writer, stream, stamp, place, statement, text });
+            }
+        }
+        if self.records.len() > MAX_EVENTS { Err(Cause::TooManyEvents.into()) } else { Ok(()) }
+    }
+
+    /// Tells whether a line shows that its stream's process runs. Unless the line `is_telling`, it
+    /// may be the first of the next process, whose start is not logged yet.
+    fn is_sign_of_life(&mut self, line: &Line<'_>, stream: usize, is_telling: bool) -> bool {
+        if line.is_of_systemd() {
+            return false;
+        }
+        let is_known = self.processes.get(&stream).map(|process| process == line.process);
+        if is_telling && is_known != Some(true) {
+            self.processes.insert(stream, line.process.to_owned());
+        }
+        is_telling || is_known != Some(false)
+    }
+
     /// Finds the stream of a line, and narrows a time in whole seconds by the line before it.
     fn stream(
         &mut self,
