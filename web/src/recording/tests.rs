@@ -161,6 +161,15 @@ fn an_inferred_leader_is_drawn_and_labelled_as_inferred() {
     let model = opened(log);
     assert!(has_path(&model, "stretch leader presumed inferred"));
     assert!(picture(&model).labels.iter().any(|label| label.text == "leader (inferred)"));
-    let headline = Language::Indonesian.leaders_headline(&shown(&model).excerpt.summary, None);
+    let headline = Language::Indonesian.leaders_headline(&shown(&model).excerpt, None);
     assert!(headline.unwrap().starts_with("b2 (disimpulkan, term tak diketahui) memimpin"));
+}
+
+#[test]
+fn the_headline_of_one_hour_denies_no_leader_of_another() {
+    let log = "2026-03-04T09:00:00Z a etcd[7]: a1 became leader at term 7
+        2026-03-04T09:00:09Z a etcd[7]: a1 became follower at term 8
+        2026-03-04T15:00:00Z a etcd[7]: a1 became leader at term 30";
+    let headline = Language::English.leaders_headline(&shown(&opened(log)).excerpt, None);
+    assert_eq!(headline.unwrap(), "a (term 7) led until 09:00:09.000.");
 }

@@ -170,8 +170,10 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
         Some(&change.leadership) == summary.leaders.first() && change.reason != Reason::Unknown
     });
     let why = change.map(|change| language.change_reason(summary, change));
-    let told =
-        [language.leaders_headline(summary, why.as_deref()), language.history_headline(summary)];
+    let told = [
+        language.leaders_headline(&shown.excerpt, why.as_deref()),
+        language.history_headline(summary),
+    ];
     let told = match told.into_iter().flatten().collect::<Vec<_>>().join(" ") {
         told if told.is_empty() && failures.is_empty() => language.plain_headline(&shown.excerpt),
         told => told,

@@ -115,7 +115,8 @@ impl Language {
 
     /// Tells of the excerpt's first change of leader, and `why` it came; `None` if no line tells of
     /// a leader.
-    pub(super) fn leaders_headline(self, summary: &Summary, why: Option<&str>) -> Option<String> {
+    pub(super) fn leaders_headline(self, excerpt: &Excerpt, why: Option<&str>) -> Option<String> {
+        let (summary, is_whole) = (&excerpt.summary, excerpt.hours.is_empty());
         let explained = |change: String| match why {
             Some(why) => format!("{change} {why}"),
             None => change,
@@ -126,6 +127,15 @@ impl Language {
             (self.leader_name(summary, first), at(first.period.from_us), at(first.period.to_us));
         let Some(next) = next else {
             return Some(explained(match (first.begin, first.ending) {
+                // Other hours may have other leaders.
+                (_, Ending::NotLogged) if !is_whole => say!(
+                    self,
+                    "{one} is the only known leader in the time shown.",
+                    "{one} satu-satunya leader yang diketahui pada waktu yang ditampilkan."
+                ),
+                _ if !is_whole => {
+                    say!(self, "{one} led until {to}.", "{one} memimpin sampai {to}.")
+                }
                 (Begin::Earlier, Ending::NotLogged) => say!(
                     self,
                     "{one} is the only leader that the logs tell of.",
