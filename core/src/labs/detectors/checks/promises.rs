@@ -63,11 +63,11 @@ pub(super) fn broken_promises<P: Process>(
 /// A detector's guarantee about a node at the end of a fault-free period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Promise {
-    /// Nothing, whatever is set.
+    /// No guarantee, under any setting.
     Nothing,
-    /// That its opinion is right.
+    /// The detector's opinion is right.
     Made,
-    /// The same, but something is missing that it rests on.
+    /// The opinion would be right, but this assumption is broken.
     Without(Assumption),
 }
 
@@ -86,14 +86,14 @@ fn promise_to_trust(by: Detector, about: &Node, fault_free: &FaultFree) -> Promi
                 unless_stalled
             }
         }
-        // Two who believe each other to have failed never find out.
+        // Without full syncs, two nodes that consider each other failed never talk again.
         _ if features.full_sync_us == 0 => Promise::Without(Assumption::NoFullSyncs),
         _ => unless_stalled,
     }
 }
 
-/// Whether a detector promises that a node which is down has failed by now: φ may have learned to
-/// be patient for very long. Whether it has learned rightly is [`DetectorCheck::SilenceNoticed`].
+/// Returns whether a detector guarantees to consider a crashed node failed by now. φ may have
+/// learned a very long timeout; [`DetectorCheck::SilenceNoticed`] checks that timeout.
 fn promise_to_find<P: Process>(
     by: Detector,
     node: &Node,
