@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, shoot, state, withPage } from "./harness.mjs";
+import { chooseScenario, open, shoot, state, withPage } from "./harness.mjs";
 
 const tab = (page, name) => page.getByRole("tab", { name }).click();
 const permissions = ["clipboard-read", "clipboard-write"];
@@ -11,7 +11,7 @@ const permissions = ["clipboard-read", "clipboard-write"];
 // Plays the story of the leader in the minority to its end: the network has healed, and the logs agree.
 async function playTheStory(page) {
   await open(page);
-  await page.getByLabel("Scenario").selectOption({ label: "Leader in the minority" });
+  await chooseScenario(page, { label: "Leader in the minority" });
   await page.waitForSelector(".panel :text('cannot commit them')");
   for (let i = 0; i < 4; i += 1) await page.keyboard.press("+");
   await page.getByRole("button", { name: "Play", exact: true }).click();

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 844, hasTouch: true };
@@ -18,7 +18,7 @@ async function press(page, share) {
 async function begin(page) {
   const run = { lockstep: 1, lab: "raft", seed: 3, until: "2s" };
   await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(run));
-  await page.getByRole("button", { name: "Write", exact: true }).click();
+  await choose(page, "more", "Story editor");
 }
 
 // The time of the run, in seconds.
@@ -98,7 +98,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 test("the editor of a received story shows no answer until it is asked to", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { fragment: "#story=first-election", told: true });
-    await button(page, "Write").click();
+    await choose(page, "more", "Story editor");
     await button(page, "Ask the class").click();
     const shown = async () => {
       const timeline = await page.locator(".hung").textContent();
@@ -124,8 +124,9 @@ for (const [form, window] of Object.entries({ projector, phone })) {
       await page.locator("#write-sentence").blur();
       await shoot(page, `author-new-${form}`);
       await page.locator('[data-node="n2"]').click();
-      await button(page, "Crash").click();
-      await button(page, "Restart").waitFor();
+      await page.locator(".node-menu").getByRole("button", { name: "Crash" }).click();
+      await page.locator('.down[data-node="n2"]').click();
+      await page.locator(".node-menu").getByRole("button", { name: "Restart" }).waitFor();
       assert.equal(await page.locator("#write-sentence").inputValue(), "n2 crashes.");
       await assertAccessible(page);
       await shoot(page, `author-fault-${form}`);

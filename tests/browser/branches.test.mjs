@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, state, unfold, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, shoot, showTab, state, withPage } from "./harness.mjs";
 
 async function seek(page, seconds) {
   await page.evaluate((time) => globalThis.lockstep.seek(time), seconds);
@@ -154,7 +154,7 @@ test("a comparison names both runs, and gives its result in large text above the
 
 // Writes a note at this moment, and comes back to the laboratory.
 async function note(page, text) {
-  await unfold(page, "Notes");
+  await showTab(page, "Notes");
   await page.getByRole("button", { name: "Write a note" }).click();
   await page.locator("#write-sentence").fill(text);
   await page.getByRole("button", { name: "Laboratory" }).click();
@@ -180,15 +180,14 @@ test("a note is written, found, and opens elsewhere from a shared link", () =>
       assert.equal((await names(other)).join(), "A,B: crash,C: partition");
       await other.keyboard.press("b");
       await at(other, 0.3, 0);
-      await other.getByRole("button", { name: /^Notes/ }).click();
+      await showTab(other, "Notes");
       await assertAccessible(other);
-      await other.getByRole("button", { name: "Two of five" }).click();
+      await other.getByRole("button", { name: /Two of five/ }).click();
       await at(other, 1.4, 2);
       await other.keyboard.press("[");
       await at(other, 0.3, 2);
       await other.keyboard.press("]");
       await at(other, 1.4, 2);
-      await other.getByRole("button", { name: /^Notes/ }).click();
       const item = other.locator("#notes li", { hasText: "Two of five" });
       await item.getByRole("button", { name: "Delete" }).click();
       // "A majority has stored it", the story said here: it is not so on this branch.
@@ -201,12 +200,13 @@ test("a note is written, found, and opens elsewhere from a shared link", () =>
   }));
 
 for (const [width, height] of [[1280, 720], [1920, 1080]]) {
-  test(`projector mode tells a run by its notes, and is left by Escape, at ${width} × ${height}`, () =>
+  test(`projector mode tells a story by its notes, and is left by Escape, at ${width} × ${height}`, () =>
     withPage({ width, height }, async (page) => {
       await open(page);
       await seek(page, 0.5);
       await note(page, "Every heartbeat puts off the next election");
       await seek(page, 0.6);
+      await choose(page, "run", "Show as a story");
       await page.keyboard.press("f");
       await page.locator(".told.large").waitFor();
       await page.getByRole("button", { name: "Back", exact: true }).click();
@@ -222,8 +222,7 @@ for (const [width, height] of [[1280, 720], [1920, 1080]]) {
       await assertAccessible(page);
       await shoot(page, `projector-${width}`);
       await page.keyboard.press("Escape");
-      await page.locator(".told").waitFor({ state: "detached" });
-      await page.locator(".panel").waitFor();
+      await page.locator(".told:not(.large)").waitFor();
     }));
 }
 
@@ -231,7 +230,7 @@ test("an address may ask for projector mode", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "?projector", told: true });
     await page.locator(".told.large").waitFor();
-    await page.getByRole("button", { name: "Projector mode" }).click();
+    await choose(page, "more", "Projector mode");
     await page.locator(".told:not(.large)").waitFor();
   }));
 
@@ -239,7 +238,8 @@ test("on a phone the tree and the notes have targets to be touched", () =>
   withPage({ width: 390, height: 844 }, async (page) => {
     await open(page);
     await grow(page);
-    const small = await page.locator(".limb .hit, .notes button, .author-row button").evaluateAll((all) =>
+    await showTab(page, "Notes");
+    const small = await page.locator(".limb .hit, #notes button, .author-row button").evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect()).filter(({ width, height }) => width < 44 || height < 43.5).length,
     );
     assert.equal(small, 0);

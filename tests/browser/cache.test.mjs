@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 import { eachStep, openStory, settled } from "./legibility.mjs";
 
 // Two caches that share x; then one of them writes it. Every message takes 10 ms.
@@ -290,7 +290,7 @@ for (const [width, height, hasTouch] of [[1440, 900, false], [390, 844, true]]) 
     withPage({ width, height, hasTouch }, async (page) => {
       await load(page);
       await seek(page, 0.15);
-      if (hasTouch) await page.getByRole("button", { name: "Open details" }).click();
+      if (hasTouch) await show(page, "details");
       await page.locator("#tab-rules").click();
       await panel(page).getByRole("button", { name: "Enlarge" }).click();
       const dialog = page.getByRole("dialog", { name: "Transition table" });

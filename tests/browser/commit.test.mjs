@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, show, state, withPage } from "./harness.mjs";
 import { eachStep, measure, openStory } from "./legibility.mjs";
 
 const TRANSFER = JSON.stringify({
@@ -25,14 +25,15 @@ test("a coordinator that is crashed after the votes blocks the participants, who
     await seek(page, 0.24);
     await card(page, "coordinator").click();
     await page.getByRole("button", { name: /^Crash/ }).click();
-    await page.getByRole("button", { name: "Operation" }).click();
+    await choose(page, "run", "Operation");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 1.2);
     assert.equal((await state(page)).state.facts.in_doubt, "n1 n2 n3");
     assert.match(await card(page, "n1").textContent(), /in doubt 1\.1 s .*locked by T1 \(−30\).*✕ T2/);
     assert.match(await page.locator(".explanations").textContent(), /Why not commit\?.*Why not abort\?/);
-    await page.locator(".message-legend summary").click();
-    await page.locator(".message-legend").getByText("don't know").click();
+    await show(page, "view");
+    await page.locator(".legend").getByText("don't know").click();
+    await page.keyboard.press("Escape");
     await assertAccessible(page);
     await shoot(page, "commit-blocked");
     await page.getByLabel("Compare with").selectOption({ index: 1 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, started, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, started, withPage } from "./harness.mjs";
 
 const run = {
   lockstep: 1,
@@ -23,7 +23,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
     };
     await open(page, { told: true });
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(run));
-    await button("Write").click();
+    await choose(page, "more", "Story editor");
     await button("Make an exercise").click();
     await seek(page, 0.3);
     await page.locator(".stage [role=button]").filter({ hasText: "n1" }).first().click();

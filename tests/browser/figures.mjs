@@ -49,7 +49,7 @@ const browser = await chromium.launch({ executablePath, args: flags, headless: t
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
 page.on("pageerror", (error) => console.log(error));
 // A page that nobody has used begins with a story, which has no diagram.
-await page.addInitScript(() => (globalThis.localStorage["lockstep/view"] = "laboratory"));
+await page.addInitScript(() => void Object.assign(globalThis.localStorage, { "lockstep/view": "laboratory", "lockstep/details": "open", "lockstep/lanes": "open" }));
 
 // What the main thread of the page does between one frame's beginning and the next.
 async function traced(work) {

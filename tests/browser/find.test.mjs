@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
@@ -136,7 +136,7 @@ test("what was opened and closed again is not on the way back, and takes nothing
     await entry("dialog");
     await page.keyboard.press("Escape");
     await entry("laboratory");
-    await button(page, "Stories").click();
+    await choose(page, "run", "Show as a story");
     await entry("story");
     assert.equal((await state(page)).digest, digest);
     await page.goBack();

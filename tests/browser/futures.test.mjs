@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 
 const projector = { width: 1280, height: 720, reducedMotion: "reduce" };
 const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
@@ -72,7 +72,7 @@ test("a failed check leads to the step that made the run fragile", () =>
   withPage(projector, async (page) => {
     await openFile(page, "labs/raft/stories/fatal-restart", false);
     await seek(page, 0.9);
-    await page.locator("#tab-checks").click();
+    await showTab(page, "Checks");
     await press(page, "When did it go wrong?");
     await says(page, '.decided[aria-busy="false"]', /n2 restarts/);
     await assertAccessible(page);
@@ -84,7 +84,7 @@ test("what somebody fears is found, and its link shows it", () =>
   withPage({ ...projector, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page);
     await seek(page, 0.5);
-    await press(page, "Futures");
+    await showTab(page, "Futures");
     await press(page, "What could go wrong?");
     await assertAccessible(page);
     await press(page, "Look for it");
@@ -100,7 +100,7 @@ test("what somebody fears is found, and its link shows it", () =>
 test("a search that finds nothing says so, can be stopped, and goes on", () =>
   withPage(projector, async (page) => {
     await open(page);
-    await press(page, "Futures");
+    await showTab(page, "Futures");
     await press(page, "What could go wrong?");
     const fears = page.getByRole("combobox", { name: "Failure to search for" });
     await fears.selectOption({ index: (await fears.locator("option").count()) - 1 });

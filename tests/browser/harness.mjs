@@ -86,9 +86,10 @@ after(async () => (await launched)?.close());
 // page's complaints, and fails if there is one in the end. Options: `width` and `height` in CSS
 // pixels, `theme` ("light" or "dark"), `language` (as in "id"), and any other that Playwright's
 // newContext takes. The page is blank at first: see `open`. Most tests are about the laboratory, which the browser
-// remembers to have been used last; with `fresh` it remembers nothing.
+// remembers to have been used last, with its details open and its timeline unfolded. With `folded` both are closed, as at
+// a first visit; with `fresh` the browser remembers nothing.
 export async function withPage(options, use) {
-  const { width = 1280, height = 800, theme = "light", language = "en", fresh = false, ...others } = options;
+  const { width = 1280, height = 800, theme = "light", language = "en", fresh = false, folded = false, ...others } = options;
   const context = await (await browser()).newContext({
     viewport: { width, height },
     colorScheme: theme,
@@ -96,7 +97,7 @@ export async function withPage(options, use) {
     ...others,
   });
   await context.addInitScript(fixRandomness);
-  if (!fresh) await context.addInitScript(preferLaboratory);
+  if (!fresh) await context.addInitScript(preferLaboratory, folded);
   const page = await context.newPage();
   const complaints = listen(page);
   try {
@@ -133,9 +134,10 @@ export const publishAt = (page, home) =>
     });
   }, home);
 
-function preferLaboratory() {
+function preferLaboratory(folded) {
   try {
     globalThis.localStorage["lockstep/view"] ??= "laboratory";
+    for (const part of ["details", "lanes"]) globalThis.localStorage[`lockstep/${part}`] ??= folded ? "closed" : "open";
   } catch {
     // A frame without a memory of its own.
   }
@@ -261,15 +263,54 @@ export async function unfold(page, name) {
   if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
 }
 
-// Asks for a lab in the laboratory's chooser.
+// The buttons that open the parts of the page, in any language.
+const OPENERS = {
+  more: ".page-menu > button",
+  run: ".chooser > button",
+  network: ".faults > button",
+  view: ".pictures > button",
+  speed: ".skip > button",
+  details: "button.details",
+  lanes: "button.unfold",
+};
+
+// Opens menus, the details or the timeline's lanes, unless they are open: see `OPENERS`.
+export async function show(page, ...parts) {
+  for (const part of parts) {
+    const button = page.locator(OPENERS[part]);
+    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+    await button.and(page.locator("[aria-expanded=true]")).waitFor();
+  }
+}
+
+// Opens a menu, and presses its button of this name.
+export async function choose(page, menu, name) {
+  await show(page, menu);
+  await page.locator(".dropdown-panel").getByRole("button", { name }).click();
+}
+
+// Opens the details at the tab of this name.
+export async function showTab(page, name) {
+  await show(page, "details");
+  await page.getByRole("tab", { name }).click();
+}
+
+// Opens a scenario of the current lab, by its value or `{ label }`.
+export async function chooseScenario(page, scenario) {
+  await show(page, "run");
+  await page.locator(".chooser select").selectOption(scenario);
+  await page.locator(".dropdown-panel").waitFor({ state: "detached" });
+}
+
+// Asks for a lab in the run's menu.
 export async function chooseLab(page, lab) {
-  await unfold(page, "Lab:");
+  await show(page, "run");
   await page.locator(".lab-choice b").getByText(lab, { exact: true }).click();
 }
 
-// Opens each lab with the laboratory's chooser, and gives `use` its name.
+// Opens each lab with the run's menu, and gives `use` its name.
 export async function inEachLab(page, use) {
-  await unfold(page, "Lab:");
+  await show(page, "run");
   for (const lab of await page.locator(".lab-choice b").allInnerTexts()) {
     await chooseLab(page, lab);
     await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseScenario, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const messages = async (page) => (await state(page)).state.messages;
 const middle = async (locator) => {
@@ -281,7 +281,7 @@ const judged = (page, verdict) =>
 test("the clients' history is judged as it grows, off the frame, and found linearizable", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await seek(page, 2);
     await judged(page, "linearizable");
     const { linearizability } = await state(page);
@@ -304,7 +304,7 @@ test("the clients' history is judged as it grows, off the frame, and found linea
 test("a history that is not linearizable fails the check: the window and the operations that cannot be ordered", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("lost-write");
+    await chooseScenario(page, "lost-write");
     await seek(page, 1.1);
     await judged(page, "linearizable");
     await seek(page, 2);

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, inEachLab, open, seek, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, chooseScenario, inEachLab, open, seek, shoot, show, state, unfold, waitFor, withPage } from "./harness.mjs";
+import { STORIES } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720 };
 const phone = { width: 390, height: 844, hasTouch: true };
@@ -18,18 +19,92 @@ const controls = (page) =>
     return all.filter((control) => control.checkVisibility()).map((control) => control.ariaLabel ?? control.textContent);
   });
 
-test("every lab opens with at most 30 controls, and without a fault @quick", () =>
-  withPage({ width: 1920, height: 1080 }, async (page) => {
+// Returns the labels of the controls that lie over the picture.
+const overPicture = (page) =>
+  page.evaluate(() => {
+    const pane = document.querySelector(".pane").getBoundingClientRect();
+    const covers = ({ left, top, right, bottom }) => left < pane.right && right > pane.left && top < pane.bottom && bottom > pane.top;
+    const all = [...document.querySelectorAll("button, select, summary")].filter((control) => !control.closest(".stage"));
+    return all.filter((control) => covers(control.getBoundingClientRect())).map((control) => control.textContent);
+  });
+
+for (const language of ["en", "id"]) {
+  test(`in every lab the picture has 60 % of the window, and at most 20 controls around it: ${language} @quick`, () =>
+    withPage({ ...laptop, language, folded: true }, async (page) => {
+      await open(page);
+      const seen = [];
+      await inEachLab(page, async (lab) => {
+        seen.push(lab);
+        for (const seconds of [0, 0.5]) {
+          await seek(page, seconds);
+          const { width, height } = await page.locator(".pane").boundingBox();
+          assert.ok(width * height >= 0.6 * laptop.width * laptop.height, `${lab} at ${seconds} s: ${width} × ${height}`);
+          const shown = await controls(page);
+          assert.ok(shown.length <= 20, `${lab}: ${shown.length}: ${shown}`);
+          assert.deepEqual(await overPicture(page), [], lab);
+        }
+        assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height, lab);
+        assert.equal(await page.locator(".marks .fault").count(), 0, `${lab} marks a fault`);
+        await shoot(page, `laboratory-${lab}-${language}`);
+      });
+      assert.deepEqual(seen.slice(0, 4), ["Raft", "Paxos", "Commit", "PBFT"]);
+      assert.equal(seen.length, new Set(STORIES.map((story) => story.lab)).size);
+    }));
+}
+
+test("details and lanes open on request, the picture refits, and the browser remembers both", () =>
+  withPage({ ...laptop, folded: true }, async (page) => {
     await open(page);
-    const seen = [];
-    await inEachLab(page, async (lab) => {
-      seen.push(lab);
-      const shown = await controls(page);
-      assert.ok(shown.length <= 30, `${lab}: ${shown.length}: ${shown}`);
-      assert.equal(await page.locator(".marks .fault").count(), 0, `${lab} marks a fault`);
-    });
-    assert.deepEqual(seen.slice(0, 5), ["Raft", "Paxos", "Commit", "PBFT", "Generals"]);
-    assert.ok(seen.includes("System"));
+    const line = await page.locator(".folded .scrubber").boundingBox();
+    await page.mouse.click(line.x + line.width / 2, line.y + 30);
+    await waitFor(page, () => Math.abs(globalThis.lockstep.state().time_us - 1_000_000) < 10_000);
+    await assertAccessible(page);
+    assert.equal(await page.locator(".panel, .flight").count(), 0);
+    const whole = await page.locator(".pane").boundingBox();
+    await show(page, "details", "lanes");
+    await page.locator(".flight").first().waitFor({ state: "attached" });
+    const [pane, panel] = [await page.locator(".pane").boundingBox(), await page.locator(".panel").boundingBox()];
+    assert.ok(pane.x + pane.width <= panel.x && pane.height < whole.height);
+    await shoot(page, "laboratory-details");
+    await page.reload();
+    await page.getByRole("tabpanel").waitFor();
+    await page.locator(".lane-names").waitFor();
+  }));
+
+test("the projector has the laboratory's controls and node menu in large type", () =>
+  withPage({ ...laptop, folded: true }, async (page) => {
+    await open(page);
+    await chooseLab(page, "Paxos");
+    await page.locator(".stage .paxos").waitFor();
+    const usual = await controls(page);
+    await page.keyboard.press("f");
+    await page.locator(".page.large").waitFor();
+    assert.deepEqual(await controls(page), usual);
+    const size = (part) => page.locator(part).first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
+    assert.ok((await size(".headline")) >= 28 && (await size(".faults > button")) >= 18 && (await size(".last-step")) >= 18);
+    await button(page, "One event forward").click();
+    await waitFor(page, () => globalThis.lockstep.state().steps === 1);
+    await assertAccessible(page);
+    await page.locator(".stage [data-node=n2]").click();
+    await shoot(page, "laboratory-projector");
+    await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
+    await page.locator(".stage .down").first().waitFor();
+    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height);
+  }));
+
+test("on a phone, Look inside opens the details, and the logo leads home", () =>
+  withPage({ ...phone, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=first-election&step=3", told: true });
+    await page.locator(".stage [data-node=n2]").tap();
+    await nodeMenu(page).waitFor();
+    await page.locator(".foot").getByRole("button", { name: "Look inside" }).tap();
+    await page.locator(".inspect-title h3").getByText("n2").waitFor();
+    assert.notEqual(await page.evaluate(() => localStorage.getItem("lockstep/view")), "laboratory");
+    await page.getByRole("button", { name: "Close details" }).tap();
+    await page.getByRole("button", { name: "Stories", exact: true }).tap();
+    await page.locator(".finder").waitFor();
+    await page.getByRole("button", { name: "Lockstep" }).tap();
+    await page.locator(".home .doors").waitFor();
   }));
 
 for (const window of [laptop, phone]) {
@@ -37,8 +112,8 @@ for (const window of [laptop, phone]) {
     withPage(window, async (page) => {
       await open(page);
       await page.keyboard.press("2");
-      for (const name of ["Lab:", "More", "Inject fault", "Step to", "Zoom and filter"]) {
-        await unfold(page, name);
+      for (const name of ["run", "more", "network", "view", "speed", "Zoom and filter"]) {
+        await (name.includes(" ") ? unfold : show)(page, name);
         const { x, y, width, height } = await page.locator(".dropdown-panel").boundingBox();
         assert.ok(x >= 0 && x + width <= window.width && y >= 0 && y + height <= window.height, name);
         await assertAccessible(page, ".dropdown.open");
@@ -48,8 +123,8 @@ for (const window of [laptop, phone]) {
         assert.equal(await page.evaluate(() => document.activeElement.ariaExpanded), "false", "its button has the focus");
         assert.equal(await page.locator(".server.selected").count(), 1);
       }
-      await unfold(page, "More");
-      await page.locator(".headline").click({ position: { x: 2, y: 2 } });
+      await show(page, "more");
+      await page.locator(".last-step").click({ position: { x: 2, y: 2 } });
       await page.locator(".dropdown-panel").waitFor({ state: "detached" });
     }));
 
@@ -73,6 +148,22 @@ for (const window of [laptop, phone]) {
     }));
 }
 
+for (const window of [laptop, phone]) {
+  test(`the notice of an ignored choice leaves the last step in sight: ${window.width}`, () =>
+    withPage({ ...window, folded: true }, async (page) => {
+      await open(page);
+      const run = { lockstep: 1, lab: "raft", config: { servers: 3 }, choices: [{ at: "100ms", restart: "n1" }] };
+      await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(run));
+      await waitFor(page, () => globalThis.lockstep.state().origin === "file");
+      await page.keyboard.press("Space");
+      await page.locator(".notice").waitFor();
+      await page.keyboard.press("Space");
+      const [line, notice] = [await page.locator(".last-step").boundingBox(), await page.locator(".notice").boundingBox()];
+      assert.ok(notice.x >= line.x + line.width || notice.y >= line.y + line.height, JSON.stringify([line, notice]));
+      await shoot(page, `laboratory-notice-${window.width}`);
+    }));
+}
+
 test("all links into a node are cut at once, and Heal is offered while one is cut", () =>
   withPage(laptop, async (page) => {
     await open(page);
@@ -88,17 +179,17 @@ test("all links into a node are cut at once, and Heal is offered while one is cu
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 0);
   }));
 
-test("the header names a planted bug, and the checks show failures and a count", () =>
+test("a planted bug is named above the sentence, and the checks show failures and a count", () =>
   withPage(laptop, async (page) => {
     await open(page);
     assert.equal(await page.locator(".planted").count(), 0);
     assert.equal(await page.locator(".checks li").count(), 0);
-    await page.getByLabel("Scenario").selectOption("old-term-counted");
+    await chooseScenario(page, "old-term-counted");
     await page.locator(".planted").getByText("Planted bug").waitFor();
     await seek(page, (await state(page)).until_us / 1e6);
     const failed = await page.locator(".checks li").count();
     assert.ok(failed > 0);
     assert.match(await page.locator(".check-count").innerText(), new RegExp(`^${failed} fails? · \\d+ hold`));
-    await page.getByLabel("Scenario").selectOption("quiz");
+    await chooseScenario(page, "quiz");
     await page.locator(".planted").waitFor({ state: "detached" });
   }));

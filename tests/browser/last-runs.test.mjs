@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseLab, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, chooseScenario, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -12,7 +12,6 @@ async function showKept(page) {
   await dialog(page).locator(".kept-run").first().waitFor();
 }
 const lastRuns = (page) => dialog(page).locator(".last .kept-run");
-const story = (page) => page.getByLabel("Scenario");
 
 // What makes a run the same at the same moment.
 async function here(page) {
@@ -48,12 +47,12 @@ async function actTwice(page) {
 test("after a reload everything is as it was @quick", () =>
   withPage({}, async (page) => {
     await open(page);
-    await story(page).selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     const run = await actTwice(page);
     await page.reload();
     await started(page);
     await shows(page, run);
-    assert.equal(await story(page).inputValue(), "leader-crash");
+    await page.getByRole("button", { name: "Lab: Raft › Leader crash" }).waitFor();
     const told = await page.evaluate(() => history.state);
     await seek(page, 0.9);
     const moved = await here(page);
@@ -69,7 +68,7 @@ test("Back brings a run back at its moment, and Forward the next one", () =>
   withPage({}, async (page) => {
     await open(page);
     const first = await actTwice(page);
-    await story(page).selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await seek(page, 0.7);
     const second = await here(page);
     await chooseLab(page, "Locks");
@@ -127,7 +126,7 @@ test("in another window the last runs are offered, the newest first", () =>
   withPage({}, async (page) => {
     await open(page);
     const run = await actTwice(page);
-    await story(page).selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await seek(page, 0.7);
     await chooseLab(page, "Cache");
     await page.keyboard.press("n");
@@ -165,7 +164,7 @@ test("there are never more than twelve last runs, and a run is one of them howev
       await page.evaluate(() => globalThis.lockstep.seek(0.5));
       await page.keyboard.press("k");
     }
-    await story(page).selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await showKept(page);
     assert.equal(await lastRuns(page).count(), 12);
     await lastRuns(page).first().click();
@@ -190,7 +189,7 @@ test("two windows keep a run each", () =>
     await started(other);
     await shows(other, two);
     await other.close();
-    await story(page).selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await showKept(page);
     assert.equal(await lastRuns(page).count(), 2);
   }));
@@ -211,7 +210,7 @@ for (const [name, deny] of [
       await notice.waitFor();
       await page.getByRole("button", { name: "Dismiss" }).click();
       const run = await actTwice(page);
-      await story(page).selectOption("leader-crash");
+      await chooseScenario(page, "leader-crash");
       await seek(page, 0.4);
       await page.keyboard.press("2");
       await page.keyboard.press("k");

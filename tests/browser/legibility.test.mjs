@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, withPage } from "./harness.mjs";
+import { choose, open, withPage } from "./harness.mjs";
 import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
 
 // The fullest picture of each lab.
@@ -102,7 +102,7 @@ test("the laboratory shows the log table on request", () =>
     await openStory(page, "leader-crash");
     await eachMoment(page, [0.9], async () => {
       assert.equal(await page.locator(".log-table").count(), 0);
-      await page.getByRole("button", { name: "Log table" }).click();
+      await choose(page, "view", "Log table");
       await page.locator(".log-row .committed").first().waitFor();
       assert.equal(await page.locator(".log-row").count(), 5);
     });

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { textsOf } from "../../xtask/licenses.mjs";
-import { open, shoot, site, unfold, withPage } from "./harness.mjs";
+import { open, shoot, show, site, withPage } from "./harness.mjs";
 
 const lists = (text, name) => new RegExp(`^${name} [\\d.]+: `, "m").test(text);
 
@@ -51,7 +51,7 @@ test("the overview of stories and the laboratory link to the notices, below any 
   for (const [fragment, told, language, name] of [["#find", true, "en", "Licences"], ["", false, "id", "Lisensi"]]) {
     await withPage({ language }, async (page) => {
       await open(page, { url: site.subPathUrl, fragment, told });
-      if (!told) await unfold(page, "Lainnya");
+      if (!told) await show(page, "more");
       const [tab] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name }).click()]);
       await tab.getByText("Licences of Lockstep and of the software that it contains").waitFor();
       assert.equal(tab.url(), `${site.subPathUrl}licenses.txt`);

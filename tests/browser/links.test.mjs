@@ -52,7 +52,7 @@ test("a tap before the lazy UI has loaded is carried out when it is there", () =
     await page.locator(".server.leader").click();
     await page.getByText("Loading").waitFor();
     release();
-    await page.locator(".foot").getByRole("button", { name: "Crash" }).waitFor();
+    await page.locator(".node-menu").getByRole("button", { name: "Crash" }).waitFor();
   }));
 
 test("a question is answered by a tap before the lazy UI has loaded", () =>
@@ -78,10 +78,11 @@ test("a shared run plays in the laboratory before the lazy UI has loaded, and go
     await page.locator(".server.leader").waitFor({ timeout: 60_000 });
     await page.getByRole("button", { name: "Pause" }).click();
     await shoot(page, "link-shared-run");
-    await page.getByRole("tabpanel").getByText("Loading").waitFor();
+    await page.getByRole("button", { name: "Details" }).click();
+    await page.getByText("Loading").waitFor();
     release();
     await started(page);
-    await page.getByRole("tabpanel").getByText("Loading").waitFor({ state: "detached" });
+    await page.getByRole("tabpanel").locator(".about").waitFor();
     assert.ok((await state(page)).time_us > 0);
   });
 });

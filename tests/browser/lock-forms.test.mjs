@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -68,7 +68,7 @@ test("on a phone a script is written as well", () =>
     await open(page);
     await openFile(page, QUIET);
     await seek(page, 1);
-    await button(page, "Skrip").click();
+    await choose(page, "run", "Skrip");
     await page.locator(".scripting textarea").fill("lock orders x within; write");
     await page.locator("#about-script").getByText("di sini seharusnya waktu").waitFor();
     await shoot(page, "lock-script-phone");

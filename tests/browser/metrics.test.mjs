@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseScenario, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 // The run of a leader that crashes, up to 3.2 s, with its charts.
 async function measured(page) {
   await open(page);
-  await page.getByLabel("Scenario").selectOption("leader-crash");
+  await chooseScenario(page, "leader-crash");
   await seek(page, 3.2);
-  await page.getByRole("button", { name: "Metrics", exact: true }).click();
+  await choose(page, "view", "Metrics");
   await waitFor(page, () => document.querySelectorAll(".chart .plotted").length > 10);
 }
 

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, site, state, unfold, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseScenario, open, seek, shoot, show, showTab, site, state, waitFor, withPage } from "./harness.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -185,6 +185,7 @@ test("Space plays after a click or the choice of a story, and presses what was r
     await open(page);
     const back = page.getByRole("button", { name: "One event back" });
     const story = async () => {
+      await show(page, "run");
       await page.getByLabel("Scenario").click();
       // The browser's own list opens and closes in its own time, and no event tells when.
       const listMoves = () => page.waitForTimeout(500);
@@ -217,7 +218,7 @@ test("Space plays after a click or the choice of a story, and presses what was r
 test("after nodes were clicked to be cut off, Enter confirms", () =>
   withPage({}, async (page) => {
     await open(page);
-    await unfold(page, "Inject fault");
+    await show(page, "network");
     await page.getByRole("button", { name: /^Partition/ }).click();
     for (const name of ["n1", "n2"]) await server(page, name).click();
     await page.keyboard.press("Enter");
@@ -250,6 +251,7 @@ test("a key or a button that makes no sense now says why", () =>
     await page.getByRole("status").getByText("Select a server or a client first.").waitFor();
     // The only client crashes.
     for (const key of ["0", "k"]) await page.keyboard.press(key);
+    await show(page, "run");
     const operation = page.getByRole("button", { name: /^Operation/, disabled: true });
     // Playwright takes such a button for one that cannot be clicked; a person can.
     await operation.click({ force: true });
@@ -273,11 +275,11 @@ test("the theme follows the system until it is chosen, and is remembered", () =>
     const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await open(page);
     assert.equal(await background(), "rgb(17, 21, 28)");
-    await unfold(page, "More");
+    await show(page, "more");
     await page.getByRole("button", { name: "Light theme" }).click();
     await waitFor(page, () => getComputedStyle(document.body).backgroundColor === "rgb(246, 245, 241)");
     await page.reload();
-    await unfold(page, "More");
+    await show(page, "more");
     await page.getByRole("button", { name: "Dark theme" }).waitFor();
     assert.equal(await background(), "rgb(246, 245, 241)");
   }));
@@ -285,7 +287,7 @@ test("the theme follows the system until it is chosen, and is remembered", () =>
 test("at 1440 × 900 everything is on one screen", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await seek(page, 1.3);
     await shoot(page, "desktop");
     const overflow = await page.evaluate(() => {
@@ -293,7 +295,7 @@ test("at 1440 × 900 everything is on one screen", () =>
       return [scrollWidth - clientWidth, scrollHeight - clientHeight];
     });
     assert.deepEqual(overflow, [0, 0]);
-    for (const part of [".tools", ".scrubber", ".legend", ".panel"]) {
+    for (const part of [".run-bar", ".last-step", ".scrubber", ".panel"]) {
       const { y, height } = await page.locator(part).boundingBox();
       assert.ok(y >= 0 && y + height <= 900, part);
     }
@@ -325,7 +327,7 @@ test("on a phone nothing scrolls sideways, targets are large, and the panel is a
     ends.slice(1).forEach(([left], n) => assert.ok(left > ends[n][1], "times do not overlap"));
     await page.locator(".server[data-node=n5]").tap();
     assert.equal(await page.locator(".panel-body").isVisible(), false);
-    await page.getByRole("button", { name: "Open details" }).tap();
+    await page.getByRole("button", { name: "Details" }).tap();
     await page.locator(".inspect-title h3").getByText("n5").waitFor();
     await shoot(page, "phone-sheet");
     await page.getByRole("button", { name: "Close details" }).tap();
@@ -340,8 +342,9 @@ for (const [name, options] of [
   test(`in the middle of a run the page is accessible, ${name}`, () =>
     withPage(options, async (page) => {
       await open(page);
-      await page.evaluate(() => document.querySelector(".picker select").focus());
-      await page.getByRole("combobox").first().selectOption("old-term-counted");
+      await chooseScenario(page, "old-term-counted");
+      await assertAccessible(page);
+      await show(page, "details");
       await seek(page, 1.3);
       const tabs = await page.evaluate(() => [...document.querySelectorAll("[role=tab]")].map(({ id }) => id));
       assert.ok(tabs.length >= 5, tabs.join());
@@ -400,7 +403,7 @@ for (const theme of ["light", "dark"]) {
 test("a run is said to lose as many messages as it was set to", () =>
   withPage({}, async (page) => {
     await open(page);
-    await page.getByRole("button", { name: "New run" }).click();
+    await choose(page, "run", "New run");
     await page.locator("input[name=loss]").fill("15");
     await page.getByRole("button", { name: "Begin", exact: true }).click();
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
@@ -445,7 +448,7 @@ test("a check that fails stands first among all, and names its message", () =>
     await page.locator(".dot.now[aria-label='4']").waitFor();
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
     await page.locator(".told .bar .lab").last().click();
-    await page.getByRole("tab", { name: "Checks" }).click();
+    await showTab(page, "Checks");
     const first = await page.locator(".reports > li").first().innerText();
     assert.match(first, /^Timeouts are extended[^]*n1, c1 and c2, message 1/);
   }));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
-import { assertAccessible, open, publishAt, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, publishAt, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 
 const HOME = "https://a.example/course/";
@@ -64,18 +64,19 @@ test("the step that reveals an answer starts a new page", () =>
     await open(page, { fragment: "#story=minority-leader", told: true });
     await page.evaluate(`globalThis.print = () => (globalThis.onPaper = [...document.querySelectorAll(".handout .step")]
       .map((step) => getComputedStyle(step).breakBefore))`);
+    await show(page, "more");
     await page.emulateMedia({ media: "print" });
-    await page.evaluate(() => document.querySelector("[aria-label='Print a handout']").click());
+    await page.getByText("Print a handout").dispatchEvent("click");
     await waitFor(page, () => globalThis.onPaper?.length > 1);
     // The fourth step asks the question.
     assert.deepEqual(await page.evaluate(() => globalThis.onPaper), ["auto", "auto", "auto", "auto", "page", "auto"]);
   }));
 
-test("the printer in the bar asks the browser once the handout is drawn", () =>
+test("Print in the bar's menu asks the browser once the handout is drawn", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { fragment: "#story=split-vote", told: true });
     await page.evaluate(`globalThis.print = () => (globalThis.onPaper = (${handout})())`);
-    await page.getByRole("button", { name: "Print a handout" }).click();
+    await choose(page, "more", "Print a handout");
     await waitFor(page, () => globalThis.onPaper?.pictures > 1);
     await page.waitForSelector(".strip");
   }));
@@ -84,7 +85,7 @@ test("the printer waits until futures have answered what a story asks of them", 
   withPage({ fresh: true }, async (page) => {
     await open(page, { fragment: "#story=write-in-the-minority", told: true });
     await page.evaluate(`globalThis.print = () => (globalThis.onPaper = (${handout})())`);
-    await page.getByRole("button", { name: "Print a handout" }).click();
+    await choose(page, "more", "Print a handout");
     await page.waitForFunction(() => globalThis.onPaper, undefined, { timeout: 60_000 });
     const { answers } = await page.evaluate(() => globalThis.onPaper);
     assert.ok(answers.some(([, answer]) => /\d+ of \d+ futures/.test(answer)), JSON.stringify(answers));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, state, withPage } from "./harness.mjs";
 
 const load = async (page, scenario) => {
   await open(page);
@@ -19,7 +19,7 @@ test("a value that a user proposes is chosen without the crashed server @quick",
     await page.locator(".stage [data-node=n3]").click();
     await page.keyboard.press("k");
     await page.locator(".stage [data-node=n2]").click();
-    await page.getByRole("button", { name: "Operation" }).click();
+    await choose(page, "run", "Operation");
     await page.locator(".asking").getByLabel("value").selectOption({ label: "Z" });
     await page.locator(".asking [type=submit]").click();
     await seek(page, 0.5);
@@ -29,7 +29,7 @@ test("a value that a user proposes is chosen without the crashed server @quick",
     await assertAccessible(page);
     await shoot(page, "paxos-decree");
 
-    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Checks"]);
+    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Checks", "Notes", "Futures"]);
     await page.getByRole("tab", { name: "Inspect" }).press("ArrowRight");
     await page.getByRole("button", { name: "n1 learns that Z is chosen" }).click();
     await page.getByRole("button", { name: "Why?" }).click();
@@ -40,7 +40,7 @@ test("a value that a user proposes is chosen without the crashed server @quick",
 test("switching to Multi-Paxos adds a client, whose write is chosen and linearizable", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page, {});
-    await page.getByRole("button", { name: "New run" }).click();
+    await choose(page, "run", "New run");
     const clients = page.locator("[name=clients]");
     assert.equal(await clients.count(), 0);
     await page.locator(".new-run-form").getByText("Heartbeat", { exact: true }).waitFor();
@@ -48,7 +48,7 @@ test("switching to Multi-Paxos adds a client, whose write is chosen and lineariz
     assert.equal(await clients.inputValue(), "1");
     await page.locator(".new-run-form [type=submit]").click();
     await seek(page, 1);
-    await page.getByRole("button", { name: "Operation" }).click();
+    await choose(page, "run", "Operation");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 1.5);
     assert.match(await headline(page), /^n\d leads in ballot/);

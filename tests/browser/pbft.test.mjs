@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, withPage } from "./harness.mjs";
 
 const load = async (page, scenario) => {
   await open(page);
@@ -19,7 +19,7 @@ test("a user's request is executed without the crashed backup @quick", () =>
     await card(page, "n4").click();
     await page.keyboard.press("k");
     await card(page, "c1").click();
-    await page.getByRole("button", { name: "Operation" }).click();
+    await choose(page, "run", "Operation");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 0.5);
     assert.equal(await card(page, "n2").locator("[data-votes=commit] .counts").count(), 3);

@@ -2,14 +2,18 @@
 
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { open, seek, waitFor, withPage } from "./harness.mjs";
+import { animate } from "./animation.mjs";
+import { choose, open, seek, waitFor, withPage } from "./harness.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
 
-// So that letters stay sharp on screens with many pixels, while a picture has 100 KB at most.
+// So that letters stay sharp on screens with many pixels, while a still picture has 100 KB at most.
 const SCALE = 1.5;
 const QUALITY = 50;
+// How long a moving picture shows each frame, and each sentence, in milliseconds.
+const FRAME_MS = 80;
+const READING_MS = 3_500;
 
 async function openFile(page, name) {
   const text = await readFile(new URL(`${name}.json`, GALLERY), "utf8");
@@ -30,6 +34,8 @@ const PICTURES = {
         await waitFor(page, (nth) => document.querySelectorAll(".dot.past").length === nth, step);
       }
     },
+    // The story's first three steps, and the time between two frames, in milliseconds of the run.
+    moving: { steps_ms: [810, 876, 1_010], every_ms: 3 },
   },
   // A server that comes back disturbs the others, but not with PreVote: one seed, one switch.
   compared: {
@@ -38,7 +44,7 @@ const PICTURES = {
       await open(page);
       await openFile(page, "disruptive-server");
       await seek(page, 2.6);
-      await page.getByRole("toolbar").getByRole("button", { name: "Settings" }).click();
+      await choose(page, "run", /^Settings/);
       await page.getByRole("button", { name: "PreVote: Compare with “on”", exact: true }).click();
       await page.locator(".difference").waitFor();
     },
@@ -46,24 +52,37 @@ const PICTURES = {
   },
 };
 
-// Playwright itself writes PNG and JPEG only.
-async function take(page, part, name) {
-  const { x, y, width, height } = await page.locator(part).boundingBox();
+// Returns a screenshot of a part, in Base64. Playwright itself writes PNG and JPEG only.
+async function capture(page, part, options, scale) {
   const browser = await page.context().newCDPSession(page);
-  const clip = { x, y, width, height, scale: SCALE };
-  const { data } = await browser.send("Page.captureScreenshot", { format: "webp", quality: QUALITY, clip });
-  const picture = Buffer.from(data, "base64");
-  await mkdir(FOLDER, { recursive: true });
-  await writeFile(new URL(`${name}.webp`, FOLDER), picture);
-  console.log(`docs/pictures/${name}.webp: ${picture.length} bytes`);
+  const clip = { ...(await page.locator(part).boundingBox()), scale };
+  return (await browser.send("Page.captureScreenshot", { ...options, clip })).data;
 }
 
-for (const [name, { window, show, part = "body" }] of Object.entries(PICTURES)) {
+const still = async (page, part) => Buffer.from(await capture(page, part, { format: "webp", quality: QUALITY }, SCALE), "base64");
+
+// Goes through the run frame by frame, and rests at each step of its story.
+async function film(page, part, { steps_ms, every_ms }) {
+  const between = Array.from({ length: (steps_ms.at(-1) - steps_ms[0]) / every_ms }, (_, nth) => steps_ms[0] + nth * every_ms);
+  const frames = [];
+  for (const time_ms of [...new Set([...steps_ms, ...between])].sort((one, other) => one - other)) {
+    const step = steps_ms.indexOf(time_ms);
+    if (step >= 0) await page.locator(".dots .dot").nth(step).dispatchEvent("click");
+    await seek(page, time_ms / 1_000);
+    frames.push({ png: await capture(page, part, { format: "png" }, 1), duration_ms: step >= 0 ? READING_MS : FRAME_MS });
+  }
+  return animate(page, frames, QUALITY);
+}
+
+for (const [name, { window, show, part = "body", moving }] of Object.entries(PICTURES)) {
   for (const theme of ["light", "dark"]) {
     test(`${name}, ${theme}`, () =>
       withPage({ ...window, theme, reducedMotion: "reduce" }, async (page) => {
         await show(page);
-        await take(page, part, `${name}-${theme}`);
+        const picture = await (moving ? film : still)(page, part, moving);
+        await mkdir(FOLDER, { recursive: true });
+        await writeFile(new URL(`${name}-${theme}.webp`, FOLDER), picture);
+        console.log(`docs/pictures/${name}-${theme}.webp: ${picture.length} bytes`);
       }));
   }
 }

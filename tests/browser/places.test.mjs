@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, site, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, site, state, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -18,7 +18,7 @@ async function openStory(page, fragment, url) {
 test("an engineer picks three regions and sees what a leader in each costs @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    await button(page, "New run").click();
+    await choose(page, "run", "New run");
     await page.locator(".places-form summary").click();
     for (const city of ["Jakarta", "Singapore", "Virginia"]) await button(page, city).click();
     assert.match(await page.locator(".places-form [role=status]").innerText(), /⚠/);
@@ -41,9 +41,9 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
     await page.locator(".about").getByText("local delay").waitFor();
     await shoot(page, "places-laboratory");
 
-    await button(page, "Map").click();
+    await choose(page, "view", "Map");
     await page.locator(".stage[data-lab=raft]").waitFor();
-    await button(page, "New run").click();
+    await choose(page, "run", "New run");
     assert.equal(await page.locator("[name=place-n3]").inputValue(), "virginia");
     assert.equal(await page.locator("[name=trip-jakarta-singapore]").inputValue(), "40");
   }));
@@ -51,7 +51,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
 test("cloud regions stand on the land, and a drag from a dot cuts no link", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    await button(page, "New run").click();
+    await choose(page, "run", "New run");
     await page.locator(".places-form summary").click();
     for (const name of ["Frankfurt", "Oregon"]) {
       await page.locator("[name=new-place]").fill(name);

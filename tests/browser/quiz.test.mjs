@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -76,7 +76,7 @@ test("a shared link asks the same, and does not tell", () =>
     const link = await page.evaluate(() => globalThis.lockstep.link());
     await withPage({ width: 390, height: 844, language: "id" }, async (other) => {
       await open(other, { fragment: new URL(link).hash });
-      await other.locator(".handle").click();
+      await show(other, "details");
       await other.getByRole("heading", { name: "Temukan bug yang ditanam" }).waitFor();
       const told = await other.locator(".panel").innerHTML();
       assert.ok(!told.includes("vote_twice") && !told.includes("dalam satu term (§5.2)"));

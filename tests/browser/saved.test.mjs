@@ -5,13 +5,13 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const named = (page, name) => dialog(page).getByRole("button", { name, exact: true });
 
 async function showKept(page) {
-  await page.getByRole("button", { name: "Save…" }).click();
+  await choose(page, "run", "Save…");
   await dialog(page).waitFor();
 }
 
@@ -212,7 +212,7 @@ test("embedded, there is stage and timeline, and what was asked for", () =>
     await page.goto("about:blank");
     await open(page, { url: `${site.url}?embed`, fragment: link.hash });
     await waitFor(page, () => globalThis.lockstep.state().replay === "verified");
-    assert.equal(await page.locator(".bar, .panel, .tools").count(), 0);
+    assert.equal(await page.locator(".bar, .panel, .tools, .faults, .chooser").count(), 0);
     for (const part of [".stage", ".scrubber"]) {
       const { y, height } = await page.locator(part).first().boundingBox();
       assert.ok(y >= 0 && height > 60 && y + height <= frame.height + 1, `${part} ${y} ${height}`);

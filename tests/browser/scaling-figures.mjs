@@ -30,7 +30,7 @@ const play = (page) =>
 // The tasks, in order. Each begins where the one before has left the page.
 const tasks = {
   "open at the end": (page, end_s) => seek(page, end_s),
-  metrics: (page) => page.getByRole("button", { name: "Metrics", exact: true }).click(),
+  metrics: (page) => page.keyboard.press("%"),
   "every tab": async (page) => {
     await page.keyboard.press("%");
     for (const tab of await page.getByRole("tab").all()) await tab.click();
@@ -38,7 +38,7 @@ const tasks = {
   },
   "search backwards": async (page) => {
     // No check fails, so the search reads the whole run.
-    await page.getByRole("button", { name: "Step to" }).click();
+    await page.getByRole("button", { name: "Speed:" }).click();
     await page.getByLabel("Step to").selectOption({ label: "check failure" });
     await page.locator(".step-to button").first().click();
   },
@@ -47,7 +47,8 @@ const tasks = {
   },
   [`${FRAMES} frames`]: play,
   [`${FRAMES} frames as a story`]: async (page) => {
-    await page.getByRole("button", { name: "Stories", exact: true }).click();
+    await page.getByRole("button", { name: "Lab:" }).click();
+    await page.getByRole("button", { name: "Show as a story" }).click();
     await page.waitForSelector(".course");
     await play(page);
   },
@@ -70,7 +71,7 @@ async function idle(page, devtools) {
 
 // In the page, before it starts: chooses the laboratory, and catches the memory of the program as it is loaded.
 function prepare() {
-  globalThis.localStorage["lockstep/view"] = "laboratory";
+  Object.assign(globalThis.localStorage, { "lockstep/view": "laboratory", "lockstep/details": "open", "lockstep/lanes": "open" });
   for (const name of ["instantiate", "instantiateStreaming"]) {
     const instantiate = WebAssembly[name];
     WebAssembly[name] = async (...given) => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, inEachLab, open, seek, shoot, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, inEachLab, open, seek, shoot, show, showTab, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, reducedMotion: "reduce" };
@@ -24,6 +24,7 @@ async function openFile(page, path) {
 
 async function toLaboratory(page) {
   await page.locator(".told .bar .lab").last().click();
+  await show(page, "lanes");
   await settled(page);
 }
 
@@ -100,6 +101,8 @@ for (const window of sideways) {
       await inEachLab(page, assertFills);
       await page.locator(".scrubber").scrollIntoViewIfNeeded();
       await assertFills("beside the timeline");
+      await page.locator(".unfold").click();
+      await page.locator(".folded").waitFor();
       assert.ok(await areInSight(page, ".play"));
       await shoot(page, `sideways-laboratory-${window.width}`);
     }));
@@ -129,8 +132,8 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
         const { width, height } = await box(page, ".scrubber");
         await page.locator(".scrubber").click({ position: { x: width / 2, y: height - 4 } });
         await waitFor(page, () => Math.abs(globalThis.lockstep.state().time_us / globalThis.lockstep.state().until_us - 0.5) < 0.01);
-        await inEachLab(page, () => assertLarge(".tools .button"));
-        await page.locator(".new-run").first().click();
+        await inEachLab(page, () => assertLarge(".run-bar .button"));
+        await choose(page, "run", "Simulasi baru");
         await assertLarge(".dialog h2");
       }));
   }
@@ -176,7 +179,9 @@ test("on an upright phone all of a lock story's picture is in sight", () =>
     await settled(page);
     const [stage, foot] = [await box(page, ".stage"), await box(page, ".foot")];
     assert.ok(stage.y + stage.height <= foot.y && (await smallestText(page, ".stage")) >= 11);
-    assert.ok(await areInSight(page, ".printer button"));
+    await show(page, "more");
+    await page.getByRole("button", { name: "Cetak lembar kerja" }).waitFor();
+    assert.ok(await areInSight(page, ".page-menu button:visible"));
   }));
 
 for (const window of [phone, sideways[0]]) {
@@ -203,6 +208,7 @@ test("on a laptop the answers follow their question", () =>
 test("on a laptop branches fit below eight lanes, and the largest cast keeps its text size", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {
     await open(page, { fragment: "#story=system-tour-4" });
+    await show(page, "lanes", "details");
     await page.locator(".limb").first().waitFor();
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height);
     const resources = [..."abcdefgh"].map((name) => `r${name}`);
@@ -259,7 +265,7 @@ test("on a laptop two branches and their figures stand beside each other, and th
     const [own, other] = [await box(page, ".scrubber"), await box(page, ".other .lanes")];
     assert.ok(own.y === other.y && own.x + own.width < other.x, "side by side");
     assert.ok((await box(page, ".stage")).height >= 240);
-    await page.getByRole("tab", { name: "Figures" }).click();
+    await showTab(page, "Figures");
     const written = () => page.locator(".beside tr", { hasText: "write-backs" }).locator("td").allInnerTexts();
     await page.locator(".beside .unlike").first().waitFor();
     const [here, there] = await written();
@@ -267,7 +273,7 @@ test("on a laptop two branches and their figures stand beside each other, and th
     await waitFor(page, () => globalThis.lockstep.state().branch === 1 && document.querySelector(".beside .unlike"));
     assert.ok(here !== there, "one of them writes back");
     assert.deepEqual(await written(), [there, here], "each column has its branch's own figures");
-    await page.getByRole("button", { name: "Metrics" }).click();
+    await choose(page, "view", "Metrics");
     await page.locator(".pairs").waitFor();
     const figures = await page.locator(".chart").evaluateAll((charts) =>
       charts.map((chart) => ({

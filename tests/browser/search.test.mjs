@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, state, unfold, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, show, state, withPage } from "./harness.mjs";
 
 const notice = (page) => page.locator(".notice");
 const tab = (page, name) => page.getByRole("tab", { name }).click();
@@ -28,7 +28,7 @@ async function whyCommitted(page) {
 test("steps with meaning go to the next commit and back", () =>
   withPage({}, async (page) => {
     await open(page);
-    await unfold(page, "Step to");
+    await show(page, "speed");
     await page.getByRole("button", { name: "Next: commit" }).click();
     const first = await moved(page, 0);
     await page.waitForSelector("text=commits up to entry 1");
@@ -46,7 +46,7 @@ test("steps with meaning go to the next commit and back", () =>
 test("a long search can be stopped", () =>
   withPage({}, async (page) => {
     await open(page);
-    await unfold(page, "Step to");
+    await show(page, "speed");
     await page.getByLabel("Step to").selectOption({ label: "check failure" });
     await page.locator(".step-to button").last().click();
     await page.waitForSelector(".notice:has-text('Searching')");

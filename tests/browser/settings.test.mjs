@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseScenario, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -80,7 +80,7 @@ test("the same seed with one switch turned is two clicks away, and what differs 
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await seek(page, 2);
-    await page.getByRole("toolbar").getByRole("button", { name: "Settings" }).click();
+    await choose(page, "run", /^Settings/);
     await button(page, "No-op on election: Compare with “on”").click();
     const words = page.locator(".difference");
     await words.waitFor();
@@ -209,7 +209,7 @@ test("on a phone the tools of a full Raft have room", () =>
 test("two leaders of one term are called that, and a failing check pushes no tab out of its panel", () =>
   withPage({ width: 1280, height: 800 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("bug-vote-twice");
+    await chooseScenario(page, "bug-vote-twice");
     await seek(page, 0.5);
     await page.getByText(/n[12] and n[12] both lead term 1, which must never happen\./).waitFor();
     await page.locator("#tab-checks.alarm").waitFor();
@@ -222,7 +222,7 @@ test("two leaders of one term are called that, and a failing check pushes no tab
 test("the stage stays where it is when a leader is selected, and a branch not seen ends where it grew", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("old-term-entry");
+    await chooseScenario(page, "old-term-entry");
     await seek(page, 1.8);
     const leader = (await leaderOf(page)).name;
     const server = page.locator(`.server[data-node=${leader}] .disc`);

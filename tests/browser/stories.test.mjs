@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { settled } from "./legibility.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -78,7 +78,7 @@ for (const [form, window] of Object.entries({ projector, phone })) {
         await waitFor(page, () => globalThis.lockstep.state().time_us === 230_000);
         const leader = page.locator('[data-node="n5"]');
         await leader.click();
-        await page.locator(".foot .button").first().click();
+        await page.locator(".node-menu [aria-keyshortcuts=K]").click();
         await waitFor(page, () => {
           const { leader } = globalThis.lockstep.state().state.situation;
           return leader && leader !== "n5";
@@ -189,6 +189,9 @@ test("on a projector, a failed check is the caption and its planted bug is named
     await seek(page, 3);
     const failure = await page.locator(".headline.failed").innerText();
     await page.keyboard.press("f");
+    assert.equal(await page.locator(".large .headline.failed").innerText(), failure);
+    assert.match(await page.locator(".planted").innerText(), /^Planted bug: \w/);
+    await choose(page, "run", "Show as a story");
     assert.equal(await page.locator(".sentence.failed").innerText(), failure);
     assert.match(await page.locator(".planted-bug").innerText(), /^Planted bug: \w/);
     await assertAccessible(page);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, state, unfold, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, show, state, withPage } from "./harness.mjs";
 
 const load = async (page) => {
   await open(page);
@@ -13,10 +13,10 @@ const load = async (page) => {
 
 const node = (page, name) => page.locator(`.stage [data-node=${name}]`);
 
-// Opens the menu of layers, and returns its buttons.
+// Opens the View menu, and returns the buttons of the layers.
 async function layers(page) {
-  await unfold(page, "Layer:");
-  return page.locator(".layers .dropdown-panel button");
+  await show(page, "view");
+  return page.locator(".layers button");
 }
 
 test("a crash is seen in every row, and in each layer alone", () =>
@@ -40,13 +40,13 @@ test("a crash is seen in every row, and in each layer alone", () =>
 test("on a phone, an order is edited, sold and shipped @quick", () =>
   withPage({ width: 390, height: 844 }, async (page) => {
     await load(page);
-    await page.getByRole("button", { name: /^Script/ }).click();
+    await choose(page, "run", /^Script/);
     const script = page.locator("textarea.script");
     await script.fill((await script.inputValue()).replaceAll("book", "cup"));
     await script.press("Enter");
     await seek(page, 2);
     assert.match(await node(page, "c1").textContent(), /cup · shipped · price 7/);
-    await page.getByRole("button", { name: "Open details" }).click();
+    await show(page, "details");
     await page.getByRole("tab", { name: "Shop" }).click();
     await page.locator(".books .plain").first().click();
     assert.match(await page.locator(".trail").innerText(), /shipped.*cup.*Parcels\s*1/s);
@@ -64,7 +64,7 @@ test("the shop goes on while each machine is stopped in turn", () =>
       // By now c1's copy of the price has expired, if its home was on that machine.
       await seek(page, start + 1.2);
       await node(page, "c1").click();
-      await page.getByRole("button", { name: /^Script/ }).click();
+      await choose(page, "run", /^Script/);
       await page.locator("textarea.script").press("Enter");
       await seek(page, start + 5);
       assert.match(await node(page, "c1").textContent(), new RegExp(`c1-${turn + 1} book.*shipped`), machine);

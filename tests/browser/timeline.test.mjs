@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, seek, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
+import { chooseScenario, open, seek, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
 
 // How many pieces the paths of this class have: lines of messages, say. Nothing where there are no such paths.
 const pieces = (page, selector) =>
@@ -38,7 +38,7 @@ async function openFile(page, scenario) {
 test("every process has a lane, and messages are lines from send to arrival, by kind @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.getByLabel("Scenario").selectOption("leader-crash");
+    await chooseScenario(page, "leader-crash");
     await seek(page, 2.5);
     const names = await page.locator(".lane-names g text").allTextContents();
     const { state: seen } = await state(page);

@@ -47,9 +47,10 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     await page.addInitScript(() => (localStorage["lockstep/view"] = "laboratory"));
     await page.goto(url);
     const buffer = Buffer.from(JSON.stringify({ lockstep: 1, seed: 77, ...scenario }));
+    await page.getByRole("button", { name: "Lab:" }).click();
     await page.locator(".file-button input").first().setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
     await page.waitForFunction(() => Number(globalThis.lockstep?.state().seed) === 77);
-    await page.getByRole("button", { name: "More" }).click();
+    await page.getByRole("button", { name: "Lab:" }).click();
     rounds.push(await page.locator(".dropdown-panel").getByRole("button", { name: "Find better settings" }).evaluate(measure));
     await page.close();
   }

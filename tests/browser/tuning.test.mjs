@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, shoot, state, unfold, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseLab, open, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] };
 const phone = { width: 390, height: 844, hasTouch: true, isMobile: true, theme: "dark" };
@@ -12,8 +12,7 @@ const rows = (page) => page.locator(".tuning-table tbody tr");
 const outage = async (row) => Number((await row.locator("td").first().innerText()).replace(/\D/g, ""));
 
 async function search(page) {
-  await unfold(page, "More");
-  await button(page.locator(".dropdown-panel"), "Find better settings").click();
+  await choose(page, "run", "Find better settings");
 }
 
 test("a story's search recommends a setting, whose run opens and which can be taken over", () =>
@@ -57,6 +56,7 @@ const VERDICT = { timeout: 300_000 };
 async function searchFile(page, scenario) {
   await open(page);
   const buffer = Buffer.from(JSON.stringify({ lockstep: 1, lab: "raft", seed: 77, ...scenario }));
+  await show(page, "run");
   await page.locator(".file-button input").first().setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
   await waitFor(page, () => globalThis.lockstep.state().seed === "77");
   await search(page);
@@ -105,8 +105,7 @@ test("a file opens during a search, Stop keeps the points, and a lab without Raf
 
     await button(page, "Search again").click();
     await rows(page).first().waitFor();
-    const file = { name: "a.json", mimeType: "application/json", buffer: Buffer.from('{"lockstep": 1, "lab": "raft", "seed": 77}') };
-    await page.locator(".file-button input").first().setInputFiles(file);
+    await page.evaluate(() => globalThis.lockstep.open('{"lockstep": 1, "lab": "raft", "seed": 77}'));
     await waitFor(page, () => globalThis.lockstep.state().seed === "77");
     assert.ok(await page.getByRole("progressbar").isVisible(), "the file did not wait for the search");
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { open, site, withPage } from "./harness.mjs";
+import { choose, open, site, withPage } from "./harness.mjs";
 
 const file = JSON.stringify({
   lockstep: 1, lab: "raft", seed: 3, config: { servers: 3 }, choices: [{ at: "1s", crash: "n2" }],
@@ -22,7 +22,7 @@ test("a scenario file is read, and written as it was read @quick", () =>
     await page.evaluate((text) => globalThis.lockstep.open(text), file);
     await opened(page, "file");
     assert.equal(await page.evaluate(() => globalThis.lockstep.state().state.servers.length), 3);
-    await page.getByRole("button", { name: "Save…" }).click();
+    await choose(page, "run", "Save…");
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as a file" }).click()]);
     const written = JSON.parse(await readFile(await download.path(), "utf8"));
     assert.equal(written.seed, 3);

@@ -186,8 +186,12 @@ pub enum Page {
     Tab(Tab),
     /// The next page of the side panel.
     NextTab,
-    /// The side panel is pulled up or down.
-    TimelineData(bool),
+    /// The details open or close.
+    Details(bool),
+    /// The first page is shown.
+    Home,
+    /// The list of stories is shown.
+    Stories,
     /// A dialog opens.
     Dialog(Dialog),
     /// The link of this moment is shown as a QR code.

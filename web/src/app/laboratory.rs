@@ -1,7 +1,7 @@
-//! The laboratory chunk: the header, stage and timeline of a run that is not told as a story.
+//! The laboratory chunk: the sentence, stage and timeline of a run that is not told as a story.
 //!
 //! With it and the [viewer](super::viewer), a shared run can be played and scrubbed. The side
-//! panel's pages, the menus and the dialogs come with the [lazy UI](super::lazy_ui).
+//! panel's pages, the node menu and the dialogs come with the [lazy UI](super::lazy_ui).
 
 use yew::Html;
 

@@ -48,6 +48,9 @@ pub trait LazyUi: Debug + Sync {
     /// Does something to the run.
     fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect>;
 
+    /// Shows a story's selection among the laboratory's details.
+    fn look_inside(&self, model: &mut Model) -> Vec<Effect>;
+
     /// Goes on comparing, in a frame.
     fn compare(&self, model: &mut Model);
 
@@ -65,6 +68,9 @@ pub trait LazyUi: Debug + Sync {
 
     /// What the browser is to be told of the run.
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
+
+    /// Draws the top bar's menu, and the story editor's button while that is open.
+    fn page_tools(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the open page of the laboratory's side panel.
     fn panel(&self, model: &Model, page: &Context) -> Html;
@@ -178,6 +184,10 @@ impl LazyUi for WholeLazyUi {
         features::interventions::make(model, choice)
     }
 
+    fn look_inside(&self, model: &mut Model) -> Vec<Effect> {
+        features::story::look_inside(model)
+    }
+
     fn compare(&self, model: &mut Model) {
         crate::branches::update::go_on_comparing(&mut model.branches, &mut model.run);
     }
@@ -200,6 +210,18 @@ impl LazyUi for WholeLazyUi {
 
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect> {
         features::trail::follow(model, woken)
+    }
+
+    fn page_tools(&self, model: &Model, page: &Context) -> Html {
+        let is_editing = model.author.stage != author::Stage::Closed && model.find.shown.is_none();
+        html! {
+            <>
+                if is_editing {
+                    { author::panel::pencil(&model.author, &page.of(Action::Author)) }
+                }
+                { view::page_menu::menu(model, page) }
+            </>
+        }
     }
 
     fn panel(&self, model: &Model, page: &Context) -> Html {

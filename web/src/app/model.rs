@@ -20,6 +20,7 @@ use crate::exercise_editor::Editor;
 use crate::film::Film;
 use crate::find::Find;
 use crate::futures::Futures;
+use crate::geometry::Form;
 use crate::inspect::Tab;
 use crate::interventions::Interventions;
 use crate::labs::{self, Labs};
@@ -76,8 +77,8 @@ pub struct Model {
     pub dialog: Option<Dialog>,
     /// The page of the side panel.
     pub tab: Tab,
-    /// Whether the side panel is pulled up, where it is a sheet.
-    pub sheet_open: bool,
+    /// Whether the side panel with the details is open.
+    pub shows_details: bool,
     /// What the page has to say.
     pub notice: Option<Notice>,
     /// What a new run would be.
@@ -250,6 +251,10 @@ pub struct Preferences {
     pub theme: Option<Theme>,
     /// Whether the page begins with the laboratory, and not with a story.
     pub laboratory: bool,
+    /// Whether the laboratory begins with its details open, in a wide window.
+    pub details: bool,
+    /// Whether the laboratory begins with its timeline unfolded.
+    pub lanes: bool,
 }
 
 /// A theme.
@@ -320,14 +325,14 @@ impl Model {
             preview: None,
             author: Author::default(),
             exercise_editor: None,
-            timeline: Timeline::default(),
+            timeline: Timeline { is_unfolded: preferences.lanes, ..Timeline::default() },
             metrics: Metrics::default(),
             futures: Futures::default(),
             answers: Answers::default(),
             interventions: Interventions::default(),
             dialog: None,
             tab: Tab::default(),
-            sheet_open: false,
+            shows_details: preferences.details && window.form == Form::Wide,
             notice: None,
             new_run: NewRun::default(),
             quiz: None,
@@ -394,6 +399,16 @@ impl Model {
             _ if self.run.window.dark => Theme::Dark,
             _ => Theme::Light,
         }
+    }
+
+    /// Tells whether the details open as a sheet that covers the picture, as on a phone.
+    pub(crate) fn has_sheet(&self) -> bool {
+        self.run.window.form == Form::Narrow
+    }
+
+    /// Closes the details if they cover the picture.
+    pub(crate) fn uncover(&mut self) {
+        self.shows_details &= !self.has_sheet();
     }
 
     /// Lists the tabs of the side panel that this run has, with their names.

@@ -197,7 +197,7 @@ impl Language {
             Shortcut::NewRun => self.word(Word::NewRun),
             Shortcut::Quiz => self.quiz(QuizWord::Title),
             Shortcut::NextTab => {
-                choose!(self, "Next tab of details", "Tab rincian berikutnya")
+                choose!(self, "Details, or their next tab", "Rincian, atau tab berikutnya")
             }
             Shortcut::Language => choose!(self, "Bahasa Indonesia", "English"),
             Shortcut::Theme => choose!(self, "Light or dark", "Terang atau gelap"),

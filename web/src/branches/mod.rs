@@ -40,8 +40,6 @@ pub struct Branches {
     pub entry: Option<(usize, String)>,
     /// The branch that is to be taken away, if that is confirmed.
     pub removing: Option<usize>,
-    /// Whether the list of notes is open.
-    pub listing: bool,
     /// The branch that the current one is to be compared with: the run was opened so.
     pub to_compare: Option<usize>,
     /// What the current branch is compared with.
@@ -103,8 +101,6 @@ pub enum Action {
     Edit(usize),
     /// A note is taken away.
     Drop(usize),
-    /// The list of notes opens or closes.
-    List,
     /// The cursor goes to a note.
     GoTo(usize),
     /// The cursor goes to the next note.

@@ -1,13 +1,11 @@
-//! Notes: what is said at some moments. The buttons beside the clock, the list that opens above
-//! them, and the flags on the ruler.
+//! Notes: what is said at some moments. Their page among the details, and the flags on the ruler.
 
 use lockstep_core::scenario::Caption;
 use yew::prelude::*;
 
+use crate::branches::Action;
 use crate::branches::words::BranchWord;
-use crate::branches::{Action, Branches};
 use crate::run::Run;
-use crate::run::embed::Control;
 use crate::timeline::Frame;
 use crate::ui::Page;
 use crate::ui::icons::{icon, icon_button, paths};
@@ -33,11 +31,11 @@ fn text(note: &Caption, language: Language) -> &str {
     }
 }
 
-/// From one note to the next, where there are any.
-fn walk(page: &Page<Action>, count: usize) -> Html {
+/// Draws the buttons that go from one note to the next, if there are any.
+pub(crate) fn walk(run: &Run, page: &Page<Action>) -> Html {
     html! {
         <span class="walk">
-            if count > 0 {
+            if !run.captions.is_empty() {
                 { small(page, BranchWord::Previous, paths::PREVIOUS, Action::Previous) }
                 { small(page, BranchWord::Next, paths::NEXT, Action::Next) }
             }
@@ -45,40 +43,18 @@ fn walk(page: &Page<Action>, count: usize) -> Html {
     }
 }
 
-/// Draws the button that opens the list of notes, where they are also written and stepped through.
-pub(crate) fn buttons(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
-    let count = run.captions.len();
-    if let Some(embed) = run.window.embed {
-        // They are its author's: who looks may go from one to the next.
-        return if embed.has(Control::Step) { walk(page, count) } else { Html::default() };
-    }
+/// Draws the list of notes, where they are also written and stepped through.
+pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
     html! {
-        <div class="notes">
-            <button
-                class="button"
-                aria-expanded={branches.listing.to_string()}
-                aria-controls="notes"
-                onclick={page.on::<MouseEvent>(Action::List)}
-            >
-                { page.language.branches(BranchWord::Notes) }
-                <span>
-                    if count > 0 {
-                        <kbd>{ count.to_string() }</kbd>
-                    }
-                </span>
-            </button>
-            <div id="notes" class="note-list" hidden={!branches.listing}>
-                if branches.listing {
-                    <div class="note-tools">
-                        <button class="button" onclick={page.on::<MouseEvent>(Action::Write)}>
-                            { icon(paths::EDIT) }
-                            { page.language.branches(BranchWord::Write) }
-                        </button>
-                        { walk(page, count) }
-                    </div>
-                    { list(run, page) }
-                }
+        <div id="notes" class="note-list">
+            <div class="note-tools">
+                <button class="button" onclick={page.on::<MouseEvent>(Action::Write)}>
+                    { icon(paths::EDIT) }
+                    { page.language.branches(BranchWord::Write) }
+                </button>
+                { walk(run, page) }
             </div>
+            { list(run, page) }
         </div>
     }
 }

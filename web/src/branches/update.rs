@@ -47,14 +47,13 @@ pub(crate) fn update(
         }
         Action::Write => return vec![Request::Write],
         Action::Edit(nth) => {
-            go_to(branches, run, nth);
+            go_to(run, nth);
             return vec![Request::Write];
         }
         Action::Drop(nth) => return vec![Request::Drop(nth)],
-        Action::List => branches.listing = !branches.listing,
-        Action::GoTo(nth) => go_to(branches, run, nth),
-        Action::Next => return neighbour(branches, run, true),
-        Action::Previous => return neighbour(branches, run, false),
+        Action::GoTo(nth) => go_to(run, nth),
+        Action::Next => return neighbour(run, true),
+        Action::Previous => return neighbour(run, false),
         Action::Compare(other) => {
             let other = other.filter(|other| *other != current);
             branches.compared = other.map(|other| begun(run, other));
@@ -109,10 +108,9 @@ fn remove(branches: &mut Branches, run: &mut Run) {
     }
 }
 
-fn go_to(branches: &mut Branches, run: &mut Run, nth: usize) {
+fn go_to(run: &mut Run, nth: usize) {
     let Some((branch, at)) = run.captions.get(nth).map(Caption::place) else { return };
     run.player.playing = false;
-    branches.listing = false;
     if branch != run.session.current_branch() {
         playback::leave(run, branch);
         run.session.switch(branch);
@@ -120,7 +118,7 @@ fn go_to(branches: &mut Branches, run: &mut Run, nth: usize) {
     playback::set_out(run, Goal::Moment(at));
 }
 
-fn neighbour(branches: &mut Branches, run: &mut Run, forward: bool) -> Vec<Request> {
+fn neighbour(run: &mut Run, forward: bool) -> Vec<Request> {
     let here = (run.session.current_branch(), run.session.moment());
     let before = run.captions.partition_point(|note| note.place() < here);
     let up_to = run.captions.partition_point(|note| note.place() <= here);
@@ -128,14 +126,14 @@ fn neighbour(branches: &mut Branches, run: &mut Run, forward: bool) -> Vec<Reque
     let Some(nth) = found.filter(|nth| *nth < run.captions.len()) else {
         return vec![Request::CannotDo(Reason::NoNote)];
     };
-    go_to(branches, run, nth);
+    go_to(run, nth);
     Vec::new()
 }
 
 /// Closes the topmost thing about branches that is open, if there is one.
 pub(crate) fn escape(branches: &mut Branches) -> bool {
-    let open = branches.entry.is_some() || branches.removing.is_some() || branches.listing;
-    (branches.entry, branches.removing, branches.listing) = (None, None, false);
+    let open = branches.entry.is_some() || branches.removing.is_some();
+    (branches.entry, branches.removing) = (None, None);
     open
 }
 

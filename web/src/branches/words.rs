@@ -29,8 +29,6 @@ pub enum BranchWord {
     Comparing,
     /// To go to the first difference.
     GoThere,
-    /// All notes.
-    Notes,
     /// To write at this moment.
     Write,
     /// To write it otherwise.
@@ -58,7 +56,6 @@ impl Language {
             BranchWord::NoBranch => choose!(self, "none", "tidak ada"),
             BranchWord::Comparing => choose!(self, "Comparing…", "Membandingkan…"),
             BranchWord::GoThere => choose!(self, "Go there", "Ke sana"),
-            BranchWord::Notes => choose!(self, "Notes", "Catatan"),
             BranchWord::Write => choose!(self, "Write a note", "Tulis catatan"),
             BranchWord::Edit => choose!(self, "Edit", "Ubah"),
             BranchWord::Next => choose!(self, "Next note", "Catatan berikutnya"),

@@ -28,6 +28,9 @@ const LANGUAGE: &str = "language";
 const THEME: &str = "theme";
 const VIEW: &str = "view";
 const LABORATORY: &str = "laboratory";
+const DETAILS: &str = "details";
+const LANES: &str = "lanes";
+const OPEN: &str = "open";
 const CELLS: &str = "cells";
 const TOUR: &str = "tour";
 const PROGRESS: &str = "progress";
@@ -56,10 +59,13 @@ fn recalled(name: &str) -> impl Iterator<Item = String> {
 pub fn recall() -> Preferences {
     let asked = || web_sys::window()?.navigator().language();
     let language = recalled(LANGUAGE).next().or_else(asked);
+    let is_open = |part| recalled(part).next().is_some_and(|state| state == OPEN);
     Preferences {
         language: language.and_then(|tag| Language::of_tag(&tag)).unwrap_or_default(),
         theme: recalled(THEME).next().and_then(|name| Theme::of_name(&name)),
         laboratory: recalled(VIEW).next().is_some_and(|view| view == LABORATORY),
+        details: is_open(DETAILS),
+        lanes: is_open(LANES),
     }
 }
 
@@ -69,6 +75,9 @@ pub fn remember(preferences: Preferences) {
     let _ = storage.set_item(&key(LANGUAGE), preferences.language.tag());
     let view = if preferences.laboratory { LABORATORY } else { "stories" };
     let _ = storage.set_item(&key(VIEW), view);
+    for (part, is_open) in [(DETAILS, preferences.details), (LANES, preferences.lanes)] {
+        let _ = storage.set_item(&key(part), if is_open { OPEN } else { "closed" });
+    }
     if let Some(theme) = preferences.theme {
         let _ = storage.set_item(&key(THEME), theme.name());
     }

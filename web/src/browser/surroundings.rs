@@ -232,8 +232,8 @@ fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Act
     if chores().is_some_and(|chores| chores.takes(event)) {
         return false;
     }
-    // These scroll, but where a story is told: its pages are its steps.
-    if matches!(key, "PageDown" | "PageUp") && !is_told(event) {
+    // These scroll, except in a story and in projector mode: there they go from step to step.
+    if matches!(key, "PageDown" | "PageUp") && !has_steps(event) {
         return false;
     }
     let allowed = |action: &Action| embed().is_none_or(|embed| action.is_allowed(embed));
@@ -250,9 +250,11 @@ fn target(event: &Event) -> Option<Element> {
     event.target()?.dyn_into().ok()
 }
 
-fn is_told(event: &Event) -> bool {
+fn has_steps(event: &Event) -> bool {
     let document = target(event).and_then(|target| target.owner_document());
-    document.is_some_and(|document| matches!(document.query_selector(".telling"), Ok(Some(_))))
+    document.is_some_and(|document| {
+        matches!(document.query_selector(".telling, .page.large"), Ok(Some(_)))
+    })
 }
 
 /// A dialog has its own keys; the browser closes it with Escape.

@@ -55,6 +55,6 @@ pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<
 fn can_zoom(model: &Model, by: f64) -> bool {
     match parts::recordings().filter(|_| recordings::is_shown(model)) {
         Some(chunk) => chunk.can_zoom(model, by),
-        None => model.timeline.can_zoom(&model.run, by),
+        None => !model.timeline.is_folded(&model.run) && model.timeline.can_zoom(&model.run, by),
     }
 }

@@ -11,7 +11,7 @@ use crate::futures::words::FutureWord;
 use crate::futures::{Action, Form, Mode};
 use crate::run::Run;
 use crate::search::compose::{fields, is_whole};
-use crate::search::events::{chosen, option, toggle};
+use crate::search::events::{chosen, option};
 use crate::ui::Page;
 use crate::words::words;
 
@@ -37,12 +37,6 @@ pub(crate) fn from_when(outcome: Outcome, page: &Page<Action>) -> Html {
 /// Draws the same button for an outcome that is no failure.
 pub(crate) fn when_decided(outcome: Outcome, page: &Page<Action>) -> Html {
     button("button from-when-on", FutureWord::WhenDecided, Action::FromWhen(outcome), page)
-}
-
-/// Opens the side panel's page of futures, or closes it.
-pub(crate) fn opener(is_open: bool, page: &Page<Action>) -> Html {
-    let action = if is_open { Action::Close } else { Action::Open };
-    toggle(page, page.language.futures(FutureWord::Futures), is_open, action)
 }
 
 /// What people usually fear in this lab, as far as the run has what it is about.

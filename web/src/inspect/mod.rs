@@ -40,14 +40,24 @@ pub enum Tab {
     Clients,
     /// The rules of the protocol.
     Rules,
-    /// Questions about futures. It has no tab: a button above the timeline opens it.
+    /// The notes on the run.
+    Notes,
+    /// Questions about futures.
     Futures,
 }
 
 impl Tab {
-    /// Every page with a tab, in order.
-    pub const ALL: [Self; 6] =
-        [Self::Inspect, Self::Logs, Self::Events, Self::Rules, Self::Checks, Self::Clients];
+    /// Every page, in order.
+    pub const ALL: [Self; 8] = [
+        Self::Inspect,
+        Self::Logs,
+        Self::Events,
+        Self::Rules,
+        Self::Checks,
+        Self::Clients,
+        Self::Notes,
+        Self::Futures,
+    ];
 }
 
 /// What is done in the side panel.

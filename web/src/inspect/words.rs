@@ -15,6 +15,7 @@ impl Language {
             Tab::Checks => Word::Checks,
             Tab::Clients => Word::Clients,
             Tab::Rules => Word::Rules,
+            Tab::Notes => return choose!(self, "Notes", "Catatan"),
             Tab::Futures => return self.futures(FutureWord::Futures),
         })
     }

@@ -120,11 +120,11 @@ impl Command {
     /// The interventions that a leader's menu has besides.
     pub(crate) const OF_LEADERS: [Self; 2] = [Self::Members, Self::Transfer];
 
-    /// The interventions under "Inject fault".
-    pub(crate) const FAULTS: [Self; 3] = [Self::Partition, Self::Network, Self::Luck];
+    /// The interventions in the network's menu.
+    pub(crate) const FAULTS: [Self; 4] = [Self::Partition, Self::Heal, Self::Network, Self::Luck];
 
-    /// The interventions beside "Inject fault". Healing is offered only while a link is cut.
-    pub(crate) const OF_RUN: [Self; 3] = [Self::Operate, Self::Settings, Self::Heal];
+    /// The interventions in the run's menu.
+    pub(crate) const OF_RUN: [Self; 2] = [Self::Operate, Self::Settings];
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-//! The row below the stage, with the interventions or the form of the one in progress, and the
-//! menu at a message.
+//! The row below the stage, with the form of the intervention in progress; the menu of the network,
+//! and the menu at a message.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::node_set::NodeSet;
@@ -40,19 +40,9 @@ pub(crate) fn bar(
     own: impl Fn(&Own) -> Html,
 ) -> Html {
     let names = run.session.names();
-    let row = match &interventions.tool {
+    match &interventions.tool {
         _ if interventions.is_dragging() => drag_bar(page, names, &interventions.aim(run)),
-        Tool::None => {
-            let of_message = Command::OF_MESSAGES.into_iter().filter(|_| is_message(run));
-            let offers = Command::OF_RUN.into_iter().chain(of_message).map(&offer);
-            let is_offered = |it: &Offer| match it.command {
-                Command::Heal => it.reason.is_none(),
-                _ => it.reason != Some(Reason::NoClients),
-            };
-            let offers: Vec<Offer> = offers.filter(is_offered).collect();
-            let faults = Command::FAULTS.map(&offer);
-            html! { <Commands {faults} {offers} resumes={is_held(run)} page={page.clone()} /> }
-        }
+        Tool::None => at_hand(run, page, offer),
         Tool::Cut { from, both_ways, clogs } => cut_bar(page, names, *from, *both_ways, *clogs),
         Tool::Transfer { from } => transfer_bar(page, names, *from),
         Tool::Members { leader, voters, learners } => {
@@ -62,8 +52,7 @@ pub(crate) fn bar(
         Tool::Operate(form) => operation_bar(page, names, form),
         Tool::Own { form, .. } => own(form),
         Tool::Numbers(form) => numbers::bar(page, run, form),
-    };
-    html! { <div class="tools-box">{ row }</div> }
+    }
 }
 
 /// Says what letting go would come to.
@@ -84,19 +73,36 @@ fn is_held(run: &Run) -> bool {
     held.any(|message| run.selection == Some(Selection::Message(message.id)))
 }
 
+/// Draws the interventions that apply only now: those of a selected message, and Heal while a link
+/// is cut.
+fn at_hand(run: &Run, page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> Html {
+    let of_message = Command::OF_MESSAGES.into_iter().filter(|_| is_message(run)).map(&offer);
+    let heal = Some(offer(Command::Heal)).filter(|heal| heal.reason.is_none());
+    let offers: Vec<Offer> = of_message.chain(heal).collect();
+    html! {
+        if !offers.is_empty() {
+            <div class="tools" role="toolbar" aria-label={page.word(Word::Actions)}>
+                { for offers.iter().map(|offer| offered(page, *offer, is_held(run))) }
+            </div>
+        }
+    }
+}
+
+/// Draws the menu of the network's faults.
+pub(crate) fn network_menu(page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> Html {
+    html! { <Network faults={Command::FAULTS.map(offer)} page={page.clone()} /> }
+}
+
 #[derive(Clone, Debug, PartialEq, Properties)]
-struct CommandsProps {
+struct NetworkProps {
     faults: [Offer; Command::FAULTS.len()],
-    offers: Vec<Offer>,
-    resumes: bool,
     page: Page<Action>,
 }
 
-/// Draws the interventions that concern no single node. A button that does not apply now says why
-/// when it is pressed.
+/// Draws each fault with its meaning. A button that does not apply now says why when it is pressed.
 #[component]
-fn Commands(props: &CommandsProps) -> Html {
-    let CommandsProps { faults, offers, resumes, page } = props;
+fn Network(props: &NetworkProps) -> Html {
+    let NetworkProps { faults, page } = props;
     let language = page.language;
     let fault = |offer: &Offer| {
         html! {
@@ -107,15 +113,10 @@ fn Commands(props: &CommandsProps) -> Html {
         }
     };
     html! {
-        <div class="tools" role="toolbar" aria-label={page.word(Word::Actions)}>
-            <Dropdown class="faults upwards" label={language.inject_fault()}>
-                <ul>{ for faults.iter().map(fault) }</ul>
-                <p>{ language.other_faults() }</p>
-            </Dropdown>
-            <div class="commands">
-                { for offers.iter().map(|offer| offered(page, *offer, *resumes)) }
-            </div>
-        </div>
+        <Dropdown class="faults" label={language.network_menu()}>
+            <ul>{ for faults.iter().map(fault) }</ul>
+            <p>{ language.other_faults() }</p>
+        </Dropdown>
     }
 }
 

@@ -29,7 +29,7 @@ impl Language {
             Command::Delay => return choose!(self, "Delay", "Tunda"),
             Command::Hold => return choose!(self, "Hold", "Tahan"),
             Command::Deliver => return choose!(self, "Deliver", "Antarkan"),
-            Command::Network => return choose!(self, "Network", "Jaringan"),
+            Command::Network => return choose!(self, "Delay and loss", "Tunda dan hilang"),
             Command::Luck => return choose!(self, "Reseed", "Ganti seed"),
             Command::Clock => return choose!(self, "Clock", "Jam"),
             Command::Disk => return "Disk",
@@ -40,9 +40,9 @@ impl Language {
         })
     }
 
-    /// Returns the label of the menu of faults.
-    pub(crate) const fn inject_fault(self) -> &'static str {
-        choose!(self, "Inject fault", "Beri gangguan")
+    /// Returns the label of the menu of the network's faults.
+    pub(crate) const fn network_menu(self) -> &'static str {
+        choose!(self, "Network", "Jaringan")
     }
 
     /// Returns the hint at the faults that are not in that menu.

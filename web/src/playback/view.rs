@@ -1,5 +1,4 @@
-//! The upper row of the timeline: play, step, time, speed, notes, and whether the replay
-//! matched.
+//! The controls of playback: play, step, time and speed, and whether the replay matched.
 
 use lockstep_core::sim::time::Moment;
 use web_sys::HtmlInputElement;
@@ -13,30 +12,20 @@ use crate::ui::icons::{icon, paths};
 use crate::words::Word;
 use crate::words::number::{digest, grouped, rest_of_seconds};
 
-/// The row. Other features have their buttons in it: `steps` go to the next commit, say, and
-/// `notes` to what is said at some moments.
-pub(crate) fn row<A>(run: &Run, page: &Page<A>, steps: Html, notes: Html) -> Html {
-    let scene = &run.scene;
-    let travelling = run.session.is_travelling() && !run.player.playing && !run.player.is_held;
+/// Draws the buttons, the time and the speed in one row.
+pub(crate) fn row<A>(run: &Run, page: &Page<A>) -> Html {
     html! {
         <div class="transport">
-            { buttons(page, run, scene.moment == Moment::START) }
-            if run.window.embed.is_none() {
-                { steps }
-            }
-            { clock(page, scene.moment.time_us, scene.steps()) }
-            if shows(run.window.embed, Control::Speed) {
-                { speed_slider(page, run.player.speed) }
-            }
-            <span class="space" />
-            { notes }
-            { replay_state(page, run.replay, travelling) }
+            { buttons(run, page) }
+            { clock(run, page) }
+            { speed_slider(run, page) }
         </div>
     }
 }
 
-/// Play, and one event back or forward.
-fn buttons<A>(page: &Page<A>, run: &Run, at_start: bool) -> Html {
+/// Draws Play, and the buttons for one event back and forward.
+pub(crate) fn buttons<A>(run: &Run, page: &Page<A>) -> Html {
+    let at_start = run.scene.moment == Moment::START;
     let playing = run.player.playing;
     let (play, picture) =
         if playing { (Word::Pause, paths::PAUSE) } else { (Word::Play, paths::PLAY) };
@@ -73,8 +62,9 @@ fn buttons<A>(page: &Page<A>, run: &Run, at_start: bool) -> Html {
     }
 }
 
-/// The time of the run to the microsecond, and how many steps it took.
-fn clock<A>(page: &Page<A>, time_us: u64, steps: u64) -> Html {
+/// Draws the time of the run to the microsecond, and how many steps it took.
+pub(crate) fn clock<A>(run: &Run, page: &Page<A>) -> Html {
+    let (time_us, steps) = (run.scene.moment.time_us, run.scene.steps());
     html! {
         <div class="clock">
             <span class="time">
@@ -89,9 +79,12 @@ fn clock<A>(page: &Page<A>, time_us: u64, steps: u64) -> Html {
     }
 }
 
-/// The speed, on a logarithmic scale.
-fn speed_slider<A>(page: &Page<A>, speed: Speed) -> Html {
-    let act = page.run.clone();
+/// Draws the speed on a logarithmic scale, if the page has that control.
+pub(crate) fn speed_slider<A>(run: &Run, page: &Page<A>) -> Html {
+    if !shows(run.window.embed, Control::Speed) {
+        return Html::default();
+    }
+    let (act, speed) = (page.run.clone(), run.player.speed);
     let oninput = Callback::from(move |event: InputEvent| {
         let input = event.target_dyn_into::<HtmlInputElement>();
         if let Some(stop) = input.and_then(|input| input.value().parse().ok()) {
@@ -115,9 +108,10 @@ fn speed_slider<A>(page: &Page<A>, speed: Speed) -> Html {
 }
 
 /// Says whether the replay matches the digest in its link.
-fn replay_state<A>(page: &Page<A>, replay: Replay, travelling: bool) -> Html {
+pub(crate) fn replay_state<A>(run: &Run, page: &Page<A>) -> Html {
+    let travelling = run.session.is_travelling() && !run.player.playing && !run.player.is_held;
     let short = |value| digest(value)[..4].to_owned();
-    let (class, text) = match replay {
+    let (class, text) = match run.replay {
         Replay::Underway { .. } => ("underway", page.word(Word::Replaying).to_owned()),
         _ if travelling => ("underway", page.word(Word::Replaying).to_owned()),
         Replay::Unclaimed => ("own", String::new()),

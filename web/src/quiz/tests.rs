@@ -23,7 +23,7 @@ fn with(bug: Bug) -> Model {
 
 #[test]
 fn on_a_phone_what_is_to_be_done_is_not_hidden() {
-    assert!(with(Bug::VoteTwice).sheet_open);
+    assert!(with(Bug::VoteTwice).shows_details);
 }
 
 #[test]

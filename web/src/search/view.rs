@@ -11,7 +11,6 @@ use crate::search::target::{breakpoints, failure_of};
 use crate::search::words::SearchWord;
 use crate::search::{Action, Search, Target};
 use crate::ui::Page;
-use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
 
 /// Back and on to the nearest of something.
@@ -41,15 +40,14 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
     });
     let label = page.language.search(SearchWord::StepTo);
     html! {
-        <Dropdown class="skip upwards" stays_open=true {label}>
-            <div class="step-to">
-                { button(SearchWord::Previous, paths::BACK_TO, true) }
-                <select class="field" aria-label={label} {onchange}>
-                    { for Target::all().enumerate().filter(is_here).map(item) }
-                </select>
-                { button(SearchWord::Next, paths::FORWARD_TO, false) }
-            </div>
-        </Dropdown>
+        <div class="step-to">
+            <span>{ label }</span>
+            { button(SearchWord::Previous, paths::BACK_TO, true) }
+            <select class="field" aria-label={label} {onchange}>
+                { for Target::all().enumerate().filter(is_here).map(item) }
+            </select>
+            { button(SearchWord::Next, paths::FORWARD_TO, false) }
+        </div>
     }
 }
 

@@ -78,8 +78,6 @@ pub struct Telling {
     pub left_at: Option<usize>,
     /// Where a finger was put down on the sentence, in pixels from the left.
     pub pressed: Option<i32>,
-    /// Whether the run is here from the laboratory, and goes back there.
-    pub from_laboratory: bool,
 }
 
 /// The way from a question about futures through one of them, and back to the story.
@@ -164,6 +162,8 @@ pub enum Action {
     Choose(usize),
     /// The run is to be told from now on, or no longer: then it is in the laboratory.
     Tell(bool),
+    /// The selection is to be shown among the laboratory's details.
+    LookInside,
     /// The timeline is pulled up, or down.
     Taller(bool),
     /// A node is cut off from all others.
@@ -183,6 +183,8 @@ pub enum Request {
     OpenNext(Story),
     /// Intervene in the run.
     Intervene(Choice),
+    /// Show the selection among the laboratory's details.
+    LookInside,
     /// Show a future that ends otherwise.
     ShowOther,
     /// Come back from a future.

@@ -86,19 +86,22 @@ fn who_acts_leaves_the_story_as_it_was() {
 }
 
 #[test]
-fn a_run_of_the_laboratory_is_shown_to_a_room_and_goes_back_there() {
+fn a_room_is_shown_the_laboratory_or_its_run_as_a_story() {
     let mut model = page();
     let mark = |time_us| Caption::new(Moment::before(time_us), String::new(), String::new());
     model.run.captions = [300_000, 600_000].map(mark).into();
     act(&mut model, [Action::Play(Play::Seek(600_000))]);
     settle(&mut model);
     act(&mut model, [Action::Page(Page::ToggleProjector)]);
-    assert!(model.story.is_some() && !model.preferences.laboratory);
+    assert!(model.story.is_none(), "the projector shows the laboratory");
+    told(&mut model, story::Action::Back);
+    assert_eq!(model.run.scene.moment.time_us, 300_000, "the remote goes from note to note");
+    told(&mut model, story::Action::Next);
+    told(&mut model, story::Action::Tell(true));
     assert_eq!((telling(&model).steps(&model.run).len(), step(&model)), (2, Some(1)));
     told(&mut model, story::Action::Back);
     assert_eq!(model.run.scene.moment.time_us, 300_000);
-    act(&mut model, [Action::Page(Page::Escape)]);
-    assert!(model.story.is_none(), "it is back in the laboratory");
+    assert!(model.run.window.projector);
 }
 
 #[test]

@@ -64,6 +64,7 @@ pub(crate) fn update(
             }
         }
         Action::Taller(on) => telling.is_tall = on,
+        Action::LookInside => return Some(Request::LookInside),
         Action::Tell(_) => {}
     }
     None
@@ -98,21 +99,6 @@ pub(crate) fn tell_here(story: &mut Option<Telling>, run: &mut Run) {
     draw(run, true);
 }
 
-/// The run is shown to a room, or no longer: as a story, since only that can be read from the back
-/// row. One from the laboratory goes back there afterwards.
-pub(crate) fn project(story: &mut Option<Telling>, run: &mut Run, on: bool) {
-    if on && story.is_none() {
-        let branch = run.session.current_branch();
-        *story = Some(Telling { branch, from_laboratory: true, ..Telling::default() });
-        run.player.playing = false;
-    } else if !on && story.as_ref().is_some_and(|telling| telling.from_laboratory) {
-        *story = None;
-    } else {
-        return;
-    }
-    draw(run, on);
-}
-
 /// Draws the run anew, where everything stands in a story or in the laboratory.
 fn draw(run: &mut Run, is_told: bool) {
     run.lay_out(is_told);
@@ -123,10 +109,6 @@ fn draw(run: &mut Run, is_told: bool) {
 
 /// Another run was opened, and is told too: it begins where its author begins.
 pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool) {
-    story.take_if(|telling| telling.from_laboratory);
-    if run.window.projector && story.is_none() {
-        return project(story, run, true);
-    }
     let Some(telling) = story else { return };
     let (told, branch) = match run.origin {
         // The gallery's stories are told on their first branch: on another one somebody has acted.

@@ -22,7 +22,7 @@ pub(crate) fn row(
     signs: &'static str,
     offer: Option<Html>,
 ) -> Html {
-    let look = button(page.language.telling(TellWord::LookInside), page.on(Action::Tell(false)));
+    let look = button(page.language.telling(TellWord::LookInside), page.on(Action::LookInside));
     selected(run, page, command, Some(look)).unwrap_or_else(|| {
         let hint = page.language.telling(TellWord::Hint);
         // A phone has room for one of them: first for what one can do, then for what one sees.

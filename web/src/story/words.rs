@@ -80,7 +80,7 @@ impl Language {
     #[must_use]
     pub const fn telling(self, word: TellWord) -> &'static str {
         match word {
-            TellWord::Story => choose!(self, "Stories", "Cerita"),
+            TellWord::Story => choose!(self, "Show as a story", "Tampilkan sebagai cerita"),
             TellWord::Laboratory => choose!(self, "Laboratory", "Laboratorium"),
             TellWord::First => choose!(
                 self,

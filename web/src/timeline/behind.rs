@@ -88,6 +88,8 @@ impl Behind {
         }
         if place.is_some() {
             self.update_states(input);
+        }
+        if place.is_some() && !input.frame.is_folded() {
             self.update_columns(input);
             self.update_bars(input);
         }

@@ -9,7 +9,7 @@ use crate::timeline::words::TimelineWord;
 use crate::timeline::{Action, Filter, Timeline};
 use crate::ui::Page;
 use crate::ui::dropdown::Dropdown;
-use crate::ui::icons::{icon_button, message_icon, paths};
+use crate::ui::icons::{icon, icon_button, message_icon, paths};
 use crate::ui::kinds::Group;
 use crate::words::Language;
 
@@ -17,14 +17,24 @@ use crate::words::Language;
 /// stands for it.
 pub(crate) type Named = (Group, &'static str, MessageKind);
 
-/// The row above the lanes. `more`: the buttons of other features.
-pub(crate) fn row(
-    timeline: &Timeline,
-    run: &Run,
-    page: &Page<Action>,
-    groups: Vec<Named>,
-    more: Html,
-) -> Html {
+/// Draws the arrow that unfolds the timeline, or folds it.
+pub(crate) fn arrow(is_folded: bool, page: &Page<Action>) -> Html {
+    let label = page.language.timeline(TimelineWord::Unfold);
+    html! {
+        <button
+            class="icon-button unfold"
+            aria-label={label}
+            title={label}
+            aria-expanded={(!is_folded).to_string()}
+            onclick={page.on::<MouseEvent>(Action::Unfold(is_folded))}
+        >
+            { icon(if is_folded { paths::UP } else { paths::DOWN }) }
+        </button>
+    }
+}
+
+/// Draws the row above the unfolded lanes.
+pub(crate) fn row(timeline: &Timeline, run: &Run, page: &Page<Action>, groups: Vec<Named>) -> Html {
     html! {
         <div class="lens" role="group" aria-label={page.language.timeline(TimelineWord::Row)}>
             <View page={page.clone()} filter={timeline.filter} {groups} />
@@ -34,7 +44,6 @@ pub(crate) fn row(
                     { page.language.timeline(TimelineWord::Whole) }
                 </button>
             }
-            { more }
         </div>
     }
 }

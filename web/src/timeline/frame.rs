@@ -22,6 +22,9 @@ const MANY_LANES: u32 = 8;
 const NAME: u32 = 12;
 /// The room for all lanes, in pixels, while the timeline has its usual height.
 const LANES: u32 = 150;
+/// The room for all lanes of a folded timeline, and the most that one of them takes, in pixels.
+const FOLDED_LANES: u32 = 27;
+const FOLDED_LANE: u32 = 5;
 /// The shortest window, in microseconds.
 pub const SHORTEST_US: u64 = 500;
 
@@ -61,6 +64,18 @@ impl Frame {
     pub fn lower(self, extra: u32) -> Self {
         let lower = LOWER_LANE + extra / self.lanes.max(1);
         Self { pitch: self.pitch.min(lower), ..self }
+    }
+
+    /// Returns the same frame with thin lanes, which fit into the bottom bar.
+    #[must_use]
+    pub fn folded(self) -> Self {
+        Self { pitch: (FOLDED_LANES / self.lanes.max(1)).clamp(1, FOLDED_LANE), ..self }
+    }
+
+    /// Tells whether the lanes are too thin for names and messages.
+    #[must_use]
+    pub const fn is_folded(&self) -> bool {
+        self.pitch <= FOLDED_LANE
     }
 
     /// The time that it shows.

@@ -117,7 +117,7 @@ pub fn paint(lanes: &[Lane<'_>], frame: &Frame, edge_us: u64) -> Vec<Stroke> {
     let painted = LaneState::ALL.into_iter().zip(paths).map(|(state, path)| Stroke {
         class: format!("stretch {}", state_class(state)),
         path,
-        thickness: thickness(state, frame.pitch),
+        thickness: thickness(state, frame.pitch).map(|usual| usual.min(frame.pitch.max(2) - 1)),
     });
     let ahead = Stroke { class: "ahead".to_owned(), path: ahead, thickness: None };
     painted.chain([ahead]).filter(|stroke| !stroke.path.is_empty()).collect()

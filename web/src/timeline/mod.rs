@@ -67,6 +67,10 @@ const PRINTED: u32 = 666;
 /// How the run is looked at in time.
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
+    /// Whether the user has unfolded the lanes: see [`Timeline::is_folded`].
+    pub is_unfolded: bool,
+    /// The number of results that other features had for the unfolded lanes after the last action.
+    pub results: u8,
     /// Which part of time is shown, in microseconds; `None` for the whole run.
     pub window: Option<Window>,
     /// Which messages are drawn.
@@ -158,6 +162,8 @@ pub enum Action {
     Pan(f64),
     /// The whole run is shown.
     Whole,
+    /// The lanes are unfolded, or folded into the bottom bar.
+    Unfold(bool),
     /// The lanes become taller by so many pixels, or lower where negative.
     Taller(i32),
     /// Their handle is taken hold of, so many pixels from the top of the window; or let go of.
@@ -187,7 +193,15 @@ impl Timeline {
     /// The timeline of another run: looked at in the same way.
     #[must_use]
     pub fn cleared(&self) -> Self {
-        Self { filter: self.filter, extra: self.extra, ..Self::default() }
+        let Self { is_unfolded, filter, extra, .. } = *self;
+        Self { is_unfolded, filter, extra, ..Self::default() }
+    }
+
+    /// Tells whether the lanes are thin lines in the laboratory's bottom bar. Paper and an embedded
+    /// page always have them in full, and a story folds its own timeline.
+    #[must_use]
+    pub fn is_folded(&self, run: &Run) -> bool {
+        !self.is_unfolded && !run.window.prints && run.window.embed.is_none() && !run.is_told()
     }
 
     /// The part of time that is shown, in microseconds.
@@ -213,6 +227,9 @@ impl Timeline {
             measured => measured,
         };
         let frame = Frame::new(self.window_us(run), width, lanes, self.extra);
+        if self.is_folded(run) {
+            return frame.folded();
+        }
         // The frame of another page may be low, too. On paper there is room.
         let is_low =
             is_compared || run.window.embed.is_some() || run.window.low && !run.window.prints;
@@ -233,7 +250,7 @@ impl Timeline {
             line: run.aspect(),
             branch: run.session.current_branch(),
             frame,
-            timeline_data: self.reading.timeline_data(),
+            timeline_data: self.reading.timeline_data().filter(|_| !frame.is_folded()),
             filter: self.filter,
             selection: run.selection,
             selected_at: self.selected.as_ref().map(|event| (event.time_us, event.node)),

@@ -21,6 +21,7 @@ use crate::ui::kinds::Group;
 
 fn page(time_us: u64) -> Model {
     let mut model = Model::new(Preferences::default(), Surroundings::default());
+    act(&mut model, timeline::Action::Unfold(true));
     act(&mut model, timeline::Action::Measured(1_000));
     seek(&mut model, time_us);
     model

@@ -31,8 +31,13 @@ pub(crate) fn update(
     is_compared: bool,
     action: Action,
 ) -> Option<Request> {
+    // The keys for a closer look need the lanes.
+    if timeline.is_folded(run) && matches!(action, Action::Zoom(..) | Action::Walk(_)) {
+        timeline.is_unfolded = true;
+    }
     let frame = timeline.frame(run, is_compared);
     match action {
+        Action::Unfold(unfolds) => (timeline.is_unfolded, timeline.window) = (unfolds, None),
         Action::Measured(width) => run.window.line_px = width,
         Action::Press(touch, pans) => return press(timeline, run, &frame, touch, pans),
         Action::Move(touch) => return moved(timeline, run, &frame, touch),
@@ -168,7 +173,8 @@ fn pan(timeline: &mut Timeline, run: &Run, by_us: f64) {
 }
 
 fn pointed(timeline: &Timeline, run: &Run, frame: &Frame, touch: Touch) -> Option<Hit> {
-    let within = touch.y > f64::from(RULER) && touch.y < f64::from(frame.bottom());
+    let within =
+        !frame.is_folded() && touch.y > f64::from(RULER) && touch.y < f64::from(frame.bottom());
     let timeline_data = timeline.reading.timeline_data().filter(|_| within)?;
     hit(&run.session, timeline_data, (frame, timeline.filter), (touch.x, touch.y), touch.reach)
 }
@@ -201,7 +207,9 @@ fn press(
         _ => None,
     };
     let press = match (pointed(timeline, run, frame, touch), second) {
-        (_, Some(first)) if first.id != touch.id => Press::Pinch([first, touch]),
+        (_, Some(first)) if first.id != touch.id && !frame.is_folded() => {
+            Press::Pinch([first, touch])
+        }
         _ if below && timeline.window.is_some() => Press::Strip,
         _ if pans => Press::Pan(touch.x),
         (Some(hit), _) => Press::Pick(hit, touch),

@@ -89,7 +89,8 @@ pub(crate) fn line(
     let now_us = scene.moment.time_us;
     let horizon_us = horizon_us(run);
     let frame = &input.frame;
-    let height = frame.bottom() + AXIS + STRIP;
+    let is_folded = frame.is_folded();
+    let height = frame.bottom() + AXIS + if is_folded { 0 } else { STRIP };
     let grown = scene.branches[scene.branch].parent.map(|(_, moment)| moment.time_us);
     let grown = grown.filter(|time_us| frame.shows(*time_us));
     let [press, turn, release, leave] =
@@ -97,7 +98,9 @@ pub(crate) fn line(
             .map(|gesture| pointer(page, gesture));
     html! {
         <div class="line">
-            { names(run, page, frame) }
+            if !is_folded {
+                { names(run, page, frame) }
+            }
             <div
                 class={classes!("scrubber", timeline.pointed.map(|_| "pointing"))}
                 role="slider"
@@ -138,7 +141,9 @@ pub(crate) fn line(
                         }
                     </g>
                     { over.above_cursor }
-                    { strip(frame, horizon_us, now_us) }
+                    if !is_folded {
+                        { strip(frame, horizon_us, now_us) }
+                    }
                 </svg>
             </div>
         </div>

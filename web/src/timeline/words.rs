@@ -23,6 +23,8 @@ pub enum TimelineWord {
     Whole,
     /// A handle.
     Taller,
+    /// The arrow that unfolds the timeline.
+    Unfold,
     /// A key.
     PanBack,
     /// A key.
@@ -50,6 +52,7 @@ impl Language {
             TimelineWord::ZoomIn => choose!(self, "Zoom in", "Perbesar"),
             TimelineWord::ZoomOut => choose!(self, "Zoom out", "Perkecil"),
             TimelineWord::Whole => choose!(self, "Whole run", "Seluruhnya"),
+            TimelineWord::Unfold => choose!(self, "Lanes and branches", "Lajur dan cabang"),
             TimelineWord::Taller => choose!(self, "Height of the timeline", "Tinggi lini masa"),
             TimelineWord::PanBack => choose!(self, "Earlier on the timeline", "Geser ke awal"),
             TimelineWord::PanForward => choose!(self, "Later on the timeline", "Geser ke akhir"),

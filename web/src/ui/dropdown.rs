@@ -2,7 +2,7 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, Node};
+use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::ui::icons::{icon, paths};
@@ -17,7 +17,7 @@ pub(crate) struct Props {
     pub(crate) name: Option<AttrValue>,
     /// Classes that place and style the panel: see `web/style/menus.css`.
     pub(crate) class: &'static str,
-    /// Whether the panel stays open after a click in it.
+    /// Whether the panel stays open after a choice in it.
     #[prop_or_default]
     pub(crate) stays_open: bool,
     pub(crate) children: Html,
@@ -36,14 +36,25 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
             move || drop(listeners)
         }
     });
+    let by_pointer = use_mut_ref(|| false);
     let toggle = {
-        let is_open = is_open.clone();
-        move |_| is_open.set(!*is_open)
+        let (is_open, by_pointer) = (is_open.clone(), by_pointer.clone());
+        move |event: MouseEvent| {
+            by_pointer.replace(event.detail() > 0);
+            is_open.set(!*is_open);
+        }
+    };
+    // Each arrow key changes a list, so a keyboard user closes the panel with Escape.
+    let chosen = {
+        let (setter, stays_open) = (is_open.setter(), props.stays_open);
+        move |_| setter.set(stays_open || !*by_pointer.borrow())
     };
     let close = {
         let (setter, button, stays_open) = (is_open.setter(), button.clone(), props.stays_open);
         move |event: MouseEvent| {
-            if stays_open {
+            let item =
+                event.target_dyn_into::<Element>().and_then(|it| it.closest("button, a").ok()?);
+            if stays_open || item.is_none() {
                 return;
             }
             // A keyboard user would lose their place when the panel disappears.
@@ -66,7 +77,9 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
                 { icon(paths::DOWN) }
             </button>
             if *is_open {
-                <div class="dropdown-panel" onclick={close}>{ props.children.clone() }</div>
+                <div class="dropdown-panel" onclick={close} onchange={chosen}>
+                    { props.children.clone() }
+                </div>
             }
         </div>
     }

@@ -157,6 +157,7 @@ pub(crate) mod paths {
     pub(crate) const PRINTER: &str = "M5.5 3h9v3h-9zM3 7h14v7h-2.5v3h-9v-3H3zm4 5v3.5h6V12z";
     pub(crate) const PROJECTOR: &str = "M3 3h5v1.6H4.6V8H3zM12 3h5v5h-1.6V4.6H12zM3 12\
                                                   h1.6v3.4H8V17H3zM15.4 12H17v5h-5v-1.6h3.4z";
+    pub(crate) const MORE: &str = "M2 8.5h3v3H2zM8.5 8.5h3v3h-3zM15 8.5h3v3h-3z";
     pub(crate) const UP: &str = "M4.5 12.2 10 6.8l5.5 5.4-1.1 1.1L10 9l-4.4 4.3z";
     pub(crate) const DOWN: &str = "M4.5 7.8 10 13.2l5.5-5.4-1.1-1.1L10 11 5.6 6.7z";
 }

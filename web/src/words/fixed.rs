@@ -112,7 +112,6 @@ words! {
     Checks: "Checks", "Uji";
     Clients: "Clients", "Klien";
     Rules: "Rules", "Aturan";
-    OpenPanel: "Open details", "Buka rincian";
     ClosePanel: "Close details", "Tutup rincian";
     WholePicture: "Whole picture", "Seluruh gambar";
     LargerPicture: "Larger", "Perbesar";

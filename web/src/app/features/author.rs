@@ -26,7 +26,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Tell => {
             story::update::tell_here(&mut model.story, &mut model.run);
-            (model.branches.listing, model.dialog, model.notice) = (false, None, None);
+            (model.dialog, model.notice) = (None, None);
         }
         Request::Focus => return vec![Effect::Focus(SENTENCE_FIELD)],
         Request::Open(scenario) => {

@@ -108,7 +108,8 @@ pub(crate) fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Share => return share(model),
         Request::Panel(is_open) => {
             page::show_tab(model, if is_open { Tab::Futures } else { Tab::Inspect });
-            model.sheet_open = is_open && model.story.is_none();
+            model.uncover();
+            model.shows_details |= is_open && model.story.is_none();
         }
         Request::Go(step) => {
             come_back(model);
@@ -147,8 +148,7 @@ fn come_back(model: &mut Model) -> Option<()> {
     if let Some(telling) = story {
         (telling.way, telling.detour) = (None, Detour::None);
     }
-    // On a phone the side panel would cover the run.
-    model.sheet_open = false;
+    model.uncover();
     reveal(model);
     Some(())
 }

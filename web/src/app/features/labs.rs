@@ -86,6 +86,7 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),
         Request::Inspect => {
             model.tab = Tab::Inspect;
+            model.shows_details |= model.story.is_none() && !model.has_sheet();
             Vec::new()
         }
         Request::Open(scenario, story, focus, node) => {

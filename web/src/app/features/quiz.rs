@@ -27,13 +27,13 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Draw => vec![Effect::DrawBug],
         Request::Open(scenario) => {
             let effects = open::install(model, &scenario, Origin::Own);
-            // On a phone, what is to be done stands in the sheet.
-            model.sheet_open = true;
+            // The task stands among the details.
+            model.shows_details = true;
             effects
         }
         Request::Show => {
             model.notice = None;
-            model.sheet_open = true;
+            model.shows_details = true;
             page::show_tab(model, Tab::Checks);
             // A story has no side panel.
             features::story::visit_laboratory(model)

@@ -63,7 +63,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Hush => model.notice = None,
         Request::CloseDialog => model.dialog = None,
         Request::Inspect => model.tab = Tab::Inspect,
-        Request::OpenPanel => model.sheet_open = true,
+        Request::OpenPanel => model.shows_details = true,
         Request::SearchEvents => {
             model.tab = Tab::Events;
             return vec![Effect::Focus(SEARCH_FIELD)];

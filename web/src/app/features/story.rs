@@ -7,13 +7,26 @@ use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
+use crate::branches;
 use crate::find;
 use crate::futures;
+use crate::inspect::Tab;
 use crate::story;
 use crate::story::{Action, Request};
 
 /// Something about how the run is told.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    // In the laboratory, a presenter's remote goes from note to note.
+    if model.story.is_none() && model.run.window.projector {
+        let note = match action {
+            Action::Next => Some(branches::Action::Next),
+            Action::Back => Some(branches::Action::Previous),
+            _ => None,
+        };
+        if let (Some(note), Some(lazy_ui)) = (note, lazy_ui()) {
+            return lazy_ui.act(model, app::action::Action::Branches(note));
+        }
+    }
     match story::update::update(&mut model.story, &mut model.run, action) {
         Some(request) => carry_out(model, request),
         None => Vec::new(),
@@ -29,11 +42,6 @@ pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
 /// Returns the answer that touching a node gives to the story's question, if it gives one.
 pub(crate) fn answer(model: &Model, node: NodeId) -> Option<String> {
     model.story.as_ref().filter(|_| !model.author.writes())?.answered_by(&model.run, node)
-}
-
-/// The run is shown to a room, or no longer.
-pub(crate) fn project(model: &mut Model, on: bool) {
-    story::update::project(&mut model.story, &mut model.run, on);
 }
 
 /// Another run was opened. `has_cursor`: its author says where it begins.
@@ -53,6 +61,13 @@ pub(crate) fn visit_laboratory(model: &mut Model) -> Vec<Effect> {
     effects
 }
 
+/// Shows the selection among the laboratory's details.
+pub(crate) fn look_inside(model: &mut Model) -> Vec<Effect> {
+    let mut effects = visit_laboratory(model);
+    effects.extend(app::update::page::open_tab(model, Tab::Inspect));
+    effects
+}
+
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::OpenNext(story) => {
@@ -60,6 +75,9 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::Intervene(choice) => {
             lazy_ui().map(|lazy_ui| lazy_ui.intervene(model, choice)).unwrap_or_default()
+        }
+        Request::LookInside => {
+            lazy_ui().map(|lazy_ui| lazy_ui.look_inside(model)).unwrap_or_default()
         }
         Request::ShowOther => of_futures(model, futures::Action::Show(0)),
         Request::Return { goes_on } => {
@@ -73,10 +91,6 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             model.preferences.laboratory = laboratory;
             model.author.close();
             let mut effects = vec![Effect::Prefer(model.preferences, model.theme())];
-            // The laboratory is not for a room.
-            if laboratory && std::mem::take(&mut model.run.window.projector) {
-                effects.push(Effect::Fullscreen(false));
-            }
             // The laboratory gets a run of its own, and the attempt stays in the browser's history.
             if laboratory && model.exercise.is_some() {
                 let open = app::action::Action::Open(Open::Lab(model.run.scene.lab));

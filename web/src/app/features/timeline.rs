@@ -10,11 +10,32 @@ use crate::timeline::{Action, Frame, Input, Request};
 /// Something that happens to the timeline.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let is_compared = model.branches.compared.is_some();
-    match timeline::update::update(&mut model.timeline, &mut model.run, is_compared, action) {
-        Some(Request::Seek(time_us)) => playing::play(model, Play::Seek(time_us)),
-        Some(Request::Select(selection)) => select(model, Some(selection)),
-        None => Vec::new(),
+    let mut effects =
+        match timeline::update::update(&mut model.timeline, &mut model.run, is_compared, action) {
+            Some(Request::Seek(time_us)) => playing::play(model, Play::Seek(time_us)),
+            Some(Request::Select(selection)) => select(model, Some(selection)),
+            None => Vec::new(),
+        };
+    if let Action::Unfold(unfolds) = action {
+        model.preferences.lanes = unfolds;
+        effects.push(Effect::Prefer(model.preferences, model.theme()));
     }
+    effects
+}
+
+/// Unfolds the timeline if it has a new result to show, after every action.
+pub(crate) fn reveal(model: &mut Model) {
+    let results = results(model);
+    model.timeline.is_unfolded |= results > model.timeline.results;
+    model.timeline.results = results;
+}
+
+/// Counts the results that only the unfolded timeline shows: a comparison, a curve of futures, and
+/// the causes of an event.
+fn results(model: &Model) -> u8 {
+    let has_curve = model.futures.asked.as_ref().is_some_and(|asked| asked.course().is_some());
+    let shown = [model.branches.compared.is_some(), has_curve, model.search.cone.is_some()];
+    if model.story.is_some() { 0 } else { shown.map(u8::from).iter().sum() }
 }
 
 /// Reads a slice of the run for the timeline, after every action. Returns `true` if there is more.

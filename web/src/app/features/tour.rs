@@ -13,8 +13,7 @@ use crate::tour::{Action, FAILED_OR_RECOVERED};
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let mut effects = features::story::visit_laboratory(model);
     model.metrics.is_open = action == Action::Metrics;
-    // On a phone, the sheet would cover the charts.
-    model.sheet_open = !model.metrics.is_open;
+    model.shows_details = !model.metrics.is_open;
     match action {
         Action::Events => {
             page::show_tab(model, Tab::Events);

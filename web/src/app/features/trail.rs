@@ -44,8 +44,8 @@ fn view(model: &Model) -> View {
         (Some(Shown::Comparison(_)), _) => View::Comparison,
         (Some(Shown::Logs), _) => View::Logs,
         (None, Some(telling)) if telling.is_home => View::Welcome,
-        (None, Some(telling)) if !telling.from_laboratory => View::Story,
-        _ if model.sheet_open && is_narrow => View::TimelineData,
+        (None, Some(_)) => View::Story,
+        _ if model.shows_details && is_narrow => View::TimelineData,
         _ => View::Laboratory,
     }
 }
@@ -88,7 +88,7 @@ pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str)
     match trail.view {
         _ if was_asked => {}
         Some(View::Dialog) => model.dialog = None,
-        Some(View::TimelineData) if view == Some(View::Laboratory) => model.sheet_open = false,
+        Some(View::TimelineData) if view == Some(View::Laboratory) => model.shows_details = false,
         _ => return false,
     }
     (trail.view, trail.is_behind) = (view, true);

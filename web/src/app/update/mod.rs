@@ -5,6 +5,8 @@
 
 pub(crate) mod arrival;
 #[cfg(test)]
+mod frame_tests;
+#[cfg(test)]
 mod link_tests;
 pub(crate) mod open;
 pub(crate) mod page;
@@ -111,6 +113,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     arrange_picture(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
+    features::timeline::reveal(model);
     goes_on |= features::timeline::keep_up(model);
     // The timeline may have read more since.
     goes_on |= features::search::find_cone(model);

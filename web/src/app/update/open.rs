@@ -220,6 +220,8 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.title.clone_from(&scenario.title);
     model.run.source.clone_from(&scenario.source);
     model.quiz = Quiz::of(scenario);
+    // The task of a quiz stands among the details.
+    model.shows_details |= model.quiz.is_some() && !model.has_sheet();
     model.find.shown = None;
     model.film = Film::default();
     model.author = Author::default();

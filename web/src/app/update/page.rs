@@ -1,12 +1,13 @@
 //! The page itself: language, theme, panels and dialogs.
 
-use crate::app::action::Page;
+use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Dialog, Model, Notice};
-use crate::app::update::say;
+use crate::app::update::{say, update};
 use crate::branches;
-use crate::find;
+use crate::find::{self, Shown};
+use crate::futures;
 use crate::inspect::Tab;
 use crate::interventions::Tool;
 use crate::new_run::NewRun;
@@ -33,14 +34,24 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         }
         Page::Projector(on) => return project(model, on),
         Page::ToggleProjector => return project(model, !model.run.window.projector),
-        Page::Tab(tab) => show_tab(model, tab),
+        Page::Tab(tab) => return open_tab(model, tab),
         Page::NextTab => {
             let current = Tab::ALL.iter().position(|tab| *tab == model.tab).unwrap_or(0);
-            let mut later = Tab::ALL.into_iter().cycle().skip(current + 1).take(Tab::ALL.len());
+            // The key first opens the details where they were left.
+            let from = current + usize::from(model.shows_details);
+            let mut later = Tab::ALL.into_iter().cycle().skip(from).take(Tab::ALL.len());
             let next = later.find(|tab| model.has_tab(*tab));
-            show_tab(model, next.unwrap_or_default());
+            return open_tab(model, next.unwrap_or_default());
         }
-        Page::TimelineData(open) => model.sheet_open = open,
+        Page::Details(open) => {
+            model.shows_details = open;
+            if !model.has_sheet() {
+                model.preferences.details = open;
+                return prefer(model);
+            }
+        }
+        Page::Home => return leave(model, Action::Open(Open::Welcome)),
+        Page::Stories => return leave(model, Action::Find(find::Action::Show(Shown::Overview))),
         Page::Dialog(dialog) => return open_dialog(model, dialog),
         Page::ShowCode => return features::paper::show_code(model),
         Page::Print => return features::paper::print(model),
@@ -64,15 +75,31 @@ fn prefer(model: &Model) -> Vec<Effect> {
     vec![Effect::Prefer(model.preferences, model.theme())]
 }
 
+/// Goes to the first page or the stories. The next visit no longer begins in the laboratory.
+fn leave(model: &mut Model, action: Action) -> Vec<Effect> {
+    model.preferences.laboratory = false;
+    let mut effects = prefer(model);
+    effects.extend(update(model, action));
+    effects
+}
+
 /// Projector mode begins or ends.
 fn project(model: &mut Model, on: bool) -> Vec<Effect> {
     if model.run.window.projector == on {
         return Vec::new();
     }
     model.run.window.projector = on;
-    model.branches.listing = false;
-    features::story::project(model, on);
     vec![Effect::Fullscreen(on)]
+}
+
+/// Opens the details at one of their sections.
+pub(crate) fn open_tab(model: &mut Model, tab: Tab) -> Vec<Effect> {
+    model.shows_details |= model.story.is_none();
+    if tab == Tab::Futures {
+        return features::futures::update(model, futures::Action::Open);
+    }
+    show_tab(model, tab);
+    Vec::new()
 }
 
 pub(crate) fn show_tab(model: &mut Model, tab: Tab) {
@@ -123,8 +150,8 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         model.interventions.tool = Tool::None;
     } else if model.notice.is_some() {
         model.notice = None;
-    } else if model.sheet_open {
-        model.sheet_open = false;
+    } else if model.shows_details && model.has_sheet() {
+        model.shows_details = false;
     } else if model.run.window.projector {
         return project(model, false);
     } else {

@@ -342,8 +342,7 @@ fn escape_closes_one_thing_at_a_time() {
 fn preferences_are_shown_and_remembered() {
     let mut model = page();
     let effects = act(&mut model, [Action::Page(Page::Language(Language::Indonesian))]);
-    let mut preferences =
-        Preferences { language: Language::Indonesian, theme: None, laboratory: false };
+    let mut preferences = Preferences { language: Language::Indonesian, ..Preferences::default() };
     assert_eq!(effects, [Effect::Prefer(preferences, Theme::Light)]);
     let effects = act(&mut model, [Action::Page(Page::OtherTheme)]);
     preferences.theme = Some(Theme::Dark);

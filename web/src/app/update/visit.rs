@@ -25,7 +25,8 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     let was_in_laboratory = model.trail.view == Some(View::Laboratory);
     let held = state.and_then(Held::of_text);
     let list = Shown::of_fragment(fragment).filter(|_| !is_embedded);
-    (model.dialog, model.sheet_open, model.find.shown) = (None, false, None);
+    (model.dialog, model.find.shown) = (None, None);
+    model.uncover();
     let mut effects = match &held {
         Some(held) => resume(model, held),
         None if list.is_some() => Vec::new(),
@@ -51,7 +52,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
 
 /// Shows a run as it was left.
 fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
-    let was_told = model.story.as_ref().is_some_and(|telling| !telling.from_laboratory);
+    let was_told = model.story.is_some();
     let is_told = match view {
         Some(View::Laboratory | View::TimelineData) => false,
         // The entry does not say: a story is told again where stories are preferred.

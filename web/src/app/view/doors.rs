@@ -10,7 +10,6 @@ use crate::exercise;
 use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
 use crate::tour::view::{Entry, entry};
-use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::icon;
 use crate::words::{Language, choose};
 
@@ -91,8 +90,8 @@ fn Doors(props: &Props) -> Html {
     }
 }
 
-/// Draws the laboratory's lab chooser.
-pub(crate) fn chooser(page: &Context, current: Lab) -> Html {
+/// Draws the labs for the run's menu.
+pub(crate) fn choices(page: &Context, current: Lab) -> Html {
     let language = page.language;
     let lab = |lab: Lab| {
         html! {
@@ -107,16 +106,7 @@ pub(crate) fn chooser(page: &Context, current: Lab) -> Html {
             </button>
         }
     };
-    let name = language.lab(current);
-    html! {
-        <Dropdown
-            class="chooser"
-            name={format!("Lab: {name}")}
-            label={html! { <>{ emblem(current) }{ name }</> }}
-        >
-            { families(language, lab) }
-        </Dropdown>
-    }
+    families(language, lab)
 }
 
 /// Draws all labs under the headings of their families.

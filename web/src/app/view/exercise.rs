@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::view::{Context, dialogs, notice, spoken, stage_card, story};
+use crate::app::view::{Context, dialogs, header, notice, spoken, stage_card};
 use crate::exercise::Solving;
 use crate::exercise::view::{self, Additions};
 use crate::find::{self, Shown};
@@ -24,7 +24,7 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     };
     html! {
         <div class="page told solving">
-            { story::bar(model, None, page) }
+            { header::bar(model, page) }
             { view::page(solving, run, &page.of(Action::Exercise), added) }
             { spoken(model) }
             { dialogs::open(model, page) }

@@ -4,24 +4,20 @@
 
 use yew::prelude::*;
 
-use crate::app::action::{Action, Page};
-use crate::app::model::{Dialog, Model};
-use crate::app::view::{Context, dialogs, doors, header, spoken, stage_card, timeline_card};
+use crate::app::action::Action;
+use crate::app::model::Model;
+use crate::app::view::{Context, dialogs, header, spoken, stage_card, timeline_card};
 use crate::exercise_editor::{self, Editor, view, words};
-use crate::words::Word;
 
 /// Draws the page.
 pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {
     let own = page.of(Action::ExerciseEditor);
-    let new_run = page.on::<MouseEvent>(Action::Page(Page::Dialog(Dialog::NewRun)));
     let close = own.on::<MouseEvent>(exercise_editor::Action::Close);
     html! {
         <div class="page">
-            <header class="bar laboratory-bar editor-bar">
-                { header::logo() }
+            <header class="bar editor-bar">
+                { header::home(page) }
                 <h1>{ words::MAKE.of(page.language) }</h1>
-                { doors::chooser(page, model.run.scene.lab) }
-                <button class="button" onclick={new_run}>{ page.word(Word::NewRun) }</button>
                 <div class="page-tools">
                     { header::language(page) }
                     <button class="button" onclick={close}>

@@ -1,87 +1,113 @@
-//! The bar at the top of the laboratory, and the controls that it shares with a story's bar.
+//! The bar at the top of every page: the way home, the three parts, the language, a menu and Share.
 
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
-use crate::app::model::{Dialog, Theme};
-use crate::app::view::{Context, about, doors, picker, use_page};
-use crate::exercise_editor;
-use crate::run::Origin;
-use crate::saved;
-use crate::saved::SavedWord;
+use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
+use crate::app::view::Context;
+use crate::exercise;
+use crate::find::{self, Shown};
 use crate::story;
+use crate::story::strip;
 use crate::story::words::TellWord;
-use crate::tuning;
-use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
-use crate::ui::licenses;
 use crate::words::{Language, Word, choose};
 
-/// Three dots.
-const MORE: &str = "M2 8.5h3v3H2zM8.5 8.5h3v3h-3zM15 8.5h3v3h-3z";
-
-/// The state that the bar shows.
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) lab: Lab,
-    pub(crate) origin: Origin,
-    pub(crate) theme: Theme,
-    /// Whether the user is to find a planted bug.
-    pub(crate) quiz: bool,
-    /// The planted bugs that may be named.
-    pub(crate) bugs: Vec<AnyBug>,
+/// The part of the page that is shown below the bar.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Place {
+    /// The first page.
+    Home,
+    /// The list of stories, a search or the course.
+    Stories,
+    Story,
+    Comparison,
+    /// The list of exercises, one of them, practice or marking.
+    Exercises,
+    Logs,
+    Laboratory,
 }
 
-/// Draws the bar: name, lab, scenario, files and the page's own settings.
-#[component]
-pub(crate) fn Header(props: &Props) -> Html {
-    let page = use_page();
-    let new_run = Action::Page(Page::Dialog(Dialog::NewRun));
+/// Returns the part of the page that is shown.
+pub(crate) fn place(model: &Model) -> Place {
+    match (&model.find.shown, &model.story) {
+        (Some(Shown::Exercises | Shown::Practice | Shown::Marking), _) => Place::Exercises,
+        (Some(Shown::Comparison(_)), _) => Place::Comparison,
+        (Some(Shown::Logs), _) => Place::Logs,
+        (Some(Shown::Overview | Shown::Search(_) | Shown::Course), _) => Place::Stories,
+        (None, Some(telling)) if telling.is_home => Place::Home,
+        (None, Some(_)) => Place::Story,
+        (None, None) if model.exercise.is_some() => Place::Exercises,
+        (None, None) => Place::Laboratory,
+    }
+}
+
+/// Draws the bar. The first page has the product's purpose in it, and leads to the lists by itself.
+pub(crate) fn bar(model: &Model, page: &Context) -> Html {
+    let place = place(model);
+    let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
+        let (current, onclick) = (is_current.then_some("page"), page.click(action));
+        html! { <button class="lab" aria-current={current} {onclick}>{ label }</button> }
+    };
+    let in_stories = matches!(place, Place::Stories | Place::Story | Place::Comparison);
+    let to_stories = || Action::Page(Page::Stories);
+    let to_exercises = || Action::Find(find::Action::Show(Shown::Exercises));
+    let to_laboratory = || Action::Story(story::Action::Tell(false));
+    let (stories, laboratory) =
+        (page.language.telling(TellWord::All), page.language.telling(TellWord::Laboratory));
+    let exercises = exercise::list::heading(page.language);
+    // The menu keeps its room until its chunk has loaded.
+    let awaited = || html! { <span class="icon-button">{ icon(paths::MORE) }</span> };
     html! {
-        <header class="bar laboratory-bar">
-            { logo() }
-            <h1 class="brand">{ "Lockstep" }</h1>
-            <button
-                class="lab stories"
-                onclick={page.on::<MouseEvent>(Action::Story(story::Action::Tell(true)))}
-            >
-                { page.language.telling(TellWord::Story) }
-            </button>
-            { doors::chooser(&page, props.lab) }
-            <div class="picker-box">
-                { picker::list(&page, props.lab, props.origin, props.quiz) }
-            </div>
-            <button class="button new-run" onclick={page.on::<MouseEvent>(new_run)}>
-                { page.word(Word::NewRun) }
-            </button>
-            { about::open_file(&page, choose!(page.language, "Open…", "Buka…")) }
-            <button
-                class="button new-run"
-                title={page.word(Word::KeepTitle)}
-                onclick={page.on::<MouseEvent>(Action::Saved(saved::Action::Show))}
-            >
-                { page.language.saved(SavedWord::Button) }
-            </button>
-            if props.lab.has_store() {
-                { tuning::view::way_in(&page.of(Action::Tuning), "tuning-in-bar") }
+        <header class="bar">
+            if place == Place::Home {
+                { logo() }
+                <div class="product">
+                    <h1>{ "Lockstep" }</h1>
+                    <p>{ page.word(Word::Tagline) }</p>
+                </div>
+            } else {
+                <h1 class="brand">{ home(page) }</h1>
+                { part(stories, in_stories, to_stories) }
+                { part(exercises, place == Place::Exercises, to_exercises) }
             }
+            { part(laboratory, place == Place::Laboratory, to_laboratory) }
             <div class="page-tools">
-                { language(&page) }
-                { more(&page, props.theme) }
-                <button
-                    class="primary"
-                    aria-label={page.word(Word::ShareMoment)}
-                    onclick={page.on::<MouseEvent>(Action::Share)}
-                >
-                    { page.word(Word::Share) }
-                </button>
+                { language(page) }
+                { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
+                if matches!(place, Place::Story | Place::Comparison | Place::Laboratory) {
+                    { share(model, page, place) }
+                }
             </div>
-            if !props.bugs.is_empty() {
-                { planted("planted", page.language, &props.bugs) }
-            }
         </header>
+    }
+}
+
+/// Draws the button that leads to the first page.
+pub(crate) fn home(page: &Context) -> Html {
+    let onclick = page.click(|| Action::Page(Page::Home));
+    html! {
+        <button class="to-start" aria-label="Lockstep" {onclick}>
+            { logo() }
+            <span class="wide-only">{ "Lockstep" }</span>
+        </button>
+    }
+}
+
+/// Draws Share. It stands back while a story waits for a guess.
+fn share(model: &Model, page: &Context, place: Place) -> Html {
+    let telling = model.story.as_ref().filter(|_| place == Place::Story && !model.author.writes());
+    let asks = telling.is_some_and(|telling| strip::asks_quietly(telling, &model.run));
+    html! {
+        <button
+            class={classes!("primary", "share", asks.then_some("quiet"))}
+            aria-label={(place == Place::Laboratory).then(|| page.word(Word::ShareMoment))}
+            onclick={page.click(|| Action::Share)}
+        >
+            { page.word(Word::Share) }
+        </button>
     }
 }
 
@@ -113,38 +139,6 @@ pub(crate) fn language(page: &Context) -> Html {
         >
             <span>{ other.own_name() }</span>
         </button>
-    }
-}
-
-/// Draws the menu of the page's own settings.
-fn more(page: &Context, theme: Theme) -> Html {
-    let theme = match theme.other() {
-        Theme::Light => Word::ThemeLight,
-        Theme::Dark => Word::ThemeDark,
-    };
-    let item = |class: Option<&'static str>, word, picture, action| {
-        let onclick = page.on::<MouseEvent>(Action::Page(action));
-        html! {
-            <button class={classes!("button", class)} {onclick}>
-                { page.word(word) }
-                { picture }
-            </button>
-        }
-    };
-    let name = choose!(page.language, "More", "Lainnya");
-    let make_exercise = page.click(|| Action::ExerciseEditor(exercise_editor::Action::Begin));
-    let (wide_only, key) = (Some("wide-only"), html! { <kbd>{ "?" }</kbd> });
-    html! {
-        <Dropdown class="page-menu" {name} label={icon(MORE)}>
-            { item(None, theme, icon(paths::THEME), Page::OtherTheme) }
-            { item(wide_only, Word::Projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
-            { item(wide_only, Word::Keys, key, Page::Dialog(Dialog::Keys)) }
-            { tuning::view::way_in(&page.of(Action::Tuning), "") }
-            <button class="button" onclick={make_exercise}>
-                { exercise_editor::words::MAKE.of(page.language) }
-            </button>
-            { licenses::link(page.language) }
-        </Dropdown>
     }
 }
 

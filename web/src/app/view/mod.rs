@@ -13,10 +13,12 @@ pub(crate) mod exercise_editor;
 pub(crate) mod finder;
 pub(crate) mod header;
 pub(crate) mod notice;
+pub(crate) mod page_menu;
 pub(crate) mod panel;
 pub(crate) mod paper;
 pub(crate) mod picker;
 pub(crate) mod practice;
+pub(crate) mod run_bar;
 pub(crate) mod stage_card;
 pub(crate) mod story;
 pub(crate) mod story_futures;
@@ -103,7 +105,7 @@ fn opening(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// The laboratory: stage, panel and timeline; within another page without the panel.
+/// Draws the laboratory: a sentence, the picture and the bottom bar, with details on request.
 pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
     if model.exercise.is_some() || model.exercise_editor.is_some() {
         return classroom::view(model, page);
@@ -111,19 +113,15 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
     if model.run.window.embed.is_some() {
         return embedded(model, page);
     }
-    let has_tree = model.run.scene.branches.len() > 1 && model.branches.compared.is_none();
+    let window = &model.run.window;
     html! {
-        <div class="page">
-            <header::Header
-                lab={model.run.session.config().lab()}
-                origin={model.run.origin}
-                theme={model.theme()}
-                quiz={model.quiz.is_some()}
-                bugs={named_bugs(model)}
-            />
-            <main class={classes!("layout", has_tree.then_some("branched"))}>
+        <div class={classes!("page", window.projector.then_some("large"))}>
+            { header::bar(model, page) }
+            <main class="layout">
                 { stage_card::card(model, page) }
-                { panel::card(model, page) }
+                if model.shows_details || window.prints {
+                    { panel::card(model, page) }
+                }
                 { timeline_card::card(model, page) }
             </main>
             { spoken(model) }

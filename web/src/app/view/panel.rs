@@ -1,4 +1,5 @@
-//! The side panel: why things are as they are. On a phone it is a sheet that is pulled up.
+//! The details: a panel that opens beside the picture, one section at a time. On a phone it is a
+//! sheet over the page.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::session::CheckReport;
@@ -8,7 +9,7 @@ use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, lab_page};
-use crate::branches::{compare, figures};
+use crate::branches::{compare, figures, notes};
 use crate::futures;
 use crate::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
 use crate::interventions::lie;
@@ -16,27 +17,27 @@ use crate::quiz;
 use crate::run::Selection;
 use crate::run::history::Judged;
 use crate::search::{events, view as breakpoints};
-use crate::ui::icons::{icon, paths};
+use crate::ui::icons::{icon_button, paths};
 use crate::words::Word;
 use crate::words::liars::failure_by_liars;
 
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let current = shown_tab(model);
-    let has_tab = Tab::ALL.contains(&current);
-    let class = classes!("card", "panel", model.sheet_open.then_some("open"));
+    let close = page.word(Word::ClosePanel);
     let loading = || html! { <p class="hint">{ page.word(Word::Loading) }</p> };
     html! {
-        <aside {class} aria-label={page.word(Word::Panel)}>
-            { handle(page, model.sheet_open) }
-            { tabs(page, current, &alarms(model), &model.tabs(page.language)) }
+        <aside class="panel" aria-label={page.word(Word::Panel)}>
+            <div class="panel-head">
+                { tabs(page, current, &alarms(model), &model.tabs(page.language)) }
+                { icon_button(&page.of(Action::Page), close, paths::CLOSE, Page::Details(false)) }
+            </div>
             <div
                 key={tab_id(current)}
                 class="panel-body"
                 role="tabpanel"
                 id="panel"
-                aria-labelledby={has_tab.then_some(tab_id(current))}
-                aria-label={(!has_tab).then_some(page.language.tab(current))}
+                aria-labelledby={tab_id(current)}
                 tabindex="0"
             >
                 { lazy_ui().map_or_else(loading, |lazy_ui| lazy_ui.panel(model, page)) }
@@ -47,8 +48,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
 
 /// Returns the page to show. A tab that an earlier run left open may not exist in this one.
 fn shown_tab(model: &Model) -> Tab {
-    let is_missing = Tab::ALL.contains(&model.tab) && !model.has_tab(model.tab);
-    if is_missing { Tab::Inspect } else { model.tab }
+    if model.has_tab(model.tab) { model.tab } else { Tab::Inspect }
 }
 
 /// What the panel's page says.
@@ -77,6 +77,7 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         }
         Tab::Logs => logs::matrix(&own, &run.scene.view),
         Tab::Events => events::panel(&search.listing, run, &searches),
+        Tab::Notes => notes::panel(run, &page.of(Action::Branches)),
         Tab::Futures => futures::panel::page(&model.futures, run, &page.of(Action::Futures)),
         Tab::Rules => rules::panel(run, &own),
         Tab::Checks => html! {
@@ -117,7 +118,7 @@ fn of_lab(model: &Model, page: &Context) -> Option<Html> {
 }
 
 /// The pages that have a failure to show.
-fn alarms(model: &Model) -> Vec<Tab> {
+pub(crate) fn alarms(model: &Model) -> Vec<Tab> {
     let fails = |CheckReport { verdict, .. }: &CheckReport| {
         matches!(verdict, Verdict::Fails(_)) || failure_by_liars(verdict).is_some()
     };
@@ -138,24 +139,8 @@ const fn tab_id(tab: Tab) -> &'static str {
         Tab::Checks => "tab-checks",
         Tab::Clients => "tab-clients",
         Tab::Rules => "tab-rules",
+        Tab::Notes => "tab-notes",
         Tab::Futures => "tab-futures",
-    }
-}
-
-/// Pulls the sheet up and down; only a phone shows it.
-fn handle(page: &Context, open: bool) -> Html {
-    let (word, path) =
-        if open { (Word::ClosePanel, paths::DOWN) } else { (Word::OpenPanel, paths::UP) };
-    html! {
-        <button
-            class="handle"
-            aria-expanded={open.to_string()}
-            aria-controls="panel"
-            onclick={page.on::<MouseEvent>(Action::Page(Page::TimelineData(!open)))}
-        >
-            { icon(path) }
-            <span>{ page.word(word) }</span>
-        </button>
     }
 }
 
@@ -164,8 +149,6 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static st
     let tab = |(index, &(tab, name)): (usize, &(Tab, &'static str))| {
         let beside = [shown.len() - 1, 1].map(|step| shown[(index + step) % shown.len()].0);
         let selected = tab == current;
-        // The keyboard finds the tabs also where none of them is selected.
-        let is_stop = selected || tab == Tab::ALL[0] && !Tab::ALL.contains(&current);
         let alarm = alarms.contains(&tab);
         html! {
             <button
@@ -175,7 +158,7 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static st
                 role="tab"
                 aria-selected={selected.to_string()}
                 aria-controls="panel"
-                tabindex={if is_stop { "0" } else { "-1" }}
+                tabindex={if selected { "0" } else { "-1" }}
                 onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(tab)))}
                 onkeydown={neighbours(page, beside)}
             >

@@ -16,7 +16,6 @@ use crate::paper::words::PaperWord;
 use crate::paper::{code, view};
 use crate::run::Run;
 use crate::story::Telling;
-use crate::ui::icons::{icon_button, paths};
 use crate::words::Word;
 
 /// The story that is told, as a handout; `None` if it has no steps.
@@ -43,13 +42,6 @@ pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Optio
 pub(crate) fn wall(model: &Model, page: &Context, link: &str) -> Html {
     let title = model.story.as_ref().map(|telling| story::title(model, telling, page.language));
     code::wall(page.language, title.unwrap_or_default(), link)
-}
-
-/// Prints a story's handout, from the bar above it.
-pub(crate) fn printer(page: &Context) -> Html {
-    let label = page.language.paper(PaperWord::PrintHandout);
-    let button = icon_button(page, label, paths::PRINTER, Action::Page(Page::Print));
-    html! { <span class="printer">{ button }</span> }
 }
 
 /// Shows the link of this moment as a code.

@@ -1,4 +1,4 @@
-//! The card of the stage: what is going on, the drawing or the metrics, and the interventions.
+//! The stage: the sentence, the drawing or the metrics, and the line below them.
 
 use lockstep_core::lab::{Event, Names};
 use yew::prelude::*;
@@ -7,18 +7,19 @@ use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
-use crate::app::view::{Context, lab_page, notice};
+use crate::app::view::{Context, lab_page, notice, run_bar};
 use crate::geometry::room::LEAST_SCALE;
-use crate::interventions::{self, lie};
+use crate::inspect::Tab;
+use crate::interventions::{self, Tool, lie};
 use crate::labs;
 use crate::labs::Shown;
 use crate::metrics;
+use crate::run::Selection;
 use crate::run::embed::{Control, shows};
-use crate::saved;
-use crate::saved::SavedWord;
 use crate::stage;
 use crate::stage::view::Additions;
 use crate::story::marks::marks;
+use crate::story::words::TellWord;
 use crate::table::Own;
 use crate::words::Word;
 use crate::words::number::tenths;
@@ -26,29 +27,42 @@ use crate::words::number::tenths;
 /// The size of the text round a drawing, in pixels at the usual text size.
 const EM_PX: f64 = 14.0;
 
-/// The stage's card: headline, drawing, what happened last, what the page has to say
-/// (over what happened last, where it hides no control), and the interventions.
+/// Draws the sentence, and below it the picture. The line under the picture says what happened
+/// last, and has the notice and the actions for the selection beside that.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let scene = &model.run.scene;
+    let (run, interventions) = (&model.run, &model.interventions);
     // Not left to `:has` in a style sheet: the browser would style the card anew in every frame.
-    let charted = model.metrics.is_open.then_some("charted");
-    let layered = (!scene.lab.layers().is_empty()).then_some("layered");
-    let compares = model.branches.other().map(|_| "compares");
-    let class = classes!("card", "stage-card", charted, layered, compares);
+    let asks = interventions.tool != Tool::None || interventions.is_dragging();
+    // A node's menu has this button itself.
+    let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
+    let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
+    let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
     html! {
-        <section {class} aria-labelledby="headline">
-            { head(page, model, model.run.said(page.language)) }
-            if model.metrics.is_open {
-                { charts(model, page) }
-            } else {
-                { drawing(model, page) }
-            }
-            { last_step(page, &scene.events, model.run.session.names()) }
-            { notice::shown(model, page) }
-            if shows(model.run.window.embed, Control::Act) {
-                { actions(model, page) }
-            }
-        </section>
+        <>
+            { head(page, model, run.said(page.language)) }
+            <section
+                class={classes!("stage-card", asks.then_some("has-form"))}
+                aria-labelledby="headline"
+            >
+                if model.metrics.is_open {
+                    { charts(model, page) }
+                } else {
+                    { drawing(model, page) }
+                }
+                { last_step(page, &run.scene.events, run.session.names()) }
+                <div class="tools-box">
+                    if shows(run.window.embed, Control::Act) {
+                        { actions(model, page) }
+                    }
+                    if is_hidden && !asks {
+                        <button class="button" onclick={look_inside()}>
+                            { page.language.telling(TellWord::LookInside) }
+                        </button>
+                    }
+                </div>
+                { notice::shown(model, page) }
+            </section>
+        </>
     }
 }
 
@@ -67,18 +81,22 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
     let scrolls = is_cramped && !is_whole;
     let width =
         scrolls.then(|| tenths(model.run.scene.layout.width * LEAST_SCALE / EM_PX + 0.05) + "em");
+    let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
-        <div class={classes!("room", scrolls.then_some("scrolls"))}>
+        <div {class}>
+            <div class="pane">
+                { drawn(&model.shown(), page, [marked(model, page), menu], width) }
+            </div>
             if is_cramped {
                 <button class="button fit" onclick={other}>
                     { page.word(if is_whole { Word::LargerPicture } else { Word::WholePicture }) }
                 </button>
             }
-            <div class="pane">
-                { drawn(&model.shown(), page, [marked(model, page), menu], width) }
-            </div>
-            { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
+            // The laboratory has these in its View menu.
+            if model.is_told() {
+                { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
+            }
         </div>
     }
 }
@@ -147,8 +165,8 @@ fn marked(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// The row of interventions.
-fn actions(model: &Model, page: &Context) -> Html {
+/// Draws the form of the intervention in progress, or the actions for the selected message.
+pub(crate) fn actions(model: &Model, page: &Context) -> Html {
     let own = page.of(Action::Interventions);
     let offer = |command| features::interventions::offer(model, command, page.language);
     let form = |form: &Own| {
@@ -157,13 +175,11 @@ fn actions(model: &Model, page: &Context) -> Html {
     interventions::view::bar(&model.interventions, &model.run, &own, offer, form)
 }
 
-/// One sentence that says what is going on, a remark, and the legend.
+/// Draws the run's menus, and one sentence that says what is going on. A failed check replaces it.
 fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
     let language = page.language;
-    let embedded = model.run.window.embed.is_some();
     let view = &model.run.scene.view;
-    let own = lab_page(model);
-    let (headline, remark) = own.head(language, view);
+    let (headline, remark) = lab_page(model).head(language, view);
     // What is broken matters more than what is going on, and stays broken.
     let (checks, names) = (&model.run.scene.checks, model.run.session.names());
     let harm = language.main_harm_by_liars(checks, names);
@@ -173,34 +189,19 @@ fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
         Some(_) => language.lies(&view.liars),
     };
     let failed = language.first_failure(checks, names).or(harm);
-    let broken = failed.is_some().then_some("broken-check");
-    let about_lies = (!view.liars.is_empty()).then_some("about-lies");
     let (class, headline, remark) = match failed {
         Some(failed) => ("headline failed", failed, format!("{headline}. {remark}")),
         None => ("headline", headline, remark),
     };
     html! {
-        <div class={classes!("stage-head", broken, about_lies)}>
+        <div class="stage-head">
+            { run_bar::row(model, page) }
             <div class="situation">
-                <h2 id="headline" {class}>
-                    { headline }
-                </h2>
+                <h2 id="headline" {class}>{ headline }</h2>
                 <p class="subline">{ remark }</p>
                 { stage::liars::legend(&model.run, language) }
-            </div>
-            { labs::page(model.run.scene.lab).layers(&model.run, &page.of(Action::from)) }
-            { own.legend(&page.of(Action::from)) }
-            if embedded {
-                <button
-                    class="button"
-                    onclick={page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone))}
-                >
-                    { page.language.saved(SavedWord::OpenAlone) }
-                </button>
-            }
-            <div class="caption-box">
                 if let Some(caption) = caption {
-                    <p class="caption">{ caption }</p>
+                    <p class="second-line caption">{ caption }</p>
                 }
             </div>
         </div>

@@ -4,29 +4,25 @@ use lockstep_core::lab::Choice;
 use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
-use crate::app::action::{Action, Open, Page};
+use crate::app::action::{Action, Open};
 use crate::app::lazy_ui::Form;
-use crate::app::model::{Model, Theme};
+use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
-use crate::app::recordings;
-use crate::app::view::header::{language, logo};
-use crate::app::view::{Context, notice, stage_card};
-use crate::find::{self, Shown};
+use crate::app::view::{Context, header, notice, stage_card};
+use crate::find::Shown;
 use crate::labs;
 use crate::run::{Origin, Run};
-use crate::story;
 use crate::story::course::Drawn;
 use crate::story::strip::Texts;
 use crate::story::words::TellWord;
 use crate::story::{Telling, answers, course, strip};
-use crate::ui::icons::{icon_button, paths};
 use crate::words::{Language, Word};
 
 /// The page.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
-        let bar = bar(model, Some(telling), page);
+        let bar = header::bar(model, page);
         let explains = matches!(model.find.shown, Some(Shown::Practice))
             && model.practice.as_ref().is_some_and(|practice| practice.is_answered());
         let class = if explains { "page told" } else { "page told asking" };
@@ -67,7 +63,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     };
     html! {
         <div {class}>
-            { bar(model, Some(telling), page) }
+            { header::bar(model, page) }
             <main class="telling">
                 { strip::strip(telling, run, &own, texts) }
                 <div class="picture">{ picture() }</div>
@@ -91,7 +87,7 @@ fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html
     let is_open = model.author.hides_answers() && telling.asked(&model.run).is_some();
     html! {
         <div class={classes!("page", "told", is_open.then_some("asking"))}>
-            { bar(model, Some(telling), page) }
+            { header::bar(model, page) }
             <main class={classes!("telling", "writing", asks)}>
                 { strip }
                 <div class="picture">{ stage_card::drawing(model, page) }</div>
@@ -172,92 +168,5 @@ fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
                 </div>
             }
         </div>
-    }
-}
-
-/// Opens the list of questions.
-fn list(page: &Context) -> Callback<MouseEvent> {
-    page.click(|| Action::Find(find::Action::Show(Shown::Overview)))
-}
-
-/// The bar at the top: little, so that the eye goes on to the sentence. An exercise has
-/// this bar too, without a story.
-pub(crate) fn bar(model: &Model, telling: Option<&Telling>, page: &Context) -> Html {
-    let theme = match model.theme().other() {
-        Theme::Light => Word::ThemeLight,
-        Theme::Dark => Word::ThemeDark,
-    };
-    let of_page = page.of(Action::Page);
-    let tool = |label, picture, action: Page| icon_button(&of_page, label, picture, action);
-    let projector = page.word(Word::Projector);
-    let asks =
-        !model.author.writes() && telling.is_some_and(|it| strip::asks_quietly(it, &model.run));
-    let is_list = model.find.shown.is_some();
-    let is_home = telling.is_some_and(|telling| telling.is_home) && !is_list;
-    let has_tools = telling.is_some_and(|telling| !telling.is_home) && !is_list;
-    let is_shared = has_tools || matches!(model.find.shown, Some(Shown::Comparison(_)));
-    let in_exercises =
-        matches!(model.find.shown, Some(Shown::Exercises | Shown::Practice | Shown::Marking));
-    let current = |is_current: bool| is_current.then_some("page");
-    html! {
-        <header class="bar">
-            if is_home {
-                { logo() }
-            } else {
-                <button
-                    class="to-start"
-                    aria-label="Lockstep"
-                    onclick={page.click(|| Action::Open(Open::Welcome))}
-                >
-                    { logo() }
-                </button>
-            }
-            if is_home {
-                <div class="product">
-                    <h1>{ "Lockstep" }</h1>
-                    <p>{ page.word(Word::Tagline) }</p>
-                </div>
-            } else {
-                <h1 class="brand">{ "Lockstep" }</h1>
-                <button
-                    class="lab"
-                    aria-current={current(is_list && !in_exercises && !recordings::is_shown(model))}
-                    onclick={list(page)}
-                >
-                    { page.language.telling(TellWord::All) }
-                </button>
-                <button
-                    class={classes!("lab", is_shared.then_some("wide-only"))}
-                    aria-current={current(in_exercises)}
-                    onclick={page.click(|| Action::Find(find::Action::Show(Shown::Exercises)))}
-                >
-                    { crate::exercise::list::heading(page.language) }
-                </button>
-            }
-            <button
-                class="lab"
-                onclick={page.click(|| Action::Story(story::Action::Tell(false)))}
-            >
-                { page.language.telling(TellWord::Laboratory) }
-            </button>
-            <div class="page-tools">
-                { language(page) }
-                if has_tools {
-                    { viewer().map(|viewer| viewer.tools(model, page)).unwrap_or_default() }
-                }
-                { tool(page.word(theme), paths::THEME, Page::OtherTheme) }
-                if is_shared {
-                    <span class="wide-only">
-                        { tool(projector, paths::PROJECTOR, Page::ToggleProjector) }
-                    </span>
-                    <button
-                        class={classes!("primary", "share", (asks && !is_list).then_some("quiet"))}
-                        onclick={page.click(|| Action::Share)}
-                    >
-                        { page.word(Word::Share) }
-                    </button>
-                }
-            </div>
-        </header>
     }
 }

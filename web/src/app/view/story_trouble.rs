@@ -1,4 +1,4 @@
-//! A failed check or a lie as the sentence of a story's page, and so on a projector.
+//! A failed check or a lie as the sentence of a story's page.
 
 use lockstep_core::check::Verdict;
 use yew::prelude::*;
@@ -53,9 +53,10 @@ mod tests {
     use lockstep_core::sim::time::Moment;
 
     use super::*;
-    use crate::app::action::{Action, Open, Page};
+    use crate::app::action::{Action, Open};
     use crate::app::update::tests::{act, page, seek, settle};
     use crate::app::view::said;
+    use crate::story;
 
     fn fails(scenario: &Scenario) -> bool {
         let mut session = scenario.open();
@@ -63,11 +64,11 @@ mod tests {
         session.checks().iter().any(|report| matches!(report.verdict, Verdict::Fails(_)))
     }
 
-    /// Returns the projector's sentence at the end of a run, and the run's first failure in words.
-    fn projected(scenario: &Scenario) -> (String, Option<String>) {
+    /// Returns a story's sentence at the end of a run, and the run's first failure in words.
+    fn told(scenario: &Scenario) -> (String, Option<String>) {
         let mut model = page();
         act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
-        act(&mut model, [Action::Page(Page::ToggleProjector)]);
+        act(&mut model, [Action::Story(story::Action::Tell(true))]);
         seek(&mut model, scenario.until_us);
         settle(&mut model);
         assert!(model.is_told());
@@ -88,10 +89,10 @@ mod tests {
                 Scenario { captions: vec![note], ..run.clone() }
             };
             for scenario in [&run, &with_note(Moment::START)] {
-                let (sentence, failure) = projected(scenario);
+                let (sentence, failure) = told(scenario);
                 assert_eq!(Some(sentence), failure, "{lab:?}");
             }
-            assert_eq!(projected(&with_note(Moment::before(until_us))).0, "A note.", "{lab:?}");
+            assert_eq!(told(&with_note(Moment::before(until_us))).0, "A note.", "{lab:?}");
         }
     }
 }

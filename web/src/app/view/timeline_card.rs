@@ -1,9 +1,9 @@
-//! The timeline's card, in which several features draw: playing, the lanes, and the branches below
-//! them.
+//! The bottom bar, with the controls of playback and a folded timeline. Unfolded, the timeline has
+//! lanes with their messages, and the branches below them.
 
 use yew::prelude::*;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Page};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{Context, lab_page};
@@ -12,60 +12,106 @@ use crate::futures;
 use crate::inspect::Tab;
 use crate::metrics::view as metrics;
 use crate::playback::view as playback;
+use crate::run::embed::Control;
 use crate::search::view as search;
+use crate::search::words::SearchWord;
 use crate::timeline::view::Over;
 use crate::timeline::{controls, moments, view as timeline};
+use crate::ui::dropdown::Dropdown;
 use crate::words::Word;
 
-/// The card.
+/// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let own = page.of(Action::Timeline);
+    let is_folded = model.timeline.is_folded(&model.run);
+    let form = if is_folded { Some("folded") } else { model.branches.other().map(|_| "compares") };
+    html! {
+        <section class={classes!("timeline", form)} aria-label={page.word(Word::Timeline)}>
+            { bar(model, page) }
+            if !is_folded {
+                { unfolded(model, page) }
+            }
+        </section>
+    }
+}
+
+/// Draws the bottom bar: one flex row, in which the folded timeline takes the room that is left.
+fn bar(model: &Model, page: &Context) -> Html {
+    let (run, own) = (&model.run, page.of(Action::Timeline));
+    let is_folded = model.timeline.is_folded(run);
+    html! {
+        <div class="transport">
+            { playback::buttons(run, page) }
+            <div class="pace">
+                { playback::clock(run, page) }
+                { speed(model, page) }
+            </div>
+            <div class="line-box">
+                { if is_folded { folded(model, page) } else { lens(model, page) } }
+            </div>
+            if let Some(embed) = run.window.embed {
+                if embed.has(Control::Step) {
+                    { notes::walk(run, &page.of(Action::Branches)) }
+                }
+            } else {
+                { controls::arrow(is_folded, &own) }
+            }
+        </div>
+    }
+}
+
+/// Draws the speed, whose menu also steps to an event and leads to the breakpoints. An embedded
+/// page has only the slider.
+fn speed(model: &Model, page: &Context) -> Html {
+    let (run, language) = (&model.run, page.language);
+    let slider = playback::speed_slider(run, page);
+    if run.window.embed.is_some() {
+        return slider;
+    }
+    let label = language.decimal(&run.player.speed.text());
+    let name = format!("{}: {label}", page.word(Word::Speed));
+    html! {
+        <Dropdown class="skip upwards" stays_open=true {name} {label}>
+            { slider }
+            { search::steps(model.search.target, run, &page.of(Action::Search)) }
+            <button class="button" onclick={page.click(|| Action::Page(Page::Tab(Tab::Checks)))}>
+                { language.search(SearchWord::Breakpoints) }
+            </button>
+        </Dropdown>
+    }
+}
+
+/// Draws the folded timeline, with the flags of the notes.
+fn folded(model: &Model, page: &Context) -> Html {
+    let input = features::timeline::input(model);
+    let flags = notes::flags(&model.run, &page.of(Action::Branches), &input.frame);
+    let over = Over { below_cursor: html! { <g>{ for flags }</g> }, ..Over::default() };
+    timeline::line((&model.timeline, &input), &model.run, &page.of(Action::Timeline), over)
+}
+
+/// Draws the controls of the unfolded lanes.
+fn lens(model: &Model, page: &Context) -> Html {
     let lab = lab_page(model);
     let groups = lab.groups().iter().map(|group| {
         let (word, kind) = lab.group(page.language, *group);
         (*group, word, kind)
     });
-    let more = match model.run.window.embed {
-        None => html! {
-            <>
-                { metrics::button(model.metrics.is_open, &page.of(Action::Metrics)) }
-                if model.exercise_editor.is_none() {
-                    { futures::form::opener(model.tab == Tab::Futures, &page.of(Action::Futures)) }
-                }
-            </>
-        },
-        Some(_) => Html::default(),
-    };
+    controls::row(&model.timeline, &model.run, &page.of(Action::Timeline), groups.collect())
+}
+
+/// Draws everything below the bar.
+fn unfolded(model: &Model, page: &Context) -> Html {
+    let Model { run, branches, metrics, timeline, futures, .. } = model;
     let frame = features::timeline::frame(model);
-    let steps = search::steps(model.search.target, &model.run, &page.of(Action::Search));
-    let notes = notes::buttons(&model.branches, &model.run, &page.of(Action::Branches));
-    // A draft of an exercise keeps no notes.
-    let notes = if model.exercise_editor.is_some() { Html::default() } else { notes };
-    let class = classes!("card", "timeline", model.branches.other().map(|_| "compares"));
     html! {
-        <section {class} aria-label={page.word(Word::Timeline)}>
-            { timeline::handle(&own, &frame) }
-            { playback::row(&model.run, page, steps, notes) }
-            { controls::row(&model.timeline, &model.run, &own, groups.collect(), more) }
-            if let Some(compared) = &model.branches.compared {
-                { compare::summary(compared, &model.metrics, &model.run, page.language) }
+        <>
+            { timeline::handle(&page.of(Action::Timeline), &frame) }
+            if let Some(compared) = &branches.compared {
+                { compare::summary(compared, metrics, run, page.language) }
             }
             { lanes(model, page) }
-            { futures::curve::under_lanes(
-                &model.futures,
-                &model.run,
-                frame.window(),
-                &page.of(Action::Futures),
-            ) }
-            { tree::card(
-                &model.branches,
-                &model.metrics,
-                &model.run,
-                &model.timeline,
-                frame,
-                &page.of(Action::Branches),
-            ) }
-        </section>
+            { futures::curve::under_lanes(futures, run, frame.window(), &page.of(Action::Futures)) }
+            { tree::card(branches, metrics, run, timeline, frame, &page.of(Action::Branches)) }
+        </>
     }
 }
 

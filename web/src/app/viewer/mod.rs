@@ -17,7 +17,6 @@ use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
 use crate::app::view::Context;
 use crate::app::{features, view};
-use crate::author;
 use crate::futures::words::FutureWord;
 use crate::interventions::lie;
 use crate::labs::Shown;
@@ -65,9 +64,6 @@ pub trait Viewer: Sync {
     /// Draws the buttons that show and hide the log table and the map, where there are any.
     fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// Draws the buttons that edit and print a story.
-    fn tools(&self, model: &Model, page: &Context) -> Html;
-
     /// Draws the row below a story's picture: hints, and the actions for the selection.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
 
@@ -87,7 +83,8 @@ pub struct WholeViewer;
 
 /// Tells whether an action of a story only moves through it or answers its question.
 const fn is_reading(action: &story::Action) -> bool {
-    !matches!(action, story::Action::Tell(_) | story::Action::Taller(_) | story::Action::CutOff(_))
+    use story::Action::{CutOff, LookInside, Taller, Tell};
+    !matches!(action, Tell(_) | LookInside | Taller(_) | CutOff(_))
 }
 
 impl Viewer for WholeViewer {
@@ -195,11 +192,6 @@ impl Viewer for WholeViewer {
         let log = log.filter(|_| !is_home && !model.run.scene.layout.is_map());
         let map = map::view::switch(&model.run, &page.of(Action::Map));
         Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
-    }
-
-    fn tools(&self, model: &Model, page: &Context) -> Html {
-        let pencil = author::panel::pencil(&model.author, &page.of(Action::Author));
-        html! { <>{ pencil }{ view::paper::printer(page) }</> }
     }
 
     fn what_if(&self, model: &Model, page: &Context) -> Html {

@@ -198,7 +198,7 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
     html! {
         <section class="exercise-time" aria-label={page.word(Word::Timeline)}>
             <div class="exercise-playback">
-                { playback::row(run, page, Html::default(), Html::default()) }
+                { playback::row(run, page) }
                 { last_step }
                 <div class="nudges">{ nudge(-NUDGE_MS) }{ nudge(NUDGE_MS) }</div>
             </div>

@@ -13,7 +13,7 @@ use crate::run::{self, Selection};
 use crate::ui::Page;
 use crate::ui::icons::{message_icon, state_class, state_icon};
 use crate::words::number::{tenths, whole};
-use crate::words::{Language, Word, choose, say, words};
+use crate::words::{Language, Word, say, words};
 
 /// The average width of a letter on a card.
 const LETTER: f64 = 6.4;
@@ -21,9 +21,6 @@ const LETTER: f64 = 6.4;
 const INSET: f64 = 10.0;
 /// The most nodes that the summary names for one state. More are counted.
 const MAX_NAMED: usize = 3;
-/// The most items in a legend that lists the kinds of message. More would push the picture aside,
-/// so the kinds then fold away.
-const MAX_ITEMS: usize = 14;
 
 /// Returns the look and the label of a node's state.
 pub(crate) fn state(language: Language, lab: Lab, node: &NodeView) -> (LaneState, &'static str) {
@@ -168,22 +165,9 @@ pub(super) fn legend(
     let item = |(index, (icon, label)): (usize, (Html, &'static str))| {
         html! { <li key={index}>{ icon }{ label }</li> }
     };
-    let (listed, folded) = if states.len() + kinds.len() + own.len() <= MAX_ITEMS {
-        (kinds.collect(), None)
-    } else {
-        let folded = html! {
-            <li key="messages">
-                <details class="message-legend">
-                    <summary>{ choose!(page.language, "messages", "pesan") }</summary>
-                    <ul>{ for kinds.enumerate().map(item) }</ul>
-                </details>
-            </li>
-        };
-        (Vec::new(), Some(folded))
-    };
     html! {
         <ul class="legend" aria-label={page.word(Word::Legend)}>
-            { for states.chain(listed).chain(own).enumerate().map(item).chain(folded) }
+            { for states.chain(kinds).chain(own).enumerate().map(item) }
         </ul>
     }
 }

@@ -14,9 +14,8 @@ use crate::labs::system::update::Sight;
 use crate::labs::system::words::SystemWord;
 use crate::run::Run;
 use crate::ui::Page;
-use crate::ui::dropdown::Dropdown;
 
-/// Draws the menu that switches between the table and each layer's own picture.
+/// Draws the buttons that switch between the table and each layer's own picture.
 pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
     let (language, shown) = (page.language, run.scene.layout.lab);
     let name = |lab| match lab {
@@ -33,10 +32,11 @@ pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
             </button>
         }
     };
-    let label = format!("{}: {}", language.system(SystemWord::Layers), name(shown));
+    let label = language.system(SystemWord::Layers);
     html! {
-        <Dropdown class="layers" {label}>
-            { for [Lab::System].into_iter().chain(ROWS).map(button) }
-        </Dropdown>
+        <div class="layers" role="group" aria-label={label}>
+            <h3 class="section">{ label }</h3>
+            <>{ for [Lab::System].into_iter().chain(ROWS).map(button) }</>
+        </div>
     }
 }

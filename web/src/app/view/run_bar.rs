@@ -1,0 +1,191 @@
+//! The row above the laboratory's sentence: the run's menu, the state of the checks, the menus of
+//! the network and the view, and the button that opens the details.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::numbered::AnyBug;
+use yew::prelude::*;
+
+use crate::app::action::{Action, Page};
+use crate::app::features;
+use crate::app::model::{Dialog, Model};
+use crate::app::parts::viewer;
+use crate::app::view::{Context, about, doors, header, lab_page, named_bugs, panel, picker};
+use crate::inspect::Tab;
+use crate::interventions::Command;
+use crate::interventions::view::{Offer, network_menu, offered};
+use crate::labs;
+use crate::metrics;
+use crate::playback::view as playback;
+use crate::quiz::QuizWord;
+use crate::run::embed::{Control, shows};
+use crate::run::{Origin, Reason};
+use crate::saved;
+use crate::saved::SavedWord;
+use crate::story;
+use crate::story::words::TellWord;
+use crate::tuning;
+use crate::ui::dropdown::Dropdown;
+use crate::ui::icons::icon;
+use crate::words::{Word, choose};
+
+/// A window with a panel at its right.
+const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
+
+/// Draws the row. An embedded page has only the parts that its controls allow.
+pub(crate) fn row(model: &Model, page: &Context) -> Html {
+    let (embed, own) = (model.run.window.embed, page.of(Action::Interventions));
+    let offer = |command| features::interventions::offer(model, command, page.language);
+    let acts = shows(embed, Control::Act);
+    let of_run = || Command::OF_RUN.into_iter().map(offer).filter(is_offered);
+    let operate = || Some(offer(Command::Operate)).filter(is_offered);
+    let open_alone = || page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone));
+    html! {
+        <div class="run-bar">
+            if embed.is_none() {
+                <Run
+                    page={page.clone()}
+                    lab={model.run.session.config().lab()}
+                    origin={model.run.origin}
+                    is_quiz={model.quiz.is_some()}
+                    is_draft={model.exercise_editor.is_some()}
+                    offers={of_run().collect::<Vec<_>>()}
+                    bugs={named_bugs(model)}
+                />
+            }
+            { playback::replay_state(&model.run, page) }
+            if has_details(model) {
+                { checks(model, page) }
+            }
+            if acts {
+                { network_menu(&own, offer) }
+            }
+            { view_menu(model, page) }
+            if has_details(model) {
+                { details(model.shows_details, page) }
+            }
+            if embed.is_some() {
+                { for acts.then(operate).flatten().map(|offer| offered(&own, offer, false)) }
+                <button class="button" onclick={open_alone()}>
+                    { page.language.saved(SavedWord::OpenAlone) }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Tells whether the page has details. An embedded page and the exercise editor do not.
+pub(crate) const fn has_details(model: &Model) -> bool {
+    model.run.window.embed.is_none() && model.exercise_editor.is_none()
+}
+
+fn is_offered(offer: &Offer) -> bool {
+    offer.reason != Some(Reason::NoClients)
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct RunProps {
+    page: Context,
+    lab: Lab,
+    origin: Origin,
+    /// Whether the user is to find a planted bug.
+    is_quiz: bool,
+    /// Whether the run is the draft of an exercise, which is opened and saved in its editor.
+    is_draft: bool,
+    /// The interventions that concern the whole run.
+    offers: Vec<Offer>,
+    /// The planted bugs that may be named.
+    bugs: Vec<AnyBug>,
+}
+
+/// Draws the run's name, which opens the menu of labs, scenarios, settings and files. The planted
+/// bugs stand beside it.
+#[component]
+fn Run(props: &RunProps) -> Html {
+    let RunProps { page, lab, origin, is_quiz, is_draft, offers, bugs } = props;
+    let language = page.language;
+    let title = match origin {
+        _ if *is_quiz => language.quiz(QuizWord::Title).to_owned(),
+        Origin::Gallery(story) => language.story(*story).to_owned(),
+        Origin::Link => page.word(Word::FromLink).to_owned(),
+        Origin::File => page.word(Word::FromFile).to_owned(),
+        Origin::Own => page.word(Word::OwnRun).to_owned(),
+    };
+    let path = format!("{} › {title}", language.lab(*lab));
+    let button = |label: &'static str, action: Action| {
+        html! { <button class="button" onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
+    };
+    let save = Action::Saved(saved::Action::Show);
+    let (own, tell) = (page.of(Action::Interventions), Action::Story(story::Action::Tell(true)));
+    html! {
+        <>
+            <Dropdown
+                class="chooser"
+                name={format!("Lab: {path}")}
+                label={html! { <span>{ path.clone() }</span> }}
+            >
+                if !is_draft {
+                    { picker::list(page, *lab, *origin, *is_quiz) }
+                }
+                <div class="run-tools">
+                    { button(page.word(Word::NewRun), Action::Page(Page::Dialog(Dialog::NewRun))) }
+                    <>{ for offers.iter().map(|offer| offered(&own, *offer, false)) }</>
+                    if !is_draft {
+                        { tuning::view::way_in(&page.of(Action::Tuning), "") }
+                        { about::open_file(page, choose!(language, "Open…", "Buka…")) }
+                        { button(language.saved(SavedWord::Button), save) }
+                        { button(language.telling(TellWord::Story), tell) }
+                    }
+                </div>
+                { doors::choices(page, *lab) }
+            </Dropdown>
+            if !bugs.is_empty() {
+                { header::planted("planted", language, bugs) }
+            }
+        </>
+    }
+}
+
+/// Draws the button that says whether a check fails, and opens the checks.
+fn checks(model: &Model, page: &Context) -> Html {
+    let (class, label) = if panel::alarms(model).is_empty() {
+        ("holds", choose!(page.language, "✓ No check fails", "✓ Tak ada uji dilanggar"))
+    } else {
+        ("fails", choose!(page.language, "✕ A check fails", "✕ Ada uji dilanggar"))
+    };
+    let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
+    html! { <button class={classes!("check-state", class)} {onclick}>{ label }</button> }
+}
+
+/// Draws the menu that chooses the picture, with the legend. Paper gets the legend alone.
+fn view_menu(model: &Model, page: &Context) -> Html {
+    let of_labs = page.of(Action::from);
+    let legend = lab_page(model).legend(&of_labs);
+    if model.run.window.prints {
+        return legend;
+    }
+    html! {
+        <Dropdown class="pictures" label={choose!(page.language, "View", "Tampilan")}>
+            if model.run.window.embed.is_none() {
+                { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
+                { metrics::view::button(model.metrics.is_open, &page.of(Action::Metrics)) }
+                { labs::page(model.run.scene.lab).layers(&model.run, &of_labs) }
+            }
+            { legend }
+        </Dropdown>
+    }
+}
+
+/// Draws the button that opens and closes the details. A phone shows only its icon.
+fn details(is_open: bool, page: &Context) -> Html {
+    html! {
+        <button
+            class="button details"
+            aria-label={page.word(Word::Panel)}
+            aria-expanded={is_open.to_string()}
+            onclick={page.of(Action::Page).on::<MouseEvent>(Page::Details(!is_open))}
+        >
+            { icon(PANEL) }
+            <span class="wide-only">{ page.word(Word::Panel) }</span>
+        </button>
+    }
+}
