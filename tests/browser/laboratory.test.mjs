@@ -75,7 +75,7 @@ test("the projector has the laboratory's controls and node menu in large type", 
   withPage({ ...laptop, folded: true }, async (page) => {
     await open(page);
     await chooseLab(page, "Paxos");
-    await page.locator(".stage .paxos").waitFor();
+    await page.locator(".stage .paxos").first().waitFor();
     const usual = await controls(page);
     await page.keyboard.press("f");
     await page.locator(".page.large").waitFor();

@@ -17,7 +17,7 @@ pub(crate) struct Props {
     pub(crate) name: Option<AttrValue>,
     /// Classes that place and style the panel: see `web/style/menus.css`.
     pub(crate) class: &'static str,
-    /// Whether the panel stays open after a choice in it.
+    /// Whether the panel stays open after a choice in it, unless the item has `data-closes`.
     #[prop_or_default]
     pub(crate) stays_open: bool,
     pub(crate) children: Html,
@@ -54,7 +54,7 @@ pub(crate) fn Dropdown(props: &Props) -> Html {
         move |event: MouseEvent| {
             let item =
                 event.target_dyn_into::<Element>().and_then(|it| it.closest("button, a").ok()?);
-            if stays_open || item.is_none() {
+            if item.is_none_or(|item| stays_open && !item.has_attribute("data-closes")) {
                 return;
             }
             // A keyboard user would lose their place when the panel disappears.

@@ -121,7 +121,7 @@ fn Run(props: &RunProps) -> Html {
             <Dropdown
                 class="chooser"
                 name={format!("Lab: {path}")}
-                label={html! { <span>{ path.clone() }</span> }}
+                label={path.clone()}
             >
                 if !is_draft {
                     { picker::list(page, *lab, *origin, *is_quiz) }

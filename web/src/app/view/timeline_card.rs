@@ -68,12 +68,13 @@ fn speed(model: &Model, page: &Context) -> Html {
         return slider;
     }
     let label = language.decimal(&run.player.speed.text());
+    let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
     let name = format!("{}: {label}", page.word(Word::Speed));
     html! {
         <Dropdown class="skip upwards" stays_open=true {name} {label}>
             { slider }
             { search::steps(model.search.target, run, &page.of(Action::Search)) }
-            <button class="button" onclick={page.click(|| Action::Page(Page::Tab(Tab::Checks)))}>
+            <button class="button" data-closes="" {onclick}>
                 { language.search(SearchWord::Breakpoints) }
             </button>
         </Dropdown>
