@@ -17,6 +17,7 @@ impl Unit {
             Self::Captions => "captions",
             Self::Bookmarks => "bookmarks",
             Self::Answers => "answers",
+            Self::Configurations => "configurations",
             Self::Conditions => "conditions",
             Self::Faults => "faults",
         }

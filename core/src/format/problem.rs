@@ -140,6 +140,8 @@ pub enum Unit {
     Conditions,
     /// Faults of a comparison.
     Faults,
+    /// Configurations that are run side by side.
+    Configurations,
 }
 
 /// The kinds of values in a scenario file.

@@ -117,6 +117,9 @@ pub(crate) enum Fact {
     Place(String, Place),
     /// The round trip between two places, in microseconds.
     RoundTrip(Place, Place, u64),
+    /// The start of a configuration that is run side by side with the scenario's. The facts that
+    /// follow describe it.
+    Beside,
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

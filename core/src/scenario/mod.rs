@@ -58,6 +58,8 @@ use crate::sim::time::{LONGEST_RUN_US, Moment};
 pub const MAX_CHOICES: usize = 2_000;
 /// The most branches of a scenario.
 pub const MAX_BRANCHES: usize = 200;
+/// The most configurations that are run side by side with that of a scenario.
+pub const MAX_BESIDE: usize = 2;
 /// The most captions of a scenario.
 pub const MAX_CAPTIONS: usize = 500;
 /// The longest caption, in characters.
@@ -69,6 +71,9 @@ pub const LONGEST_NAME: usize = 40;
 /// The most steps that a moment may name: no run takes more.
 #[expect(clippy::cast_possible_truncation, reason = "it is below 2³²")]
 pub const MAX_TAKEN: u32 = MAX_STEPS as u32;
+
+/// The problem of a scenario with more than [`MAX_BESIDE`] other configurations.
+const TOO_MANY_BESIDE: Wrong = Wrong::TooLong(MAX_BESIDE as u64, Unit::Configurations);
 
 /// A run, as a thing to write down.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,6 +97,9 @@ pub struct Scenario {
     pub cursor: Option<Cursor>,
     /// The branch that is shown beside that of the cursor, compared with it: 0 for the first.
     pub compare: Option<usize>,
+    /// Other configurations of the same lab, which the page runs side by side with this one. They
+    /// get its seed, choices and rules; their own `rules` are not stored.
+    pub beside: Vec<LabConfig>,
     /// Whether the page opens it with the metrics in place of the picture.
     pub metrics: bool,
     /// The layer that the page shows alone, in a lab that is made of other labs.
@@ -240,6 +248,7 @@ impl Default for Scenario {
             branches: Vec::new(),
             cursor: None,
             compare: None,
+            beside: Vec::new(),
             metrics: false,
             layer: None,
             digest: None,
@@ -280,6 +289,7 @@ impl Scenario {
             }
         }
         self.check_compared()?;
+        self.check_beside()?;
         self.check_layer()?;
         self.check_captions()?;
         self.check_bookmarks()?;
@@ -301,6 +311,20 @@ impl Scenario {
             _ => return Ok(()),
         };
         Err(Problem::new("compare", wrong))
+    }
+
+    fn check_beside(&self) -> Result<(), Problem> {
+        if self.beside.len() > MAX_BESIDE {
+            return Err(Problem::new("beside", TOO_MANY_BESIDE));
+        }
+        for (place, config) in self.beside.iter().enumerate() {
+            let path = format!("beside[{place}]");
+            if config.lab() != self.config.lab() {
+                return Err(Problem::new(path, Wrong::OutOfBounds(Must::BelongToLab)));
+            }
+            config.check().map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
+        }
+        Ok(())
     }
 
     fn check_layer(&self) -> Result<(), Problem> {

@@ -110,6 +110,7 @@ impl Language {
             Unit::Bookmarks => choose!(self, "bookmarks", "penanda"),
             Unit::Answers => choose!(self, "answers", "jawaban"),
             Unit::Conditions => choose!(self, "conditions", "kondisi"),
+            Unit::Configurations => choose!(self, "configurations", "konfigurasi"),
             Unit::Faults => choose!(self, "faults", "gangguan"),
         }
     }

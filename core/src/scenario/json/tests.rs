@@ -1,5 +1,6 @@
 //! Scenario files as people write them, right and wrong.
 
+use crate::lab::{Lab, LabConfig};
 use crate::scenario::{Answer, Caption, Expected, Question, Scenario, Wording, Words};
 use crate::sim::network::Transport;
 use crate::sim::random::Probability;
@@ -278,4 +279,22 @@ fn the_view_survives_links_and_files_and_names_a_layer_of_the_lab() {
         let problem = Scenario::from_json(&wrong).expect_err("no such layer").to_string();
         assert!(problem.ends_with("layer: must be something that this lab has"), "{problem}");
     }
+}
+
+#[test]
+fn up_to_two_other_configurations_survive_links_and_files() {
+    let file = |beside: &str| {
+        Scenario::from_json(&format!(
+            r#"{{ "lockstep": 1, "lab": "cache", "config": {{ "caches": 3 }},
+                  "beside": [{beside}] }}"#
+        ))
+    };
+    let scenario = file(r#"{ "bus": true }, {}"#).expect("two configurations");
+    assert_eq!(scenario.beside[1], LabConfig::usual(Lab::Cache));
+    assert_ne!(scenario.beside[0], scenario.beside[1]);
+    assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
+    assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
+    assert!(file("{}, {}, {}").expect_err("too many").to_string().contains("beside: "));
+    let of_raft = Scenario { beside: vec![LabConfig::default()], ..scenario };
+    assert!(Scenario::decode(&of_raft.encode()).is_err());
 }
