@@ -21,10 +21,12 @@ const upgrade = {
   ],
 };
 
+// Opens a scenario in the picture with all states. mesi.test.mjs is about that with the four stable ones.
 const load = async (page, scenario = upgrade) => {
   await open(page);
   await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
-  await page.waitForSelector(".cache-card");
+  await page.getByRole("button", { name: "Transient states" }).click();
+  await page.waitForSelector(".state-diagram");
 };
 
 const card = (page, name) => page.locator(`.cache-card:has([data-node=${name}])`);

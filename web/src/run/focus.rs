@@ -7,6 +7,7 @@
 
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
 
 /// What is looked at.
@@ -26,6 +27,11 @@ pub struct Focus {
     pub second_table: bool,
     /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
     pub log_table: Option<bool>,
+    /// Whether the reader wants a lab's detailed picture in place of its simple one. `None` until
+    /// the reader has chosen.
+    pub is_detailed: Option<bool>,
+    /// The moment of the request that has last chosen `line` on the reader's behalf.
+    pub request: Option<Moment>,
     /// What is looked at in a table.
     pub mark: Option<OwnLandmark>,
 }

@@ -5,7 +5,7 @@ use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
 use crate::app::effect::Effect;
-use crate::app::features::interventions;
+use crate::app::features::{interventions, story};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
 use crate::inspect::Tab;
@@ -89,6 +89,7 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
             model.shows_details |= model.story.is_none() && !model.has_sheet();
             Vec::new()
         }
+        Request::Answer(answer) => story::guess(model, answer),
         Request::Open(scenario, story, focus, node) => {
             let effects = open::install(model, &scenario, Origin::Gallery(story));
             model.dialog = None;

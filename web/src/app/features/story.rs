@@ -1,5 +1,6 @@
 //! Stories on the page: what they ask for, done.
 
+use lockstep_core::lab::query::Answers;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app;
@@ -37,6 +38,17 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
     let answer = answer(model, node)?;
     Some(update(model, Action::Guess(answer)))
+}
+
+/// Answers the story's question with a word, if that is among its possible answers.
+pub(crate) fn guess(model: &mut Model, word: &'static str) -> Vec<Effect> {
+    let telling = model.story.as_ref().filter(|_| !model.author.writes());
+    match telling.and_then(|telling| telling.answers(&model.run)) {
+        Some(Answers::OneOf(words)) if words.contains(&word) => {
+            update(model, Action::Guess(word.to_owned()))
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the answer that touching a node gives to the story's question, if it gives one.

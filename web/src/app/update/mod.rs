@@ -144,6 +144,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
 pub(crate) fn arrange_picture(model: &mut Model) {
     features::labs::follow_story(model);
     features::map::keep_up(model);
+    crate::labs::arrange(&mut model.run);
 }
 
 /// Asks for one more frame if work goes on.

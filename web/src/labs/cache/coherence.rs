@@ -37,6 +37,10 @@ pub enum Look {
         /// That of directories.
         of_directory: bool,
     },
+    /// The transient states are shown, or only the four stable ones.
+    Transient(bool),
+    /// A stable state is tapped, which may answer a story's question.
+    State(CacheState),
     /// A cell is looked at.
     Cell(CellLandmark),
     /// The story of the gallery is wanted that shows a cell.

@@ -7,23 +7,27 @@ use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
-use lockstep_core::labs::cache::protocol::table::Variant;
+use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell};
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::features::timeline::input;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
+use crate::geometry::Form;
 use crate::interventions::{Command, Deed, condition};
 use crate::labs::cache::coherence::{LineState, Look};
-use crate::labs::cache::moves_of;
+use crate::labs::cache::picture::Picture;
 use crate::labs::cache::seen::Seen;
+use crate::labs::cache::transitions::{Cause, Transition};
+use crate::labs::cache::view::mesi::{plan, tokens};
 use crate::labs::cache::view::{home, lease, node};
+use crate::labs::cache::{activity_of, moves_of};
 use crate::run::{Origin, Selection};
 use crate::search;
 use crate::timeline::picture;
@@ -260,4 +264,96 @@ fn a_directory_tells_an_owner_from_sharers() {
     let mut line = view.lines[0].clone();
     line.sharers = vec![view.caches[1].name];
     assert_eq!(home::holders(Language::English, &line), "owner n1, shared by n2");
+}
+
+fn shown_picture(model: &Model) -> Picture {
+    model.run.scene.layout.cache().expect("the caches are shown").picture
+}
+
+/// Describes each token that waits on an arrow (`S…M`) or has just taken one (`S→M`).
+fn moving_tokens(model: &Model) -> Vec<String> {
+    let cache = model.run.scene.view.cache().expect("it has caches");
+    let describe = |token: tokens::Token| {
+        let taken = token.taken.map(|(transition, _)| (transition, '→'));
+        let (Transition { from, to, cause }, sign) = token.awaited.map(|it| (it, '…')).or(taken)?;
+        Some(format!("{} {from:?}{sign}{to:?} {cause:?}", token.name))
+    };
+    tokens::of(&model.run, cache).into_iter().filter_map(describe).collect()
+}
+
+fn told(link: &str) -> Model {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Link(link.to_owned()))]);
+    settle(&mut model);
+    model
+}
+
+#[test]
+fn tokens_wait_on_their_arrow_and_the_last_operation_stays_lit() {
+    let at = |time_us| moving_tokens(&upgrade(time_us));
+    assert_eq!(at(10_000), ["n1 I…E Read"]);
+    assert_eq!(at(30_000), ["n1 I→E Read"]);
+    assert_eq!(at(45_000), ["n2 I…S Read"]);
+    assert_eq!(at(75_000), ["n1 E→S Other", "n2 I→S Read"]);
+    assert_eq!(at(105_000), ["n1 S…M Write", "n2 S→I Other"]);
+    let mut model = upgrade(150_000);
+    assert_eq!(moving_tokens(&model), ["n1 S→M Write", "n2 S→I Other"]);
+    assert_eq!(activity_of(&model.run).and_then(|it| it.messages.as_ref()).map(Vec::len), Some(4));
+    let read = Operation::Read(Address { line: Line(0), word: 0 });
+    act(&mut model, [of_lab(Look::Ask(NodeId(0), read))]);
+    assert_eq!(moving_tokens(&model), ["n1 M→M Read"]);
+    act(&mut model, [of_lab(Look::Ask(NodeId(0), Operation::Evict(Line(0))))]);
+    assert_eq!(moving_tokens(&model), ["n1 M…I Eviction"]);
+}
+
+#[test]
+fn every_transition_of_every_table_has_an_arrow() {
+    for variant in (0..16).map(Variant::numbered) {
+        for (state, event) in
+            CacheState::ALL.iter().flat_map(|it| CacheEvent::ALL.map(|e| (*it, e)))
+        {
+            let Cell::Do { next, .. } = cache_cell(variant, state, event) else { continue };
+            let awaited = [true, false].map(|is_alone| Transition::awaited_in(next, is_alone));
+            for one in
+                awaited.into_iter().chain([Transition::of_cell(state, event, next)]).flatten()
+            {
+                assert!(plan::ARROWS.contains(&(one.from, one.to)), "{state:?} {event:?}");
+                assert!(one.cause != Cause::Read || one.from == CacheState::I, "{one:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_first_story_follows_its_line_and_a_tapped_state_answers_it() {
+    let mut model = told("story=cache-silent-upgrade&step=3");
+    assert_eq!((shown_picture(&model), model.run.focus.line), (Picture::States, 0));
+    assert_eq!(moving_tokens(&model), ["n1 E→M Write"]);
+    let is_asking =
+        |model: &Model| model.story.as_ref().and_then(|it| it.asked(&model.run)).is_some();
+    act(&mut model, [of_lab(Look::State(CacheState::I))]);
+    assert!(!model.is_moving(), "nothing is asked here");
+    let mut model = told("story=cache-silent-upgrade&step=5");
+    assert!(is_asking(&model) && model.run.focus.line == 1);
+    act(&mut model, [of_lab(Look::Line(0))]);
+    assert_eq!(model.run.focus.line, 0, "the reader's choice stays");
+    act(&mut model, [of_lab(Look::State(CacheState::I))]);
+    assert!(!is_asking(&model));
+}
+
+#[test]
+fn the_tour_shows_the_four_states_and_a_race_does_not() {
+    let mut model = told("tour=6c&step=4");
+    assert_eq!(shown_picture(&model), Picture::States);
+    assert_eq!(moving_tokens(&model), ["n1 M→S Other", "c1 I→S Read"]);
+    act(
+        &mut model,
+        [of_lab(Look::Transient(true)), Action::Page(Page::Window(Window::Stage([900, 400])))],
+    );
+    assert_eq!(shown_picture(&model), Picture::Transient);
+    let mut phone = told("tour=6c&step=4");
+    act(&mut phone, [Action::Page(Page::Window(Window::Form(Form::Narrow)))]);
+    assert_eq!((shown_picture(&phone), phone.run.scene.layout.bodies()), (Picture::States, 0));
+    assert_eq!(shown_picture(&told("story=cache-upgrade-race")), Picture::Cards);
+    assert_eq!(shown_picture(&upgrade(1_000)), Picture::States);
 }

@@ -36,6 +36,8 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
             focus.second_table = of_directory;
             focus.mark = None;
         }
+        Look::Transient(is_shown) => focus.is_detailed = Some(is_shown),
+        Look::State(state) => return vec![Request::Answer(state.name())],
         Look::Cell(cell) => focus.mark = Some(OwnLandmark::Cell(cell)),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),
         Look::Forget => {
@@ -59,6 +61,7 @@ fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let of_directory = matches!(cell, CellLandmark::Directory(..));
     let mark = Some(OwnLandmark::Cell(cell));
     let focus = Focus { line: example.line, second_table: of_directory, mark, ..Focus::default() };
+    let focus = Focus { is_detailed: Some(true), ..focus };
     Some(Request::Open(Box::new(scenario), story, focus, example.node))
 }
 

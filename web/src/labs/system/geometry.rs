@@ -166,8 +166,15 @@ fn machines_first(names: Names, room: Area) -> Vec<Area> {
     cards
 }
 
-/// Lays out a layer as in its own lab. In a story, it leaves room for the footer.
-pub(super) fn alone(session: &Session, room: Room, told: bool, lab: Lab) -> Layout {
+/// Lays out a layer as in its own lab. In a story, it leaves room for the footer. `shown` is
+/// the layer's present layout, whose picture is kept.
+pub(super) fn alone(
+    session: &Session,
+    room: Room,
+    told: bool,
+    lab: Lab,
+    shown: Option<&Layout>,
+) -> Layout {
     let names = session.names();
     let footer = if told { footer_height(room.form, lab) } else { 0.0 };
     // A story's unit is about 5/4 of a pixel.
@@ -182,10 +189,12 @@ pub(super) fn alone(session: &Session, room: Room, told: bool, lab: Lab) -> Layo
             room,
             told,
         ),
+        _ if let Some(shown) = shown => stage.resized(session, shown, room),
         _ if told => stage.told_layout(session, room),
         _ => stage.layout(session, room),
     };
-    let colocated = if lab == Lab::Cache { names.homes.into() } else { layout.colocated };
+    let homes = usize::from(names.homes).min(layout.bodies());
+    let colocated = if lab == Lab::Cache { homes } else { layout.colocated };
     Layout { height: layout.height + footer, colocated, ..layout }
 }
 

@@ -77,7 +77,7 @@ impl LabStage for SystemPage {
             Lab::System => {
                 geometry::table(session.names(), room, shown.told, geometry::open(shown))
             }
-            layer => geometry::alone(session, room, shown.told, layer),
+            layer => geometry::alone(session, room, shown.told, layer, Some(shown)),
         }
     }
 

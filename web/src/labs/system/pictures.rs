@@ -7,6 +7,7 @@ use lockstep_core::lab::Lab::{self, Brokers, Cache, Detectors, Locks, Raft, Syst
 use lockstep_core::scenario::Caption;
 
 use crate::geometry::Form;
+use crate::labs::cache::picture::asks_for_state;
 use crate::labs::system::geometry;
 use crate::labs::system::update::{Sight, look};
 use crate::run::Run;
@@ -57,8 +58,11 @@ pub(super) fn show(run: &mut Run, step: usize) {
     let pictures = of_story(&run.captions).unwrap_or_default();
     let lab = pictures.get(step).map_or(System, |(_, lab)| *lab);
     let layout = &run.scene.layout;
-    // Six caches and their homes are too small to read on a phone. The table's row stands in.
-    let uses_row = layout.form == Form::Narrow && pictures.iter().any(|(_, lab)| *lab == Cache);
+    // Six caches and their homes are too small to read on a phone. The table's row stands in,
+    // except in a story that shows the four states.
+    let uses_row = layout.form == Form::Narrow
+        && pictures.iter().any(|(_, lab)| *lab == Cache)
+        && !run.captions.iter().any(asks_for_state);
     let is_row_open = geometry::open(layout) == Some(Cache);
     let (sight, is_shown) = match lab {
         Cache if uses_row => (Sight::Table(Some(Cache)), is_row_open),

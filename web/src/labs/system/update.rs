@@ -27,7 +27,7 @@ pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
     let (room, told) = (run.window.room(), run.is_told());
     let layout = match sight {
         Sight::Table(open) => geometry::table(run.session.names(), room, told, open),
-        Sight::Alone(lab) => geometry::alone(&run.session, room, told, lab),
+        Sight::Alone(lab) => geometry::alone(&run.session, room, told, lab, None),
         Sight::Order(order) => {
             run.focus.traced = Some(order).filter(|order| run.focus.traced != Some(*order));
             return run.focus.traced.map(|_| Request::Inspect);

@@ -44,8 +44,8 @@ pub(crate) fn diagram(
         if of_directory { at_home(shown, cache) } else { in_caches(shown, cache, chosen) };
     let mut moves = moves_of(shown.run).iter();
     let last = moves.find(|one| (one.node, one.line) == (node, line));
-    // A finger's switch is as high as two lines.
-    let head = if layout.form == Form::Wide { 0.0 } else { 16.0 };
+    // The switch is higher than the head, and must not cover the label of a transition.
+    let head = if layout.form == Form::Wide { 10.0 } else { 26.0 };
     let drawn = Area { top: area.top + head, height: area.height - head, ..area };
     let switch = (!cache.variant.bus).then(|| switch(page, of_directory, area, layout.form));
     html! {

@@ -179,7 +179,7 @@ fn HomeCard(props: &Props) -> Html {
     let left = room.saturating_sub(beside.chars().count() + 8);
     let row = |(nth, line): (usize, &LineView)| line_row(page, props, nth, line, is_wide);
     let shown = props.shown();
-    let more = more(page, props.lines.len() - shown.len(), area);
+    let more = more(page, layout, props.lines.len() - shown.len(), area);
     html! {
         <g {class} transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}>
             <g

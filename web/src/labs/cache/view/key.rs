@@ -1,23 +1,34 @@
-//! The key below a story's picture, which explains the transient states that are in it.
+//! The key below the cards. It explains the transient states that are in the picture. Beside the
+//! four states it otherwise lists the messages of the last operation.
 
 use lockstep_core::labs::cache::CacheView;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
-use crate::labs::cache::geometry::KEY_LINE;
+use crate::geometry::Point;
+use crate::labs::Shown;
+use crate::labs::cache::activity_of;
+use crate::labs::cache::geometry::{CachePlaces, KEY_LINE};
+use crate::labs::cache::picture::Picture;
 use crate::stage::drawn::{fitted, width};
-use crate::words::Language;
 
 /// The width that an entry needs.
 const COLUMN: f64 = 300.0;
 
-/// Draws one entry for each transient state, as far as `area` has room.
-pub(super) fn key(language: Language, cache: &CacheView, area: Area) -> Html {
+/// Draws one entry for each transient state, as far as the key has room.
+pub(super) fn key(shown: &Shown<'_>, cache: &CacheView, places: &CachePlaces) -> Html {
+    let (language, area) = (shown.language, places.key);
     let mut states = Vec::new();
     for copy in cache.caches.iter().flat_map(|one| &one.copies) {
         if !copy.status.is_stable() && !states.contains(&copy.status) {
             states.push(copy.status);
         }
+    }
+    let activity = activity_of(shown.run).filter(|_| places.picture == Picture::States);
+    if states.is_empty()
+        && let Some(messages) = activity.and_then(|activity| activity.messages.as_deref())
+    {
+        let at = Point::new(area.left + 2.0, area.top + KEY_LINE);
+        return fitted("state-key", at, &language.messages_taken(messages), area.width - 2.0);
     }
     let (mut x, mut y) = (0.0, KEY_LINE);
     let entries = states.into_iter().map_while(|state| {

@@ -4,7 +4,9 @@
 //! - `lease`: the bar below a cache;
 //! - `key`: what the transient states in a story's picture mean;
 //! - `home`: a home's directory and memory, or the bus;
-//! - `diagram`: the states of the chosen line, and how it comes from one to another;
+//! - `bar`: the switches for the line and the picture;
+//! - `mesi`: the four stable states of the chosen line, with a token for each cache;
+//! - `diagram`: all states of the chosen line, and how it comes from one to another;
 //! - `transactions`: what is under way, and what has lately come to its end;
 //! - `trail`: the messages of the one that is followed;
 //! - `table`: the transitions as the core has them, filling in as they are seen;
@@ -12,6 +14,7 @@
 //! - `figures`: how well the caches serve.
 
 pub(crate) mod access;
+mod bar;
 pub(crate) mod diagram;
 pub(crate) mod figures;
 pub(crate) mod home;
@@ -19,6 +22,7 @@ pub(crate) mod inspect;
 mod key;
 pub(crate) mod lease;
 pub(crate) mod legend;
+pub(crate) mod mesi;
 pub(crate) mod node;
 pub(crate) mod table;
 pub(crate) mod trail;
@@ -40,7 +44,7 @@ pub(crate) use crate::labs::cache::view::legend::legend;
 pub(crate) use crate::labs::cache::view::table::{dialog as table_dialog, panel as table};
 pub(crate) use crate::labs::cache::view::trail::followed;
 
-use crate::geometry::Area;
+use crate::geometry::{Area, Layout};
 use crate::labs::cache::coherence::{LineState, Move};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::words::StageWord;
@@ -68,14 +72,19 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
         let lane = layout.way(message);
         line("way-of", lane, message.name.to_string())
     };
+    let states = layout.cache().map(|places| places.states).filter(|area| area.height > 0.0);
     let card = |one| node::card(shown, page, cache, one, flags, chosen);
     html! {
         <g class="coherence">
+            <g>{ for layout.cache().map(|places| bar::bar(shown, page, cache, places)) }</g>
+            <g>{ for states.map(|area| mesi::diagram(shown, page, cache, area)) }</g>
             <g>{ for of_lit.map(way) }</g>
-            <g>{ for cache.caches.iter().map(card) }</g>
-            <g>{ home::cards(shown, page, cache, flags) }</g>
+            if layout.bodies() > 0 {
+                <g>{ for cache.caches.iter().map(card) }</g>
+                <g>{ home::cards(shown, page, cache, flags) }</g>
+            }
             if let Some(places) = layout.cache().filter(|places| places.key.height > 0.0) {
-                { key::key(page.language, cache, places.key) }
+                { key::key(shown, cache, places) }
             }
             if layout.cache().is_some_and(|places| places.diagram.height > 0.0) {
                 { diagram::diagram(shown, page, cache, chosen) }
@@ -256,8 +265,8 @@ fn words_said(page: &Page<Action>, words: &[Word], stale: &[bool]) -> String {
 
 /// That a card has no room for so many lines, and where they are: at its foot. A press on the card
 /// leads there.
-fn more(page: &Page<Action>, left_out: usize, area: Area) -> Option<Html> {
-    if left_out == 0 {
+fn more(page: &Page<Action>, layout: &Layout, left_out: usize, area: Area) -> Option<Html> {
+    if left_out == 0 || !layout.cache()?.counts_hidden_lines() {
         return None;
     }
     let (all, short) = page.language.left_out(left_out);

@@ -127,7 +127,7 @@ fn CacheCard(props: &Props) -> Html {
     let shown = props.shown();
     // A line of which there is no copy is not missed.
     let left_out = cache.copies.iter().filter(|copy| !shown.contains(&copy.line)).count();
-    let more = more(page, left_out, area);
+    let more = more(page, layout, left_out, area);
     html! {
         <g {class} transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}>
             <g

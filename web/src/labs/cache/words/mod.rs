@@ -3,6 +3,7 @@
 pub(crate) mod bugs;
 pub(crate) mod checks;
 pub(crate) mod evidence;
+pub(crate) mod mesi;
 pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod run;

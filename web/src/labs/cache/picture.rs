@@ -1,0 +1,91 @@
+//! Chooses the cache lab's picture, and the line that it is about.
+
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::{Caption, Question};
+
+use crate::geometry::{Layout, STAGES};
+use crate::labs::cache::geometry::CachePlaces;
+use crate::labs::cache::{Lately, lately};
+use crate::run::{Origin, Run};
+use crate::table::Own;
+
+/// The number of steps before a story's step that are searched for its last operation. The whole
+/// system takes this many in about half a second.
+const STEPS_BEFORE_CAPTION: u64 = 1_500;
+
+/// A picture of the cache lab. Each has the cards of the caches and of the homes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The four stable states, with a token for each cache.
+    States,
+    /// The diagram of all states, and the open transactions.
+    Transient,
+    /// The cards alone, for a story about races, faults or performance.
+    Cards,
+}
+
+/// Shows the picture that the reader has chosen, or else the one that suits the run.
+pub(super) fn arrange(run: &mut Run) {
+    let Some(places) = run.scene.layout.cache() else { return };
+    let wanted = match run.focus.is_detailed {
+        Some(false) => Picture::States,
+        Some(true) => Picture::Transient,
+        None if is_about_stable_states(run) => Picture::States,
+        None if run.is_told() => Picture::Cards,
+        None => Picture::Transient,
+    };
+    if places.picture != wanted {
+        let own = Some(Own::new(CachePlaces { picture: wanted, ..places.clone() }));
+        let shown = Layout { own, ..Layout::clone(&run.scene.layout) };
+        let stage = STAGES.of(run.scene.lab);
+        run.scene.layout = stage.resized(&run.session, &shown, run.window.room()).into();
+    }
+    if wanted == Picture::States {
+        follow_requests(run);
+        look_further_back(run);
+    }
+}
+
+/// Tells whether a run starts with the four states: an introductory story, a story of the whole
+/// system that asks for a copy's state, or any run of the lab that is no built-in story.
+fn is_about_stable_states(run: &Run) -> bool {
+    match run.origin {
+        _ if run.scene.lab != Lab::Cache => run.captions.iter().any(asks_for_state),
+        Origin::Gallery(Story::Cache(story)) => {
+            matches!(story, CacheStory::SilentUpgrade | CacheStory::ReadModified | CacheStory::Bus)
+        }
+        Origin::Gallery(_) => false,
+        Origin::Link | Origin::File | Origin::Own => true,
+    }
+}
+
+/// Tells whether a step asks for the state of a copy.
+pub(crate) fn asks_for_state(step: &Caption) -> bool {
+    step.ask.as_ref().and_then(Question::query).is_some_and(|query| query.starts_with("state "))
+}
+
+/// Chooses the line of the latest request. A line that the reader chooses stays until the next one.
+fn follow_requests(run: &mut Run) {
+    let made = run.session.choices().iter().rev().filter(|(at, _)| *at < run.scene.moment);
+    let mut requests = made.filter_map(|(at, choice)| match choice {
+        Choice::Operate { operation: Ask::Cache(operation), .. } => Some((*at, operation.line().0)),
+        _ => None,
+    });
+    let (at, line) = requests.next().unzip();
+    if std::mem::replace(&mut run.focus.request, at) != at {
+        run.focus.line = line.unwrap_or(0);
+    }
+}
+
+/// Reads more events where a story stops, because its last operation may be long over.
+fn look_further_back(run: &mut Run) {
+    let is_at_step = run.captions.iter().any(|step| step.at == run.scene.moment);
+    let is_read = lately(run).is_some_and(|lately| lately.is_thorough);
+    let last = run.scene.steps();
+    if is_at_step && !is_read && last > 0 && !run.session.is_travelling() {
+        let events = run.session.events(last.saturating_sub(STEPS_BEFORE_CAPTION).max(1), last);
+        run.scene.own = Some(Own::new(Lately { is_thorough: true, ..Lately::of(&events) }));
+    }
+}

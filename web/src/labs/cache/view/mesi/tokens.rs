@@ -1,0 +1,165 @@
+//! The tokens: where each cache stands in the diagram, and how it has got there.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::cache::view::CacheNodeView;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::geometry::Point;
+use crate::labs::Action;
+use crate::labs::cache::activity_of;
+use crate::labs::cache::transitions::{Cause, Transition, stable};
+use crate::labs::cache::view::mesi::plan::Plan;
+use crate::run::{self, Run, Selection};
+use crate::stage::drawn::word;
+use crate::stage::message::translate;
+use crate::ui::Page;
+use crate::words::number::{real, tenths};
+
+/// One cache in the diagram.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Token {
+    node: NodeId,
+    pub(crate) name: NodeName,
+    pub(crate) state: CacheState,
+    /// The transition that it waits on, in a transient state.
+    pub(crate) awaited: Option<Transition>,
+    /// The transition that it has taken in the last operation, and the step.
+    pub(crate) taken: Option<(Transition, u64)>,
+    is_up: bool,
+    is_selected: bool,
+}
+
+/// Returns each cache's token for the chosen line.
+pub(crate) fn of(run: &Run, cache: &CacheView) -> Vec<Token> {
+    let state = |one: &CacheNodeView| {
+        let copy = one.copies.iter().find(|copy| one.up && copy.line == run.focus.line);
+        copy.map_or(CacheState::I, |copy| copy.status)
+    };
+    let has_none = |one| matches!(state(one), CacheState::I | CacheState::IS_D);
+    let is_alone = cache.variant.exclusive && cache.caches.iter().all(has_none);
+    let taken = activity_of(run).map_or(&[][..], |activity| &activity.taken);
+    let token = |one: &CacheNodeView| {
+        let state = state(one);
+        // A crash takes a copy away without a transition.
+        let mut own =
+            taken.iter().filter(|(node, it, _)| (*node, it.to) == (one.node, stable(state)));
+        Token {
+            node: one.node,
+            name: one.name,
+            state,
+            awaited: Transition::awaited_in(state, is_alone),
+            taken: own.next().map(|(_, transition, step)| (*transition, *step)),
+            is_up: one.up,
+            is_selected: run.selection == Some(Selection::Node(one.node)),
+        }
+    };
+    cache.caches.iter().map(token).collect()
+}
+
+/// Draws the tokens, and an outline on each seat that one has just left.
+pub(super) fn all(page: &Page<Action>, plan: Plan, tokens: &[Token]) -> Html {
+    let outline = |(seat, token): (usize, &Token)| {
+        let left = token.awaited.or(token.taken.map(|(transition, _)| transition));
+        let (centre, radius) = plan.seat(left.filter(|it| it.from != it.to)?.from, seat);
+        Some(html! {
+            <g key={seat} class="left-seat" transform={translate(centre)}>
+                { disc(token, radius) }
+            </g>
+        })
+    };
+    html! {
+        <>
+            <g>{ for tokens.iter().enumerate().filter_map(outline) }</g>
+            <g>{ for (0..tokens.len()).map(|seat| token(page, plan, tokens, seat)) }</g>
+        </>
+    }
+}
+
+/// Returns the places that a token has passed, ending with the one where it is.
+fn way(plan: Plan, tokens: &[Token], seat: usize) -> Vec<Point> {
+    let token = &tokens[seat];
+    let seat_in = |state| plan.seat(state, seat).0;
+    if let Some(awaited) = token.awaited {
+        // Tokens that wait on the same arrow stand in a row along it.
+        let count = |tokens: &[Token]| {
+            real(tokens.iter().filter(|it| it.awaited == token.awaited).count() as u64)
+        };
+        let arrow = plan.arrow(awaited.from, awaited.to);
+        let share = (count(&tokens[..seat]) + 0.5) / count(tokens);
+        return vec![seat_in(awaited.from), arrow.from, arrow.at(share)];
+    }
+    match token.taken {
+        Some((Transition { from, to, cause }, _)) if from != to => {
+            let arrow = plan.arrow(from, to);
+            // Only the silent upgrade of a cache's own transitions has no transient state.
+            let has_waited = match cause {
+                Cause::Write => from != CacheState::E,
+                Cause::Read | Cause::Eviction => true,
+                Cause::Lease | Cause::Other => false,
+            };
+            match has_waited {
+                true => vec![arrow.at(0.5), arrow.to, seat_in(to)],
+                false => vec![seat_in(from), arrow.from, arrow.to, seat_in(to)],
+            }
+        }
+        _ => vec![seat_in(stable(token.state))],
+    }
+}
+
+/// Draws a token where it is. Each leg of its way is a pair of opposite shifts; the style sheet
+/// fades the inner one in, which moves the token along that leg. Without animations they cancel.
+fn token(page: &Page<Action>, plan: Plan, tokens: &[Token], seat: usize) -> Html {
+    let (token, way) = (&tokens[seat], way(plan, tokens, seat));
+    let radius = plan.seat(CacheState::I, seat).1;
+    let is_active = token.awaited.is_some() || token.taken.is_some();
+    let body = html! {
+        <g>
+            <circle class="ring" r={tenths(radius + 2.5)} />
+            { disc(token, radius) }
+        </g>
+    };
+    let legs = ["leg", "leg second", "leg third"].into_iter().zip(way.windows(2));
+    let moved = legs.fold(body, |inner, (class, ends)| {
+        let (x, y) = (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
+        html! {
+            <g transform={translate(Point::new(-x, -y))}>
+                <g {class} transform={translate(Point::new(x, y))}>{ inner }</g>
+            </g>
+        }
+    });
+    // A new key starts the motion. Going from one transient state to the next is no motion.
+    let key = match (token.awaited, token.taken) {
+        (Some(Transition { from, to, .. }), _) => [from.name(), to.name()].concat(),
+        (None, taken) => taken.map_or(0, |(_, step)| step).to_string(),
+    };
+    let class = classes!(
+        "token",
+        is_active.then_some("active"),
+        token.is_selected.then_some("selected"),
+        (!token.is_up).then_some("down"),
+    );
+    html! {
+        <g
+            key={seat}
+            {class}
+            transform={translate(way[way.len() - 1])}
+            data-token={token.name.to_string()}
+            data-state={token.state.name()}
+            onclick={page.act::<MouseEvent>(run::Action::Touch(token.node))}
+        >
+            { for [html! { <g {key}>{ moved }</g> }] }
+        </g>
+    }
+}
+
+fn disc(token: &Token, radius: f64) -> Html {
+    html! {
+        <>
+            <circle class="disc" r={tenths(radius)} />
+            { word("token-name", Point::new(0.0, 4.2), &token.name.to_string()) }
+        </>
+    }
+}
