@@ -1,5 +1,5 @@
-// Makes a file each of the camera and of its video encoder, with what they use of npm's packages. Each is fetched only by who
-// makes such a film.
+// Bundles the camera, its video encoder and its writer of still pictures into a file each, with the npm packages that they use.
+// Each is fetched on first use.
 import { build } from "esbuild";
 
 await build({

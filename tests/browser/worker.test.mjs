@@ -69,7 +69,7 @@ test("the worker is asked for by the hash of its folder's files, not by the page
     const names = ["lockstep-worker.js", "lockstep-worker_bg.wasm", "worker.js"];
     assert.deepEqual([...asked.keys()].sort(), names);
     // The camera lives there too.
-    for (const name of ["camera.js", "video.js", ...names].sort()) {
+    for (const name of ["camera.js", "still.js", "video.js", ...names].sort()) {
       const answer = await fetch(`${site.url}${asked.get("worker.js")}/${name}`);
       hash.update(Buffer.from(await answer.arrayBuffer()));
     }

@@ -54,7 +54,7 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 36] = [
+pub const PAGE_ORDER: [&str; 37] = [
     "root",
     "browser",
     "app",
@@ -70,6 +70,7 @@ pub const PAGE_ORDER: [&str; 36] = [
     "tour",
     "paper",
     "story",
+    "side_by_side",
     "labs",
     "map",
     "inspect",

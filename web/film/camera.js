@@ -1,5 +1,5 @@
-// The camera: makes a film of the stage, picture by picture. The page (web/src/browser/camera.rs) loads it for the first film,
-// and calls it whenever the run has come to the next picture. web/bundle-film.mjs makes one file of it and its encoder.
+// The camera: makes a film of the stage, picture by picture, or a still. The page (web/src/browser/camera.rs) loads it on first
+// use, and calls it whenever the run has come to the next picture. web/bundle-film.mjs makes one file of it and its encoder.
 import { Encoder } from "modern-gif";
 
 // The longer side of the drawing with its margins, in pixels.
@@ -137,6 +137,15 @@ function endFilm() {
   film = undefined;
 }
 
+function download(file, name) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(file);
+  link.download = name;
+  link.click();
+  // The browser reads it after this.
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
 const orders = {
   async take(said, kind, pictureMs, nth) {
     if (nth === 0) {
@@ -156,13 +165,12 @@ const orders = {
   },
   async finish(name) {
     const file = await film.encoder.finish();
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(file);
-    link.download = `${name}.${file.type.split("/")[1]}`;
-    link.click();
-    // The browser reads it after this.
-    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+    download(file, `${name}.${file.type.split("/")[1]}`);
     endFilm();
+  },
+  async still(subject, format, title) {
+    const { still } = await import(new URL("./still.js", import.meta.url));
+    download(await still(subject, format, title, { ground, wrapped }), `lockstep-${subject}.${format}`);
   },
   async drop() {
     film?.encoder?.drop();

@@ -35,6 +35,7 @@ use crate::run::{Play, Selection};
 use crate::saved;
 use crate::saved::trail;
 use crate::search;
+use crate::side_by_side;
 use crate::story;
 use crate::timeline;
 use crate::tour;
@@ -131,6 +132,10 @@ pub enum Action {
     ExerciseEditor(exercise_editor::Action),
     /// Something about the film.
     Film(film::Action),
+    /// An input to the dialog that saves a picture.
+    Still(film::still::Action),
+    /// An input to the runs side by side.
+    SideBySide(side_by_side::Action),
     /// A part of the program has come.
     Arrived(Part),
     /// A part of the program could not be had.

@@ -104,6 +104,9 @@ pub trait LazyUi: Debug + Sync {
 
     /// The dialog that is open.
     fn dialog(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the runs side by side. `room` is the stage of the run that is shown.
+    fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html;
 }
 
 /// The parts of a story's page while it is written.
@@ -292,5 +295,16 @@ impl LazyUi for WholeLazyUi {
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {
         view::dialogs::open(model, page)
+    }
+
+    fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html {
+        let interventions = &interventions::Interventions::default();
+        let draw = |run: &Run| {
+            let shown =
+                crate::labs::Shown { run, interventions, timeline_data: None, ..model.shown() };
+            view::stage_card::picture(&shown, page)
+        };
+        let own = page.of(Action::SideBySide);
+        crate::side_by_side::view::columns(&model.side_by_side, &model.run, &own, room, &draw)
     }
 }

@@ -38,6 +38,7 @@ use crate::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
 use crate::saved::trail::Trail;
 use crate::saved::{Said, Saved};
 use crate::search::{Finding, Search};
+use crate::side_by_side::SideBySide;
 use crate::story::Telling;
 use crate::timeline::Timeline;
 use crate::tour::Tour;
@@ -63,6 +64,8 @@ pub struct Model {
     pub exercise_editor: Option<Box<Editor>>,
     /// What else a person adds to the run.
     pub branches: Branches,
+    /// The other configurations that run beside it.
+    pub side_by_side: SideBySide,
     /// How the run is looked at in time.
     pub timeline: Timeline,
     /// The figures of the run.
@@ -139,6 +142,8 @@ pub enum Dialog {
     Saved,
     /// A film of the run.
     Film,
+    /// A still picture of the stage or of a comparison.
+    Still,
     /// What is switched on.
     Settings,
     /// The table of this lab, in large.
@@ -325,6 +330,7 @@ impl Model {
             preview: None,
             author: Author::default(),
             exercise_editor: None,
+            side_by_side: SideBySide::default(),
             timeline: Timeline { is_unfolded: preferences.lanes, ..Timeline::default() },
             metrics: Metrics::default(),
             futures: Futures::default(),
@@ -372,6 +378,7 @@ impl Model {
         let (shown, is_laboratory) = (self.run.scene.layout.lab, self.story.is_none());
         Scenario {
             compare: compared.map(|compared| compared.other),
+            beside: self.side_by_side.configs.clone(),
             metrics: is_laboratory && self.metrics.is_open,
             layer: (is_laboratory && shown != self.run.scene.lab).then_some(shown),
             captions: self.run.captions.to_vec(),

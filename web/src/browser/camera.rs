@@ -1,4 +1,4 @@
-//! The way to the camera (`web/film/camera.js`), which is loaded for the first film.
+//! The way to the camera (`web/film/camera.js`), which is loaded on first use.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -17,6 +17,10 @@ const CAMERA: &str = "lockstepCamera";
 pub(crate) fn shoot(shot: Shot, dispatch: Callback<Action>) {
     spawn_local(async move {
         let done = match carry_out(&shot).await {
+            Ok(_) if matches!(shot, Shot::Still { .. }) => return,
+            Err(_) if matches!(shot, Shot::Still { .. }) => {
+                return dispatch.emit(Action::Still(film::still::Action::Failed));
+            }
             Err(_) => film::Action::Failed,
             Ok(_) if matches!(shot, Shot::Take { .. }) => film::Action::Taken,
             Ok(_) => film::Action::Done,
@@ -34,6 +38,9 @@ async fn carry_out(shot: &Shot) -> Result<JsValue, JsValue> {
             vec!["take".into(), said.into(), kind.into(), picture_ms.into(), (*nth).into()]
         }
         Shot::Finish { name } => vec!["finish".into(), name.into()],
+        Shot::Still { subject, format, title } => {
+            vec!["still".into(), subject.name().into(), format.name().into(), title.into()]
+        }
         Shot::Drop => vec!["drop".into()],
     };
     let coming = camera().await?.apply(&JsValue::UNDEFINED, &given.iter().collect())?;

@@ -54,6 +54,7 @@ pub fn look() -> Surroundings {
         form: form(matches(narrow())),
         stage_px: None,
         wants_whole: false,
+        has_columns: false,
         line_px: 0,
         low: matches(LOW),
         broad: matches(BROAD),

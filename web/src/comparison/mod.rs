@@ -87,6 +87,8 @@ pub enum Action {
     Read(Vec<u8>),
     /// Print the picture and the figures.
     Print,
+    /// Save the picture as a file.
+    SavePicture,
     /// Add the packed results of one seed to the figures.
     Sample(String),
     /// Note that the web worker has ended the figures.
@@ -116,6 +118,8 @@ pub(crate) enum Request {
     Read(Vec<u8>),
     /// Print the page.
     Print,
+    /// Offer the picture as a file.
+    SavePicture,
     /// Put the focus on the element with this id.
     Focus(&'static str),
 }

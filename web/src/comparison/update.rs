@@ -42,6 +42,7 @@ pub(crate) fn update(board: &mut Board, action: Action, reduced_motion: bool) ->
         Action::Share => return Some(Request::Copy(board.address.clone())),
         Action::Save => return Some(Request::Save(board.link.clone())),
         Action::Read(bytes) => return Some(Request::Read(bytes)),
+        Action::SavePicture => return Some(Request::SavePicture),
         Action::Print => return Some(Request::Print),
         Action::Sample(text) if is_counting => board.figures.add(unpack(&text)?),
         Action::Counted(answer) if is_counting => {

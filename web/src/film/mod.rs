@@ -2,8 +2,9 @@
 //!
 //! It is taken picture by picture, so it is smooth however slow the machine is: the run goes to a
 //! moment, the page draws it, and the `camera` of the browser takes what is on the stage.
-//! Then the run goes back to where it was.
+//! Then the run goes back to where it was. The same camera takes a [`still`] picture.
 
+pub mod still;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -12,6 +13,7 @@ pub(crate) mod words;
 
 use lockstep_core::sim::time::Moment;
 
+use crate::film::still::{Format, Still, Subject};
 pub use crate::film::words::FilmWord;
 
 /// How long a film is, in milliseconds.
@@ -26,6 +28,8 @@ pub struct Film {
     pub taking: Option<Taking>,
     /// The kind that this browser could not make.
     pub failed: Option<Kind>,
+    /// The still picture.
+    pub still: Still,
 }
 
 /// A film that is being taken.
@@ -143,6 +147,15 @@ pub enum Shot {
     Finish {
         /// The file's name, without what says its kind.
         name: String,
+    },
+    /// It offers a part of the page as a picture file.
+    Still {
+        /// The part.
+        subject: Subject,
+        /// The file's format.
+        format: Format,
+        /// The text above the picture.
+        title: String,
     },
     /// It forgets the film.
     Drop,

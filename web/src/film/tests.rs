@@ -1,10 +1,13 @@
 //! A film, as a person makes it; the camera is played by the test.
 
-use crate::app::action::{Action as Any, Page};
+use lockstep_core::lab::LabConfig;
+
+use crate::app::action::{Action as Any, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::tests::{act, page, seek, settle};
 use crate::app::update::update;
+use crate::film::still::{Action as Still, Format, Subject};
 use crate::film::{Action, Kind, Shot};
 
 /// Goes on until the camera is wanted.
@@ -79,4 +82,28 @@ fn moments_that_make_no_sense_make_no_film() {
         film(&mut model, Action::Begin(Kind::Gif));
         assert_eq!(model.film.taking, None, "{ends:?}");
     }
+}
+
+#[test]
+fn a_still_is_of_the_comparison_that_is_shown_and_has_the_users_title() {
+    let saved = |link: &str, actions: Vec<Any>| {
+        let mut model = page();
+        act(&mut model, [Any::Open(Open::Link(link.to_owned()))]);
+        act(&mut model, actions);
+        act(&mut model, [Still::Show, Still::Title(" <Mine> ".to_owned())].map(Any::Still));
+        assert_eq!(model.dialog, Some(Dialog::Still));
+        let effects = act(&mut model, [Any::Still(Still::Save(Format::Png))]);
+        let subject = effects.into_iter().find_map(|effect| match effect {
+            Effect::Film(Shot::Still { subject, format: Format::Png, title }) => {
+                (title == "<Mine>").then_some(subject)
+            }
+            _ => None,
+        });
+        subject.expect("the camera is asked")
+    };
+    let story = "story=minority-leader";
+    let beside = crate::side_by_side::Action::Show(vec![LabConfig::default()]);
+    assert_eq!(saved(story, Vec::new()), Subject::Stage);
+    assert_eq!(saved(story, vec![Any::SideBySide(beside)]), Subject::Runs);
+    assert_eq!(saved("compare", Vec::new()), Subject::Protocols);
 }

@@ -21,6 +21,7 @@ pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
         .filter_map(|setting| Some(row(page, lab, setting, run.session.setting(setting)?)));
     html! {
         <>
+            <h3>{ page.language.changing_settings() }</h3>
             <p class="hint">{ page.language.settings_intro() }</p>
             <ul class="switches">{ for settings }</ul>
         </>

@@ -27,27 +27,37 @@ pub(crate) fn differences(
     other: usize,
     language: Language,
 ) -> Option<Vec<Row>> {
+    let measured = |branch| metrics.measured(&run.session, branch);
+    let rows = differing(&[measured(run.scene.branch)?, measured(other)?], run, language)?;
+    rows.into_iter().map(|(label, values)| Some((label, values.try_into().ok()?))).collect()
+}
+
+/// Does the same for any runs of the lab of `run`. Each has a record, and the time up to which that
+/// is valid, in microseconds.
+pub(crate) fn differing(
+    measured: &[(&Record, u64)],
+    run: &Run,
+    language: Language,
+) -> Option<Vec<(String, Vec<String>)>> {
     let (now_us, lab) = (run.scene.moment.time_us, run.session.config().lab());
-    let measured = |branch| {
-        let (record, end_us) = metrics.measured(&run.session, branch)?;
-        Some((record, end_us.min(now_us)))
-    };
-    let ((own, own_us), (other, other_us)) = (measured(run.scene.branch)?, measured(other)?);
-    let until_us = own_us.min(other_us);
+    let until_us = measured.iter().map(|(_, end_us)| *end_us).fold(now_us, u64::min);
     if until_us < now_us && !run.player.playing {
         return None;
     }
-    let [own, other] = [own, other].map(|record| {
-        let all = record.series().iter();
-        all.flat_map(move |series| {
+    let totals = |&(record, _): &(&Record, u64)| {
+        let mut all = Vec::new();
+        for series in record.series() {
             let rows = total(record, series, until_us, lab, language).into_iter().enumerate();
-            rows.map(|(line, row)| (rank(series.metric(), line), row))
-        })
-    });
-    let mut ranks: [Vec<Row>; RANKS] = Default::default();
-    for ((rank, (label, own)), (_, (_, other))) in own.zip(other) {
-        if own != other {
-            ranks[rank].push((label, [own, other]));
+            all.extend(rows.map(|(line, row)| (rank(series.metric(), line), row)));
+        }
+        all
+    };
+    let all: Vec<Vec<_>> = measured.iter().map(totals).collect();
+    let mut ranks: [Vec<_>; RANKS] = Default::default();
+    for (index, (rank, (label, first))) in all.first()?.iter().enumerate() {
+        let values: Vec<String> = all.iter().map(|rows| rows[index].1.1.clone()).collect();
+        if values.iter().any(|value| value != first) {
+            ranks[*rank].push((label.clone(), values));
         }
     }
     Some(ranks.into_iter().flatten().collect())

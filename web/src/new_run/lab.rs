@@ -9,7 +9,7 @@ use crate::new_run::{Action, NewRun};
 use crate::table::{Own, Table};
 use crate::ui::Page;
 use crate::ui::form::{Blank, Fault};
-use crate::words::Language;
+use crate::words::{Language, choose};
 use lockstep_core::labs::raft::advice::Warning;
 
 /// What the parts of the form share.
@@ -19,6 +19,27 @@ pub struct Parts<'a> {
     pub(crate) new_run: &'a NewRun,
     pub(crate) faults: Vec<Option<Fault>>,
     pub(crate) warnings: Vec<Warning>,
+}
+
+/// The name of a value of the form, and its text.
+pub type Value = (String, String);
+
+/// Returns a value that is typed as a number.
+pub(crate) fn number(language: Language, name: &str, text: &str, blank: Blank) -> Value {
+    let unit = if text.is_empty() { "" } else { blank.measure().unit() };
+    (name.to_owned(), format!("{} {unit}", language.decimal(text)))
+}
+
+/// Returns a value that is a switch.
+pub(crate) fn switch(language: Language, name: &str, is_on: bool) -> Value {
+    let text =
+        if is_on { choose!(language, "yes", "ya") } else { choose!(language, "no", "tidak") };
+    (name.to_owned(), text.to_owned())
+}
+
+/// Returns the two times that are offered for comparison with a time.
+pub(crate) const fn shorter_and_longer(time: u64) -> [u64; 2] {
+    [time / 2, time * 3]
 }
 
 /// What a lab adds to the form of a new run. Whatever is given is of this lab.
@@ -72,6 +93,17 @@ pub trait LabForm: Sync {
     /// What only this lab asks. `shown`: the run that is shown.
     fn rows(&self, _: &Parts<'_>, _shown: &Session) -> Html {
         Html::default()
+    }
+
+    /// Lists the values of [`rows`](Self::rows), except settings. The names depend only on the lab.
+    fn values(&self, _: Language, _: &NewRun) -> Vec<Value> {
+        Vec::new()
+    }
+
+    /// Lists groups of configurations that are worth comparing with one. Each group differs from it
+    /// in one value.
+    fn alternatives(&self, _: &LabConfig) -> Vec<Vec<LabConfig>> {
+        Vec::new()
     }
 
     /// The title of the bugs that only this lab has.

@@ -52,6 +52,8 @@ pub struct NewRun {
     pub seed: u64,
     /// Whether the seed and the interventions of the run that is shown are kept.
     pub keeps: bool,
+    /// Whether the result runs beside the run that is shown, and not in its place.
+    pub compares: bool,
     /// What servers begin with: only a file can say it, and it comes along.
     pub presets: Vec<(NodeId, Preset)>,
     /// What messages travel over.
@@ -86,6 +88,8 @@ pub enum Request {
     DrawSeed,
     /// This run is to be shown.
     Open(Box<Scenario>),
+    /// This configuration is to run beside the run that is shown.
+    Compare(Box<LabConfig>),
 }
 
 impl NewRun {
@@ -109,6 +113,7 @@ impl NewRun {
             places: Some(Own::new(PlacesForm::of(config))),
             seed: 1,
             keeps: false,
+            compares: false,
             presets: config.presets.clone(),
             transport: config.transport,
             own_settings: own.collect(),
@@ -153,7 +158,7 @@ impl NewRun {
     /// A run of the same lab as it usually is, with the same seed.
     #[must_use]
     pub fn defaults(&self) -> Self {
-        Self { seed: self.seed, ..Self::of(&form(self.lab).usual()) }
+        Self { seed: self.seed, compares: self.compares, ..Self::of(&form(self.lab).usual()) }
     }
 
     /// Returns this form with a preset's values. Everything else stays as it was typed.
@@ -342,7 +347,7 @@ impl NewRun {
     }
 
     /// The interventions of a run that make sense in this one.
-    fn kept(config: &LabConfig, session: &Session) -> Vec<Timed> {
+    pub(crate) fn kept(config: &LabConfig, session: &Session) -> Vec<Timed> {
         let (from, to) = (session.names(), config.names());
         let kept = |(moment, choice): &Timed| Some((*moment, renamed(choice, from, to)?));
         let kept = session.choices().iter().filter_map(kept);

@@ -54,8 +54,12 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
         .any(|(field, fault)| fault.is_some() && !BASIC.contains(&field));
     html! {
             <form class="new-run-form" {onsubmit}>
-                <p class="hint">{ page.language.begins_from() }</p>
-                { parts.which_lab(shown) }
+                if new_run.compares {
+                    <p class="hint">{ page.language.runs_beside() }</p>
+                } else {
+                    <p class="hint">{ page.language.begins_from() }</p>
+                    { parts.which_lab(shown) }
+                }
                 { for lab.has_store().then(|| parts.like_etcd()) }
                 <div class="numbers-form">
                     { for basic.map(|field| parts.row(field)) }
@@ -70,8 +74,10 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                         { parts.beyond() }
                     </details>
                 }
-                { parts.seed() }
-                { parts.keep(shown) }
+                if !new_run.compares {
+                    { parts.seed() }
+                    { parts.keep(shown) }
+                }
                 <details key="more">
                     <summary class={hidden.then_some("wrong")}>
                         { page.language.more_numbers() }
@@ -195,7 +201,11 @@ impl Parts<'_> {
                 </button>
                 <span {class} role="status">{ said }</span>
                 <button class="primary" type="submit" aria-disabled={cannot.to_string()}>
-                    { page.word(Word::Begin) }
+                    if self.new_run.compares {
+                        { page.language.compare() }
+                    } else {
+                        { page.word(Word::Begin) }
+                    }
                 </button>
             </div>
         }

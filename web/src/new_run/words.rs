@@ -50,6 +50,24 @@ impl Language {
         }
     }
 
+    /// Explains the form when its result runs beside the run that is shown.
+    #[must_use]
+    pub const fn runs_beside(self) -> &'static str {
+        choose!(
+            self,
+            "Change any value. The result runs beside this run, with the same seed and \
+             interventions.",
+            "Ubah nilai apa pun. Hasilnya berjalan di samping simulasi ini, dengan seed dan \
+             intervensi yang sama.",
+        )
+    }
+
+    /// Returns the text of the button that starts such a run.
+    #[must_use]
+    pub const fn compare(self) -> &'static str {
+        choose!(self, "Compare", "Bandingkan")
+    }
+
     /// Where the form begins.
     #[must_use]
     pub const fn begins_from(self) -> &'static str {

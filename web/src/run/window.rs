@@ -3,6 +3,9 @@
 use crate::geometry::{Form, Room};
 use crate::run::embed::Embed;
 
+/// A narrower column gets the drawing that a phone has.
+const LEAST_WIDE_COLUMN_PX: u32 = 480;
+
 /// What the window is like.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Surroundings {
@@ -13,6 +16,8 @@ pub struct Surroundings {
     pub stage_px: Option<[u32; 2]>,
     /// Whether its reader wants all of a drawing, even where that makes it too small to be read.
     pub wants_whole: bool,
+    /// Whether the stage is one of several columns, with other runs beside it.
+    pub has_columns: bool,
     /// How wide the timeline is in it, in pixels at the usual text size; 0 until it is measured.
     pub line_px: u32,
     /// Whether it is so low that the stage needs some of the timeline's room.
@@ -35,6 +40,12 @@ impl Surroundings {
     /// The room that the drawing has.
     #[must_use]
     pub const fn room(&self) -> Room {
-        Room { form: self.form, size_px: self.stage_px }
+        match self.stage_px {
+            // Without a size, a low column is not taken for a phone that lies on its side.
+            Some([width, _]) if self.has_columns && width < LEAST_WIDE_COLUMN_PX => {
+                Room { form: Form::Narrow, size_px: None }
+            }
+            size_px => Room { form: self.form, size_px },
+        }
     }
 }

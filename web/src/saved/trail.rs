@@ -69,7 +69,7 @@ pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
         && run.branches.iter().map(branch).eq(story.branches.iter().map(branch))
         && (run.seed, &run.first, &run.config) == (story.seed, &story.first, &story.config)
         && (run.notes(), &run.title) == (story.notes(), &story.title)
-        && run.breakpoints == story.breakpoints
+        && (&run.breakpoints, &run.beside) == (&story.breakpoints, &story.beside)
 }
 
 /// What the page shows, as far as Back leads from one to another.

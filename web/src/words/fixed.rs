@@ -177,6 +177,7 @@ words! {
     KeysAct: "Intervene", "Mengintervensi";
     KeysPage: "Page", "Halaman";
     FilmTitle: "Export a five-second video", "Ekspor video lima detik";
+    StillTitle: "Save a picture", "Simpan gambar";
     Code: "QR code", "Kode QR";
     ShareTitle: "A link to this moment", "Tautan ke momen ini";
     Link: "Link", "Tautan";

@@ -194,6 +194,12 @@ impl Language {
         )
     }
 
+    /// Heads the settings that can change during a run.
+    #[must_use]
+    pub const fn changing_settings(self) -> &'static str {
+        choose!(self, "Can change during a run", "Bisa diubah selama simulasi")
+    }
+
     /// Compares with another value, or sets it now.
     #[must_use]
     pub fn set_to(self, value: &str, compares: bool) -> String {

@@ -7,6 +7,7 @@ use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
 use crate::comparison::{self, Action, Board, Request};
+use crate::film::still;
 use crate::find::Shown;
 use crate::run::Origin;
 use crate::worker::Errand;
@@ -68,6 +69,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Read(bytes) => {
             app::update::update(model, app::action::Action::Open(Open::File(bytes)))
         }
+        Request::SavePicture => features::still::update(model, still::Action::Show),
         Request::Print => features::paper::print(model),
         Request::Focus(id) => vec![Effect::Focus(id)],
     }

@@ -25,6 +25,8 @@ pub(crate) mod quiz;
 pub(crate) mod recording;
 pub(crate) mod saved;
 pub(crate) mod search;
+pub(crate) mod side_by_side;
+pub(crate) mod still;
 pub(crate) mod story;
 pub(crate) mod timeline;
 pub(crate) mod tour;

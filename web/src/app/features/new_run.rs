@@ -1,18 +1,20 @@
 //! The form of a new run on the page: what it asks for, done.
 
 use crate::app::effect::Effect;
-use crate::app::features::exercise_editor;
+use crate::app::features::{exercise_editor, side_by_side};
 use crate::app::model::{Dialog, Model};
 use crate::app::update::open;
 use crate::new_run;
 use crate::new_run::{Action, Request};
 use crate::run::Origin;
+use crate::side_by_side::Action::Add;
 
 /// Something about the form of a new run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     match new_run::update::update(&mut model.new_run, &model.run, action) {
         None => Vec::new(),
         Some(Request::DrawSeed) => vec![Effect::DrawSeed],
+        Some(Request::Compare(config)) => side_by_side::update(model, Add(config)),
         Some(Request::Open(scenario)) => {
             if model.dialog == Some(Dialog::NewRun) {
                 model.dialog = None;

@@ -41,6 +41,7 @@ use crate::playback::update as playback;
 use crate::run::{Play, Selection, stories};
 use crate::saved::link::Inside;
 use crate::saved::trail::is_only_told;
+use crate::side_by_side;
 use crate::story;
 use crate::timeline;
 use crate::worker::Errand;
@@ -119,6 +120,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     goes_on |= features::search::find_cone(model);
     goes_on |= features::branches::keep_up(model);
     goes_on |= metrics::update::measure(&mut model.metrics, &model.run, model.branches.other());
+    goes_on |= side_by_side::update::keep_up(&mut model.side_by_side, &mut model.run);
     ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
@@ -167,7 +169,9 @@ pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
 
 /// Whether the page is looking for something in the run.
 pub(crate) fn is_looking(model: &Model) -> bool {
-    features::search::is_busy(model) || branches::update::lags(&model.branches, &model.run)
+    features::search::is_busy(model)
+        || model.side_by_side.lags()
+        || branches::update::lags(&model.branches, &model.run)
 }
 
 /// What the first program does by itself: it plays the run, and keeps up with its window.
@@ -306,6 +310,8 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Recording(action) => recordings::act(model, action),
         Action::Tuning(action) => features::tuning::update(model, action),
         Action::Film(action) => features::film::update(model, action),
+        Action::Still(action) => features::still::update(model, action),
+        Action::SideBySide(action) => features::side_by_side::update(model, action),
     }
 }
 

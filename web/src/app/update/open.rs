@@ -30,6 +30,7 @@ use crate::run::focus::Focus;
 use crate::run::history::Watch;
 use crate::run::{Origin, Play, Player, Replay, stories};
 use crate::saved::trail::Place;
+use crate::side_by_side::SideBySide;
 use crate::story::{self, Telling};
 use crate::worker::{Answer, Errand};
 
@@ -230,6 +231,8 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
         lazy_ui.open_draft(model, scenario);
     }
     model.branches = Branches::of(scenario);
+    let beside = if scenario.exercise.is_none() { scenario.beside.clone() } else { Vec::new() };
+    model.side_by_side = SideBySide::of(beside);
     model.run.replay = match scenario.digest {
         Some(expected) => {
             Replay::Underway { expected, same_engine: scenario.config.rules <= Rules::TODAY }
@@ -257,7 +260,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.run.map = None;
     model.labs.sweep = Sweep::default();
     // It was opened from there, and is to be seen; and what was filmed is gone.
-    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film)) {
+    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film | Dialog::Still)) {
         model.dialog = None;
     }
     // On its way to a far moment, the run is shown at its beginning.

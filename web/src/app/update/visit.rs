@@ -93,7 +93,7 @@ fn shared(model: &mut Model, link: &str) -> Vec<Effect> {
 /// Tells whether a shared run is shown as a story.
 fn is_told(model: &Model, run: &Scenario) -> bool {
     // Only the laboratory shows a comparison, metrics or a chosen layer.
-    let needs_laboratory = run.compare.is_some() || run.metrics || run.layer.is_some();
+    let needs_laboratory = compares(run) || run.metrics || run.layer.is_some();
     let is_embedded = model.run.window.embed.is_some();
     is_story(run) && !needs_laboratory && (!is_embedded || begins_at_a_step(run))
 }
@@ -120,10 +120,15 @@ pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -
     }
 }
 
+/// Tells whether a run opens beside another branch or configuration.
+const fn compares(run: &Scenario) -> bool {
+    run.compare.is_some() || !run.beside.is_empty()
+}
+
 /// Tells whether a run opens and plays without any feature of the lazy UI.
 fn is_only_played(run: &Scenario) -> bool {
     let has_task = run.exercise.is_some() || run.quiz;
-    !has_task && run.compare.is_none() && !run.metrics && run.breakpoints.is_empty()
+    !has_task && !compares(run) && !run.metrics && run.breakpoints.is_empty()
 }
 
 /// Opens an address that [`lacks`] nothing, before the lazy UI has loaded. No list or dialog can be

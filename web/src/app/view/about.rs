@@ -74,6 +74,7 @@ pub(crate) fn files(page: &Context) -> Html {
         <>
             { save_file(page) }
             { open_file(page, page.word(Word::OpenFile)) }
+            { still(page) }
         </>
     }
 }
@@ -93,6 +94,16 @@ pub(crate) fn film(page: &Context) -> Html {
     html! {
         <button type="button" class="button" onclick={page.on::<MouseEvent>(show)}>
             { page.language.film(FilmWord::Button) }
+        </button>
+    }
+}
+
+/// Draws the button that saves a picture of the stage or of a comparison.
+pub(crate) fn still(page: &Context) -> Html {
+    let show = page.click(|| Action::Still(film::still::Action::Show));
+    html! {
+        <button type="button" class="button" onclick={show}>
+            { film::still::label(page.language) }
         </button>
     }
 }

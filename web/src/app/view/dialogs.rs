@@ -11,6 +11,7 @@ use crate::film;
 use crate::interventions::settings;
 use crate::new_run::view as new_run;
 use crate::saved;
+use crate::side_by_side;
 use crate::tuning;
 use crate::ui::icons::{icon, paths};
 use crate::words::Word;
@@ -20,14 +21,17 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
     let dialog = model.dialog.as_ref().map(|dialog| match dialog {
         Dialog::Keys => keys(page),
         Dialog::NewRun => html! {
-            <Frame title={Word::NewRunTitle} class="wide">
+            <Frame
+                title={if model.new_run.compares { Word::SettingsTitle } else { Word::NewRunTitle }}
+                class="wide"
+            >
                 { new_run::form_of(&model.new_run, &model.run.session, &page.of(Action::NewRun)) }
             </Frame>
         },
         Dialog::Link { link, copied } => {
             let file = html! { <>{ about::save_file(page) }{ about::film(page) }</> };
             let (code, print) = (paper::code_button(page), paper::print_button(model, page));
-            let file = html! { <>{ code }{ print }{ file }</> };
+            let file = html! { <>{ code }{ about::still(page) }{ print }{ file }</> };
             let link = (link.as_str(), *copied);
             let content = saved::view::link(&model.saved, &page.of(Action::Saved), link, file);
             framed(model, page, Word::ShareTitle, content)
@@ -37,6 +41,7 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         },
         Dialog::Settings => html! {
             <Frame title={Word::SettingsTitle} class="wide">
+                { side_by_side::view::dialog(&model.run, &page.of(Action::SideBySide)) }
                 { settings::dialog(&model.run, &page.of(Action::Interventions)) }
             </Frame>
         },
@@ -48,6 +53,10 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         Dialog::Film => {
             let content = film::view::dialog(&model.film, &page.of(Action::Film));
             framed(model, page, Word::FilmTitle, content)
+        }
+        Dialog::Still => {
+            let content = film::still::dialog(&model.film.still, &page.of(Action::Still));
+            framed(model, page, Word::StillTitle, content)
         }
         Dialog::Tuning => {
             let own = page.of(Action::Tuning);

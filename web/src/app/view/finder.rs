@@ -7,7 +7,7 @@ use crate::app::classroom;
 use crate::app::comparing;
 use crate::app::model::Model;
 use crate::app::recordings;
-use crate::app::view::{Context, notice, stage_card};
+use crate::app::view::{Context, dialogs, notice, stage_card};
 use crate::find;
 use crate::find::view::Additions;
 use crate::tour;
@@ -19,7 +19,7 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
         return Some(classroom::view(model, page));
     }
     if comparing::address(model).is_some() {
-        return Some(comparing::view(model, page));
+        return Some(html! { <>{ comparing::view(model, page) }{ dialogs::open(model, page) }</> });
     }
     if recordings::is_shown(model) {
         return Some(recordings::view(model, page));

@@ -73,9 +73,17 @@ fn charts(model: &Model, page: &Context) -> Html {
     metrics::view::charts(&model.metrics, &model.run, model.branches.other(), window, &page)
 }
 
+/// Draws the stage, and beside it the runs of other configurations if there are any.
+pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
+    match lazy_ui().filter(|_| model.run.window.has_columns) {
+        Some(lazy_ui) => lazy_ui.side_by_side(model, page, room(model, page)),
+        None => room(model, page),
+    }
+}
+
 /// The drawing in its room, with what the lab adds to it. Where all of it would be too small to be
 /// read, it is larger than the room and scrolls, unless the reader asks for the whole.
-pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
+fn room(model: &Model, page: &Context) -> Html {
     let menu = lazy_ui().map(|lazy_ui| lazy_ui.menu(model, page)).unwrap_or_default();
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
@@ -102,12 +110,14 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
 }
 
 /// Whether the drawing is too large for its room. It is always whole on paper, within another page,
-/// on the first page and for an author; and a low room hides no answer to a question.
+/// beside other runs, on the first page and for an author; and a low room hides no answer to a
+/// question.
 fn is_cramped(model: &Model) -> bool {
     let (window, telling) = (&model.run.window, model.story.as_ref());
     let [too_narrow, too_low] = window.room().lacks(&model.run.scene.layout);
     let is_whole = window.prints
         || window.embed.is_some()
+        || window.has_columns
         || telling.is_some_and(|telling| telling.is_home || model.author.writes());
     let asks = telling.is_some_and(|telling| telling.asked(&model.run).is_some());
     !is_whole && (too_narrow || too_low && !asks)

@@ -33,6 +33,9 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
                     <span>{ say!(language, "{seeds} so far", "baru {seeds}") }</span>
                 }
                 <p>{ words::conditions_in_brief(language, board.script()) }</p>
+                <button class="button" onclick={page.click(|| Action::SavePicture)}>
+                    { crate::film::still::label(language) }
+                </button>
                 <button class="button" onclick={page.click(|| Action::Print)}>
                     { choose!(language, "Print", "Cetak") }
                 </button>

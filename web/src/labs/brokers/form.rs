@@ -19,7 +19,7 @@ use yew::prelude::*;
 
 use crate::interventions::numbers;
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{self, LabForm, Parts, Value};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Fault, Measure, Measured};
@@ -207,6 +207,15 @@ impl LabForm for BrokersForm {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         language.queue_effect(field)
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let Some(form) = new_run.own::<QueueForm>() else { return Vec::new() };
+        let number = |it: QueueBlank| {
+            lab::number(language, language.queue_number(it)[0], form.text(it), it.blank())
+        };
+        let ledger = lab::switch(language, language.queue_ledger()[0], form.ledger);
+        QueueBlank::ALL.into_iter().map(number).chain([ledger]).collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

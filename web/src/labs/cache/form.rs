@@ -17,7 +17,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{self, LabForm, Parts, Value};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Fault, Measure, Measured};
@@ -74,6 +74,21 @@ impl LabForm for CachesForm {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         language.cache_effect(field)
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let Some(form) = new_run.own::<CacheForm>() else { return Vec::new() };
+        let number = |it: CacheBlank| {
+            lab::number(language, language.cache_number(it)[0], form.text(it), it.blank())
+        };
+        let choices = [
+            (language.interconnect()[0], language.interconnect_kind(form.interconnect)),
+            (language.pattern_row(), language.pattern(form.pattern)),
+        ];
+        let mut all = choices.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec();
+        all.push(lab::switch(language, language.reliable_links()[0], form.reliable));
+        all.extend(CacheBlank::STRUCTURE.into_iter().chain(CacheBlank::WORKLOAD).map(number));
+        all
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

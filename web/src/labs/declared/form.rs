@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::interventions::numbers;
 use crate::labs::declared::{DeclaredUi, manifest};
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{self, LabForm, Parts, Value};
 use crate::new_run::view::{choice, switch};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
@@ -156,6 +156,46 @@ impl LabForm for DeclaredUi {
             )),
             _ => None,
         }
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let Some(typed) = new_run.own::<Typed>() else { return Vec::new() };
+        let value = |(index, (number, text)): (usize, (Number, &String))| {
+            let count = [Field::Servers, Field::Clients].get(index).map(|it| language.field(*it));
+            let name = count.unwrap_or_else(|| self.term(language, number.name));
+            match text.parse().ok().and_then(|index: usize| number.options.get(index)) {
+                Some(option) => (name.to_owned(), self.term(language, option).to_owned()),
+                None if index > CLIENTS && number.bounds == Bounds::SWITCH => {
+                    lab::switch(language, name, text == "1")
+                }
+                None => lab::number(language, name, text, blank(&number)),
+            }
+        };
+        numbers(self.lab).zip(typed).enumerate().map(value).collect()
+    }
+
+    fn alternatives(&self, config: &LabConfig) -> Vec<Vec<LabConfig>> {
+        let Some(declared) = config.declared() else { return Vec::new() };
+        let group = |(index, (row, now)): (usize, (&Number, &u64))| {
+            let values = match row.options {
+                _ if row.is_time => lab::shorter_and_longer(*now).to_vec(),
+                [] if row.bounds != Bounds::SWITCH => Vec::new(),
+                _ => (row.bounds.low..=row.bounds.high).collect(),
+            };
+            let with = |value| {
+                let mut other = config.clone();
+                other.declared_mut()?.parameters[index] = value;
+                Some(other)
+            };
+            values.into_iter().filter_map(with).collect()
+        };
+        manifest(self.lab)
+            .parameters
+            .iter()
+            .zip(&declared.parameters)
+            .enumerate()
+            .map(group)
+            .collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

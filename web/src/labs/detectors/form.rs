@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::interventions::numbers;
 use crate::labs::detectors::words::DetectorWord;
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{self, LabForm, Parts, Value};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
@@ -95,6 +95,15 @@ impl LabForm for DetectorsForm {
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         let is_delay = matches!(field, Field::DelayMax);
         is_delay.then(|| language.detectors(DetectorWord::DelayEffect))
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let name = language.detectors(DetectorWord::Nodes);
+        new_run
+            .own::<String>()
+            .map(|it| lab::number(language, name, it, COUNT))
+            .into_iter()
+            .collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::interventions::numbers;
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{self, LabForm, Parts, Value};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
@@ -64,6 +64,15 @@ impl LabForm for GeneralsForm {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         language.generals_effect(field)
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let [name, _] = language.generals_hour_field();
+        new_run
+            .own::<String>()
+            .map(|it| lab::number(language, name, it, HOUR))
+            .into_iter()
+            .collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

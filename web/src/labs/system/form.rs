@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::interventions::numbers;
 use crate::labs::system::words::SystemWord;
 use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts};
+use crate::new_run::lab::{LabForm, Parts, Value};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Fault, Measure, Measured};
@@ -131,6 +131,12 @@ impl LabForm for SystemForm {
             Field::Load => Some(language.system(SystemWord::LoadEffect)),
             _ => None,
         }
+    }
+
+    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
+        let texts = new_run.own::<Typed>().into_iter().flat_map(|typed| &typed.texts);
+        let names = NUMBERS.map(|(_, name, _)| language.system(name).to_owned());
+        names.into_iter().zip(texts.cloned()).collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

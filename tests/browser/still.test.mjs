@@ -1,0 +1,63 @@
+// Runs side by side, and pictures that are saved as files.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { assertAccessible, choose, open, waitFor, withPage } from "./harness.mjs";
+
+const BLOCKED = {
+  lockstep: 1,
+  lab: "commit",
+  config: { network: { delay: ["60ms", "60ms"] } },
+  choices: [{ at: "10ms", client: "c1", spread: { from: "n1", amount: 30 } }, { at: "260ms", crash: "coordinator" }],
+  cursor: { at: "3s" },
+};
+const TITLE = "Mine: <b>2PC</b> & others";
+
+async function save(page, format) {
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: `Save as ${format}` }).click();
+  return readFile(await (await download).path());
+}
+
+// Saves the SVG under a title, checks that it stands alone, and returns its texts.
+async function savedTexts(page) {
+  await page.getByRole("button", { name: "Save picture…" }).click();
+  await page.getByLabel("Title (optional)").fill(TITLE);
+  const svg = (await save(page, "SVG")).toString();
+  assert.doesNotMatch(svg, /<(style|script|foreignObject|b)\b|var\(|class=|NaN|undefined/);
+  const texts = await page.evaluate((svg) => {
+    const texts = new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("text");
+    return [...texts].map((text) => text.textContent.trim());
+  }, svg);
+  assert.equal(texts[0], TITLE);
+  return texts;
+}
+
+test("three commit protocols stand side by side, and are saved as SVG and PNG", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(BLOCKED));
+    await page.waitForSelector(".stage[data-lab=commit]");
+    await choose(page, "run", /^Settings/);
+    await page.getByRole("button", { name: "Protocol: Compare with both" }).click();
+    await waitFor(page, () => document.querySelectorAll(".runs-beside dd").length === 9);
+    await assertAccessible(page);
+    await choose(page, "run", /^Save…/);
+    const texts = await savedTexts(page);
+    for (const text of ["Protocol: Two-phase commit", "Protocol: Three-phase commit", "T1 has aborted", "coordinator"]) {
+      assert.ok(texts.includes(text), text);
+    }
+    const png = await save(page, "PNG");
+    assert.equal(png.toString("latin1", 1, 4), "PNG");
+    assert.ok(png.readUInt32BE(16) >= 1920 && png.length > 50_000, "it is large, and not blank");
+    await page.getByLabel("This run only").check();
+    assert.doesNotMatch((await save(page, "SVG")).toString(), /Three-phase/);
+  }));
+
+test("the comparison of protocols is saved under a title of one's own", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { fragment: "#compare", told: true });
+    const texts = await savedTexts(page);
+    for (const text of ["Raft", "Multi-Paxos", "PBFT"]) assert.ok(texts.includes(text), text);
+  }));
