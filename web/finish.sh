@@ -10,8 +10,17 @@ node web/bundle-film.mjs
 node web/write-licenses.mjs
 node web/list-files.mjs
 
-# The page links to Raft's source code. Any host serves a .txt file as text, and the byte order mark declares UTF-8.
-mkdir -p "$TRUNK_STAGING_DIR/source"
+# The page links to the protocols' source code. Any host serves a .txt file as text, and the byte order mark declares UTF-8.
+publish() {
+  mkdir -p "$(dirname "$TRUNK_STAGING_DIR/source/$2")"
+  { printf '\357\273\277'; cat "$1"; } > "$TRUNK_STAGING_DIR/source/$2.txt"
+}
 for file in core/src/raft/*.rs; do
-  { printf '\357\273\277'; cat "$file"; } > "$TRUNK_STAGING_DIR/source/$(basename "$file").txt"
+  publish "$file" "$(basename "$file")"
+done
+for rules in core/src/labs/*/rules.rs; do
+  lab=$(dirname "$rules")
+  for file in $(find "$lab/protocol" -name '*.rs'); do
+    publish "$file" "$(basename "$lab")/${file#"$lab"/protocol/}"
+  done
 done

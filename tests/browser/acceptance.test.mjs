@@ -89,7 +89,7 @@ function opensThere(link, here) {
     const there = await state(page);
     assert.equal(there.state.steps, here.state.steps);
     assert.equal(there.digest, here.digest);
-    await page.waitForSelector(".last-step:has-text('removes its entries from 2 on')");
+    await page.waitForSelector(":is(#headline, .last-step):has-text('removes its entries from 2 on')");
     await shoot(page, "acceptance-link");
   });
 }

@@ -10,7 +10,7 @@ const phone = { width: 390, height: 844, hasTouch: true };
 
 const button = (page, name) => page.getByRole("button", { name });
 const nodeMenu = (page) => page.locator(".node-menu");
-const offered = async (page) => (await nodeMenu(page).locator("button").allTextContents()).map((label) => label.slice(0, -1));
+const offered = async (page) => nodeMenu(page).locator("div > button:first-child").evaluateAll((all) => all.map((it) => it.firstChild.textContent));
 
 // Returns the labels of the visible controls. Nodes and messages, which are part of the picture, do not count.
 const controls = (page) =>
@@ -135,15 +135,18 @@ for (const window of [laptop, phone]) {
       const leader = page.locator(`[data-node=${(await state(page)).state.situation.leader}]`);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Crash", "Pause", "Time out", "Cut link", "Clock", "Disk", "Make it lie", "Members", "Transfer leadership"]);
+      assert.deepEqual(await offered(page), [
+        ...["Write here", "Read here", "Members", "Transfer leadership"],
+        ...["Crash", "Pause", "Cut off", "Cut link", "Clock", "Disk", "Make it lie", "Look inside"],
+      ]);
       assert.ok(await nodeMenu(page).evaluate((menu) => menu.scrollHeight <= menu.clientHeight), "all buttons fit");
       await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
       await page.locator(".server.down").waitFor();
       assert.equal(await nodeMenu(page).count(), 0);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Restart", "Cut link", "Clock", "Disk"]);
-      await button(page, "Play").click();
+      assert.deepEqual(await offered(page), ["Restart", "Cut link", "Clock", "Disk", "Look inside"]);
+      await page.evaluate(() => globalThis.lockstep.play());
       await nodeMenu(page).waitFor({ state: "detached" });
     }));
 }

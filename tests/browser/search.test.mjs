@@ -225,10 +225,10 @@ test("the rule that just fired is lit, a press goes to its next firing, and its 
   withPage({}, async (page) => {
     await open(page);
     await tab(page, "Rules");
-    const rule = page.locator(".rules li", { hasText: "Otherwise: grant the vote" });
+    const rule = page.locator(".rules li", { hasText: "not behind: grant the vote" });
     await rule.locator("button").click();
     const first = await moved(page, 0);
-    await page.waitForSelector(".rules li.lit:has-text('Otherwise: grant the vote')");
+    await page.waitForSelector(".rules li.lit:has-text('not behind: grant the vote')");
     await rule.locator("button").click();
     const second = await moved(page, first.state.steps);
     assert.ok(second.state.steps > first.state.steps);

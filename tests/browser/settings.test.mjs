@@ -103,7 +103,7 @@ test("the same seed with one switch turned is two clicks away, and what differs 
     await button(page, "PreVote: Now on").focus();
     await page.keyboard.press("Enter");
     // While two runs are compared, this line gives its room to the picture.
-    await page.locator(".last-step").getByText("PreVote is now: on.").waitFor({ state: "attached" });
+    await page.locator("#headline").getByText("PreVote is now: on.").waitFor({ state: "attached" });
     await page.keyboard.press("e");
     await page.locator(".switches").getByText("PreVote: on").waitFor();
     await assertAccessible(page);

@@ -3,9 +3,11 @@
 use serde_json::{Map, Value};
 
 use crate::format::reader::{Fields, Reader};
-use crate::format::{Kind, Problem, Unit, Wrong};
+use crate::format::{Kind, Must, Problem, Unit, Wrong};
 use crate::lab::LabConfig;
 use crate::lab::config::LONGEST_TEXT;
+use crate::lab::json_codec::named_node;
+use crate::lab::machine::Ask;
 use crate::raft::store::{Operation, Text};
 
 /// Reads the timeouts and the load of the store's clients.
@@ -51,5 +53,18 @@ pub(crate) fn write_operation(operation: &Operation) -> Map<String, Value> {
     match serde_json::to_value(operation) {
         Ok(Value::Object(object)) => object,
         _ => unreachable!("an operation is written as an object"),
+    }
+}
+
+/// Reads a request to a client of the store: an operation, or `connect`.
+pub(crate) fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+    if !fields.has("connect") {
+        return operation(fields).map(Ask::Store);
+    }
+    let field = fields.require("connect")?;
+    let name = field.text().map_err(|_| field.not_a(Kind::Node))?;
+    match named_node(&field, name, config.names())? {
+        server if server.0 < config.servers => Ok(Ask::Connect(server)),
+        _ => Err(field.problem(Wrong::OutOfBounds(Must::NameServers))),
     }
 }

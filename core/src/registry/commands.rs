@@ -159,7 +159,7 @@ pub enum Ask {
     Detector(detector::message::Order),
     /// A request to a node of a declared lab.
     Declared(Request),
-    /// A request to a client of the Raft lab to talk to this server from now on.
+    /// A request to a client of the store to talk to this server from now on.
     Connect(NodeId),
 }
 

@@ -4,6 +4,7 @@
 //! [`parts`](crate::app::parts)). The lazy UI opens their state, and calls the rest through
 //! [`Classroom`].
 
+use lockstep_core::sim::process::NodeId;
 use yew::Html;
 
 use crate::app::action::Action;
@@ -13,7 +14,10 @@ use crate::app::parts::{Part, classroom};
 use crate::app::update::arrival;
 use crate::app::view::Context;
 use crate::app::{features, view};
+use crate::exercise;
 use crate::find::Shown;
+use crate::interventions::Verb;
+use crate::interventions::node_menu::Entry;
 
 /// The interface through which the lazy UI calls the classroom chunk.
 pub trait Classroom: Sync {
@@ -25,6 +29,15 @@ pub trait Classroom: Sync {
 
     /// Draws the open exercise or editor as a whole page, or marking or practice below the bar.
     fn view(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Lists the entries of a node's menu that the open exercise allows.
+    fn allowed_moves(
+        &self,
+        model: &Model,
+        page: &Context,
+        node: NodeId,
+        verbs: &[Verb],
+    ) -> Vec<Entry>;
 }
 
 /// The implementation of the classroom chunk.
@@ -32,6 +45,18 @@ pub trait Classroom: Sync {
 pub struct WholeClassroom;
 
 impl Classroom for WholeClassroom {
+    fn allowed_moves(
+        &self,
+        model: &Model,
+        page: &Context,
+        node: NodeId,
+        verbs: &[Verb],
+    ) -> Vec<Entry> {
+        let page = page.of(Action::Exercise);
+        let entries = |solving| exercise::menu::entries(solving, &model.run, &page, node, verbs);
+        model.exercise.as_deref().map(entries).unwrap_or_default()
+    }
+
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
         match action {
             Action::Exercise(action) => features::exercise::update(model, action),

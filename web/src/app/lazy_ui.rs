@@ -21,15 +21,15 @@ use crate::app::update::Before;
 use crate::app::view::Context;
 use crate::app::{features, update, view};
 use crate::author;
-use crate::interventions::{self, node_menu};
+use crate::interventions;
 use crate::map;
 use crate::new_run;
 use crate::run::Run;
-use crate::run::embed::{Control, shows};
 use crate::saved;
 use crate::saved::trail::Held;
 use crate::search::{Finding, Search};
 use crate::story::Telling;
+use crate::words::Language;
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
@@ -44,9 +44,6 @@ pub trait LazyUi: Debug + Sync {
 
     /// Opens a scenario's exercise, or closes the one before.
     fn open_exercise(&self, model: &mut Model, scenario: &Scenario);
-
-    /// Does something to the run.
-    fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect>;
 
     /// Shows a story's selection among the laboratory's details.
     fn look_inside(&self, model: &mut Model) -> Vec<Effect>;
@@ -98,6 +95,18 @@ pub trait LazyUi: Debug + Sync {
 
     /// The right answer in the picture, which only its author sees.
     fn right(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Tells a reader who has acted in a story what they did, and what has followed.
+    fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String>;
+
+    /// Says how to begin, in a run in which nothing has been asked for yet.
+    fn invitation(&self, model: &Model, language: Language) -> Option<String>;
+
+    /// Draws the row of the intervention that is being put together, if there is one.
+    fn tool(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws a phone's open node menu, which lies outside the drawing.
+    fn node_sheet(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Draws the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
@@ -183,10 +192,6 @@ impl LazyUi for WholeLazyUi {
         features::exercise::open(model, scenario);
     }
 
-    fn intervene(&self, model: &mut Model, choice: Choice) -> Vec<Effect> {
-        features::interventions::make(model, choice)
-    }
-
     fn look_inside(&self, model: &mut Model) -> Vec<Effect> {
         features::story::look_inside(model)
     }
@@ -254,7 +259,8 @@ impl LazyUi for WholeLazyUi {
         let say = |choice: &Choice| Some(language.choice_label(names, choice));
         let asking = author.asking.as_ref();
         let command = page.dispatch.reform(Action::from);
-        let faults = crate::story::what_if::selected(run, &page.of(Action::Story), &command, None);
+        let selected = || crate::story::what_if::selected(run, &page.of(Action::Story), &command);
+        let faults = self.tool(model, page).or_else(selected);
         Some(Form {
             strip: author::view::strip(author, run, &own),
             panel: asking.map(|asking| author::panel::panel(author, asking, run, &own)),
@@ -279,18 +285,31 @@ impl LazyUi for WholeLazyUi {
         author::panel::mark(&model.author, &model.run, &page.of(Action::Author))
     }
 
+    fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
+        let moves = run.moves_in_words(language)?;
+        let answer = run.answer_since_move(language).unwrap_or_default();
+        Some([&moves, situation, &answer].join(" ").trim_end().to_owned())
+    }
+
+    fn invitation(&self, model: &Model, language: Language) -> Option<String> {
+        view::node_menu::invitation(model, language)
+    }
+
+    fn tool(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::node_menu::tool(model, page)
+    }
+
+    fn node_sheet(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::node_menu::sheet(model, page)
+    }
+
     fn menu(&self, model: &Model, page: &Context) -> Html {
         let own = page.of(Action::Interventions);
         let offer = |command| features::interventions::offer(model, command, page.language);
         let menu = interventions::view::menu(&model.interventions, &model.run, &own, offer);
-        // A story has its own buttons for a selected node.
-        let acts = !model.is_told()
-            && model.dialog.is_none()
-            && !model.run.window.prints
-            && shows(model.run.window.embed, Control::Act);
-        let of_node = || node_menu::menu(&model.interventions, &model.run, &own, offer);
+        let of_node = || view::node_menu::in_drawing(model, page);
         let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
-        html! { <>{ for menu.or_else(|| acts.then(of_node)?).or_else(of_place) }</> }
+        html! { <>{ for menu.or_else(of_node).or_else(of_place) }</> }
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {

@@ -15,6 +15,7 @@ mod kept;
 #[cfg(test)]
 mod kept_tests;
 pub(crate) mod list;
+pub(crate) mod menu;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -214,6 +215,11 @@ impl Solving {
             return self.assignment.handout();
         }
         self.assignment.hand_in(&self.moves, self.own.clone())
+    }
+
+    /// Tells whether a move is being put together.
+    pub(crate) const fn has_form(&self) -> bool {
+        self.form.is_some()
     }
 
     /// Closes the form of a move. Returns whether it was open.

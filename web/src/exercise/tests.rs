@@ -16,6 +16,7 @@ use crate::app::update::update;
 use crate::find::{self, Shown};
 use crate::interventions::Command;
 use crate::run::Selection;
+use crate::words::Language;
 
 const NAME: &str = "vanishing-entry";
 const STUDENT: &str = "A11.2021.13456";
@@ -237,7 +238,7 @@ fn a_node_and_a_place_make_a_move_that_is_worded_in_both_languages() {
     form.pick(NodeId(1), config);
     assert_eq!(form.choice(config), None);
     let choice = MoveForm { text, ..form }.choice(config).expect("the form is complete");
-    let languages = [crate::words::Language::English, crate::words::Language::Indonesian];
+    let languages = [Language::English, Language::Indonesian];
     let sentences = languages.map(|language| language.choice(config.names(), &choice));
     assert_eq!(sentences, ["n2 moves to Singapore.", "n2 pindah ke Singapura."]);
 }
@@ -297,11 +298,34 @@ fn a_goal_about_participants_in_doubt_is_a_sentence() {
     let config = LabConfig::usual(Lab::Commit);
     let sentence = |text| {
         let line = GoalLine::read(text, &config, &[]).unwrap();
-        words::condition(crate::words::Language::English, &config, &line)
+        words::condition(Language::English, &config, &line)
     };
     let expected = "At the end, the number of participants in doubt is at least 3.";
     assert_eq!(sentence("doubters at least 3"), expected);
     for text in ["in_doubt is nobody", "in_doubt at least 3", "refusals is 1", "total is 9"] {
         assert!(!sentence(text).contains(':'), "{}", sentence(text));
     }
+}
+
+#[test]
+fn a_nodes_menu_has_only_the_allowed_moves() {
+    let mut model = started_as("reach-a-state", STUDENT);
+    let allow = solving(&model).assignment.exercise().allow.clone();
+    seek(&mut model, allow.from_us + 1);
+    let node = NodeId(0);
+    act(&mut model, [Any::Touch(node)]);
+    assert_eq!(model.interventions.node_menu, Some(node));
+
+    let verbs = crate::app::features::interventions::verbs(&model.run, Language::English, node);
+    let offers = menu::offers(solving(&model), &model.run, node, &verbs);
+    assert!(offers.iter().all(|offer| allow.moves.iter().any(|it| it.kind == *offer.kind)));
+    let Some(menu::Offer { action: read @ Action::Make(_), .. }) = offers.into_iter().next() else {
+        panic!("the first verb takes one tap")
+    };
+    send(&mut model, read);
+    let [(_, Choice::Operate { operation, .. })] = &solving(&model).moves[..] else { panic!() };
+    assert_eq!(operation.to_string(), "read x");
+
+    let model = started();
+    assert!(menu::offers(solving(&model), &model.run, node, &[]).is_empty(), "it only partitions");
 }

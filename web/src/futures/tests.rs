@@ -11,7 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::update::tests::{act, fragment, page, seek, settle};
+use crate::app::update::tests::{act, fragment, open_requests, page, seek, settle};
 use crate::futures::form::fears;
 use crate::futures::{Action, Asked, Mode};
 use crate::story::{Action as Tell, Detour, Telling};
@@ -137,7 +137,7 @@ fn where_luck_had_no_part_random_faults_are_tried() {
 fn an_outcome_is_settled_by_the_protocol_and_not_by_its_request() {
     for (lab, start) in [(Lab::Paxos, "Settled at 0.143 s"), (Lab::Commit, "Settled at 0.290 s")] {
         let mut model = page();
-        act(&mut model, [PageAction::Open(Open::Lab(lab))]);
+        open_requests(&mut model, lab);
         seek(&mut model, 460_000);
         asks(&mut model, [Action::Open, Action::Ask]);
         let said = said(&model);

@@ -107,10 +107,10 @@ impl Command {
 
     /// The interventions in a node's menu.
     pub(crate) const OF_NODES: [Self; 8] = [
+        Self::TimeOut,
         Self::Crash,
         Self::Restart,
         Self::Pause,
-        Self::TimeOut,
         Self::CutLink,
         Self::Clock,
         Self::Disk,

@@ -7,6 +7,8 @@
 //! - `deed`: what one of them comes to now, or why it makes no sense;
 //! - `drag`: what a line or a message that is dragged on the stage comes to;
 //! - `lie`: the choices that make a server lie;
+//! - `verb`: the requests that a node's menu offers first;
+//! - `placement`: the place of that menu in the drawing;
 //! - `update`: what an action does, and what the page is asked for;
 //! - `view`, `node_menu`, `asking`, `numbers`, `settings`: what is drawn;
 //! - `words`: what is said, in every language.
@@ -18,10 +20,14 @@ pub mod drag;
 pub(crate) mod lie;
 pub(crate) mod node_menu;
 pub(crate) mod numbers;
+mod placement;
 pub(crate) mod settings;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
+pub mod verb;
+#[cfg(test)]
+mod verb_tests;
 pub(crate) mod view;
 pub(crate) mod words;
 
@@ -38,6 +44,8 @@ use lockstep_core::sim::process::NodeId;
 
 pub use crate::interventions::command::Command;
 pub use crate::interventions::deed::{Deed, condition, deed, fire, leads, selected_node};
+
+pub use crate::interventions::verb::{Call, Verb};
 
 use crate::geometry::Point;
 use crate::interventions::drag::{Aim, Drag};
@@ -123,7 +131,7 @@ pub enum Way {
 pub struct OperationForm {
     /// The client.
     pub client: NodeId,
-    /// The server that the client asks first. It can be chosen while reads are local.
+    /// The server that the client asks first, if it can be chosen.
     pub server: Option<NodeId>,
     /// What to do.
     pub kind: OperationKind,
@@ -173,6 +181,10 @@ impl OperationKind {
 pub enum Action {
     /// An intervention is asked for.
     Do(Command),
+    /// Sends the request of a verb.
+    Call(Call),
+    /// Partitions a node from all others.
+    CutOff(NodeId),
     /// Another is put together, or the same one set otherwise.
     Take(Tool),
     /// The operation is put together otherwise.

@@ -1,55 +1,94 @@
-//! The menu at a node: the interventions that apply to it now.
+//! The menu at a node: its verbs, and then the faults that apply to it now.
+//!
+//! The laboratory, stories, exercises and the projector all draw this menu. In a wide picture it
+//! stands beside its node. On a phone it is a sheet at the foot of the screen.
 
+use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Layout};
-use crate::interventions::view::{Offer, offered};
-use crate::interventions::{Action, Command, Interventions, Tool, condition, leads};
-use crate::run::{Run, Selection};
+use crate::geometry::Area;
+use crate::interventions::placement;
+use crate::run::{self, Run};
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, Word, say};
 
-/// The width of a button with its gap, in units of the drawing.
-const CELL_WIDTH: f64 = 86.0;
-/// The menu's padding and border, both sides together.
-const FRAME: f64 = 6.0;
-/// The distance between the menu and its node.
-const GAP: f64 = 8.0;
+/// The width and the height of a cell with its gap, as in `menus.css`.
+const CELL: (f64, f64) = (96.0, 30.0);
+/// The menu's padding and border, both sides together, less one gap.
+const FRAME: f64 = 8.0;
+/// The most characters of a label that fit into one cell.
+const MAX_CELL_CHARS: usize = 11;
+/// The most pixels per unit of the menu: in a window, and on a projector.
+const MAX_SCALES: [f64; 2] = [1.1, 1.35];
 
-/// Draws the menu, if a node's is open.
-pub(crate) fn menu(
-    interventions: &Interventions,
-    run: &Run,
-    page: &Page<Action>,
-    offer: impl Fn(Command) -> Offer,
-) -> Option<Html> {
-    let node = interventions.node_menu?;
-    let (view, layout) = (&run.scene.view, &run.scene.layout);
-    let is_shown = run.selection == Some(Selection::Node(node))
-        && interventions.tool == Tool::None
-        && node.index() < layout.bodies();
-    if !is_shown {
-        return None;
+/// An entry of the menu. It takes one cell, or two.
+#[derive(Clone, Debug)]
+pub struct Entry {
+    class: Option<&'static str>,
+    content: Html,
+}
+
+impl Entry {
+    /// Creates the entry for a button that has this label.
+    pub(crate) fn of_button(label: &str, content: Html) -> Self {
+        Self { class: (label.chars().count() > MAX_CELL_CHARS).then_some("long"), content }
     }
-    let is_leader = view.servers.get(node.index()).is_some_and(leads);
-    let commands = Command::OF_NODES.iter().chain(Command::OF_LEADERS.iter().filter(|_| is_leader));
-    let offers = commands.map(|command| offer(*command)).filter(|offer| offer.reason.is_none());
-    let offers: Vec<Offer> = offers.collect();
-    if offers.is_empty() {
-        return None;
+
+    /// Creates a plain entry.
+    pub(crate) fn new(label: &str, onclick: Callback<MouseEvent>) -> Self {
+        Self::of_button(label, html! { <button class="button" {onclick}>{ label }</button> })
     }
-    // A long label takes two cells.
-    let is_long = |offer: &Offer| matches!(offer.command, Command::Transfer | Command::Lie);
-    let cells = offers.iter().map(|offer| 1 + u64::from(is_long(offer))).sum();
-    let area = place(layout, node.index(), size(layout.form, cells));
-    let resumes = condition(view, node) == (true, true);
-    Some(html! {
+
+    /// Creates the entry of a verb. `change` has the text of its arguments, and opens their form.
+    pub(crate) fn of_verb(
+        language: Language,
+        label: &str,
+        onclick: Callback<MouseEvent>,
+        change: Option<(String, Callback<MouseEvent>)>,
+    ) -> Self {
+        let change = change.map(|(arguments, onclick)| {
+            let name = say!(language, "Change {arguments}", "Ubah {arguments}");
+            html! {
+                <button class="button change" title={name.clone()} aria-label={name} {onclick}>
+                    <span>{ arguments }</span>
+                </button>
+            }
+        });
+        let content = html! {
+            <><button class="button" {onclick}>{ label }</button>{ for change }</>
+        };
+        Self { class: Some("long verb"), content }
+    }
+
+    fn draw(self) -> Html {
+        html! { <div class={self.class}>{ self.content }</div> }
+    }
+}
+
+/// Returns the menu's area in the drawing, and the factor by which it is drawn smaller.
+fn area(run: &Run, node: NodeId, cells: u64) -> (Area, f64) {
+    let layout = &run.scene.layout;
+    let (room, scale) = placement::room(layout, run.window.stage_px);
+    let factor = (MAX_SCALES[usize::from(run.window.projector)] / scale).min(1.0);
+    let sizes = [2, 4].map(|columns: u64| {
+        let (width, height) = (real(columns) * CELL.0, real(cells.div_ceil(columns)) * CELL.1);
+        ((width + FRAME) * factor, (height + FRAME) * factor)
+    });
+    (placement::place(layout, room, node.index(), &sizes), factor)
+}
+
+/// Draws the menu as a part of the drawing.
+pub(crate) fn beside(run: &Run, node: NodeId, entries: Vec<Entry>) -> Html {
+    let cells = entries.iter().map(|entry| 1 + u64::from(entry.class.is_some())).sum();
+    let (Area { left, top, width, height }, factor) = area(run, node, cells);
+    let percent = tenths(factor * 100.0);
+    html! {
         <foreignObject
             key="node-menu"
-            x={tenths(area.left)}
-            y={tenths(area.top)}
-            width={tenths(area.width)}
-            height={tenths(area.height)}
+            transform={format!("translate({} {}) scale({percent}e-2)", tenths(left), tenths(top))}
+            width={tenths(width / factor)}
+            height={tenths(height / factor)}
         >
             <div
                 xmlns="http://www.w3.org/1999/xhtml"
@@ -57,57 +96,24 @@ pub(crate) fn menu(
                 role="group"
                 aria-label={run.session.names().name(node).to_string()}
             >
-                { for offers.iter().map(|offer| offered(page, *offer, resumes)) }
+                { for entries.into_iter().map(Entry::draw) }
             </div>
         </foreignObject>
-    })
+    }
 }
 
-/// Returns the width and height of a menu with this many cells. A phone gets taller buttons.
-fn size(form: Form, cells: u64) -> (f64, f64) {
-    let (columns, cell_height) = match form {
-        Form::Wide => (cells.div_ceil(2).max(3), 34.0),
-        Form::Narrow => (3, 52.0),
-    };
-    let columns = columns.min(cells);
-    (real(columns) * CELL_WIDTH + FRAME, real(cells.div_ceil(columns)) * cell_height + FRAME)
-}
-
-/// Places the menu inside the drawing, on the side of its node where it hides least.
-fn place(layout: &Layout, node: usize, (width, height): (f64, f64)) -> Area {
-    let (card, centre) = (layout.card(node), layout.place(node));
-    let (left, right) = (card.left - GAP - width, card.left + card.width + GAP);
-    let (above, below) = (card.top - GAP - height, card.bottom() + GAP);
-    let (middle, level) = (centre.x - width / 2.0, centre.y - height / 2.0);
-    let corners = [
-        (middle, below),
-        (middle, above),
-        (right, level),
-        (left, level),
-        (card.left, below),
-        (card.left + card.width - width, below),
-        (card.left, above),
-        (card.left + card.width - width, above),
-    ];
-    let areas = corners.map(|(left, top)| {
-        let left = left.min(layout.width - width).max(0.0);
-        Area::new(left, top.min(layout.height - height).max(0.0), width, height)
-    });
-    // Covering the node itself is worst: a second click there would press a button.
-    let cost = |area: &Area| -> f64 {
-        let weight = |other| if other == node { 20.0 } else { 1.0 };
-        (0..layout.bodies()).map(|other| weight(other) * overlap(*area, layout.card(other))).sum()
-    };
-    let cheaper = |best: Area, other: Area| if cost(&other) < cost(&best) { other } else { best };
-    areas.into_iter().fold(areas[0], cheaper)
-}
-
-/// Returns the surface that two areas share.
-fn overlap(one: Area, other: Area) -> f64 {
-    let right = (one.left + one.width).min(other.left + other.width);
-    let across = right - one.left.max(other.left);
-    let along = one.bottom().min(other.bottom()) - one.top.max(other.top);
-    across.max(0.0) * along.max(0.0)
+/// Draws the menu as a sheet, with the node's name and a button that closes it.
+pub(crate) fn sheet<A>(run: &Run, page: &Page<A>, node: NodeId, entries: Vec<Entry>) -> Html {
+    let name = run.session.names().name(node).to_string();
+    let clear = page.word(Word::ClearSelection);
+    let close = page.act::<MouseEvent>(run::Action::Select(None));
+    html! {
+        <div class="menu node-menu node-sheet" role="group" aria-label={name.clone()}>
+            { for entries.into_iter().map(Entry::draw) }
+            <b aria-hidden="true">{ name }</b>
+            <button class="button close" aria-label={clear} onclick={close}>{ "×" }</button>
+        </div>
+    }
 }
 
 #[cfg(test)]
@@ -117,20 +123,25 @@ mod tests {
     use super::*;
     use crate::app::action::{Action, Open};
     use crate::app::update::tests::{act, page};
+    use crate::interventions::placement::overlap;
+
+    /// The picture's room in a window of 1280 × 720.
+    const ROOM_PX: [u32; 2] = [1_248, 490];
 
     #[test]
-    fn a_menu_stays_in_the_drawing_and_off_the_centre_of_its_node() {
+    fn a_menu_stays_in_the_room_and_off_its_node_and_in_a_ring_off_all_nodes() {
         for lab in Lab::ALL {
             let mut model = page();
             act(&mut model, [Action::Open(Open::Lab(lab))]);
+            model.run.resize(ROOM_PX);
             let layout = &model.run.scene.layout;
-            for node in 0..layout.bodies() {
-                let area =
-                    place(layout, node, size(layout.form, if lab.can_lie() { 11 } else { 9 }));
-                let drawing = Area::new(0.0, 0.0, layout.width, layout.height);
-                assert!(overlap(area, drawing) > area.width * area.height - 0.1, "{lab:?} {node}");
-                let centre = Area::around(layout.place(node), (20.0, 20.0));
-                assert!(overlap(area, centre) < 0.1, "{lab:?} {node}");
+            let (room, _) = placement::room(layout, Some(ROOM_PX));
+            for (index, node) in (0..layout.bodies()).zip((0..).map(NodeId)) {
+                let (area, _) = area(&model.run, node, 14);
+                assert!(overlap(area, room) > area.width * area.height - 0.1, "{lab:?} {index}");
+                let covers = |body| overlap(area, layout.card(body)) > 0.1;
+                assert!(!covers(index), "{lab:?} {index}");
+                assert!(lab != Lab::Raft || !(0..layout.bodies()).any(covers), "{index}");
             }
         }
     }

@@ -1,7 +1,6 @@
 //! Intervening: from a button, a key or a pointer to the core's own choice.
 
-use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::{Choice, Names, NodeName, Session};
+use lockstep_core::lab::{Choice, Names, NodeName};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -9,7 +8,8 @@ use lockstep_core::sim::process::NodeId;
 use crate::geometry::flight::is_crowd;
 use crate::interventions::drag::{Aim, Drag, Grip};
 use crate::interventions::{
-    Action, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed, fire, lie,
+    Action, Call, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed,
+    fire, lie, verb,
 };
 use crate::run::{Reason, Replay, Run, Selection};
 use crate::ui::form::NumberForm;
@@ -38,7 +38,16 @@ pub(crate) fn update(
                 Err(reason) => return vec![Request::Say(reason)],
             }
         }
+        Action::Call(call) => {
+            interventions.node_menu = None;
+            return verb::choices(run, call).into_iter().map(Request::Make).collect();
+        }
+        Action::CutOff(node) => {
+            interventions.node_menu = None;
+            return vec![cut_off(run, node).map_or_else(Request::Say, Request::Make)];
+        }
         Action::Take(tool) => {
+            interventions.node_menu = None;
             if let Tool::Cut { both_ways, .. } = tool {
                 interventions.one_way = !both_ways;
             }
@@ -51,7 +60,7 @@ pub(crate) fn update(
             interventions.tool = Tool::Operate(form);
         }
         Action::Numbers(form) => interventions.tool = Tool::Numbers(form),
-        Action::Confirm => return confirm(&mut interventions.tool, &run.session),
+        Action::Confirm => return confirm(&mut interventions.tool, run),
         Action::Cancel => interventions.tool = Tool::None,
         Action::Set(setting, value) => {
             let choice = Choice::Set { setting: setting.number(), value };
@@ -171,8 +180,8 @@ pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) 
 }
 
 /// What is put together is done, if nothing is missing.
-fn confirm(tool: &mut Tool, session: &Session) -> Vec<Request> {
-    let names = session.names();
+fn confirm(tool: &mut Tool, run: &Run) -> Vec<Request> {
+    let names = run.session.names();
     let choices = match &*tool {
         Tool::None | Tool::Cut { .. } | Tool::Transfer { .. } => return Vec::new(),
         Tool::Own { .. } => return vec![Request::ConfirmOwn],
@@ -188,10 +197,8 @@ fn confirm(tool: &mut Tool, session: &Session) -> Vec<Request> {
         Tool::Operate(form) if form.key.is_empty() => return Vec::new(),
         Tool::Operate(form) => match operation(form) {
             Some(asked) => {
-                let node = form.client;
-                let other = form.server.filter(|server| session.endpoint(node) != Some(*server));
-                let asks = other.map(Ask::Connect).into_iter().chain([asked.into()]);
-                asks.map(|operation| Choice::Operate { node, operation }).collect()
+                let call = Call { node: form.client, server: form.server, ask: asked.into() };
+                verb::choices(run, call)
             }
             None => return vec![Request::Say(Reason::NoAmount)],
         },
@@ -215,6 +222,15 @@ pub(crate) fn parted(names: Names) -> impl Iterator<Item = NodeId> {
         |name| matches!(name, NodeName::Server(_) | NodeName::Coordinator | NodeName::Acceptor(_));
     let nodes = (0..names.count()).map(NodeId);
     nodes.filter(move |node| has_homes || takes_side(names.name(*node)))
+}
+
+/// Returns the partition that separates a node from all others.
+pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
+    let others: Vec<_> = parted(run.session.names()).filter(|other| *other != node).collect();
+    if others.is_empty() {
+        return Err(Reason::NobodyElse);
+    }
+    Ok(Choice::Partition(vec![vec![node], others]))
 }
 
 /// A server is told to do something.

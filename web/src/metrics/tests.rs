@@ -3,9 +3,9 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::sim::process::NodeId;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::update::tests::{act, open_requests, page, seek, settle};
 use crate::branches;
 use crate::interventions::Command;
 use crate::metrics::Action as MetricsAction;
@@ -140,7 +140,7 @@ fn a_comparison_puts_outcomes_before_traffic_and_shows_each_new_term() {
 /// Returns the numbers beside the chart of a metric, and its row in a comparison of branches.
 fn read(lab: Lab, time_us: u64, name: &str) -> [String; 2] {
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Lab(lab))]);
+    open_requests(&mut model, lab);
     seek(&mut model, time_us);
     toggle(&mut model);
     settle(&mut model);

@@ -11,7 +11,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Model, Notice};
-use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::update::tests::{act, open_requests, page, seek, settle};
 use crate::app::update::update;
 use crate::branches;
 use crate::inspect::Tab;
@@ -341,7 +341,8 @@ fn in_every_lab_the_effects_of_a_step_stand_under_their_cause() {
     let mut with_effects = Vec::new();
     for lab in Lab::ALL {
         let mut model = page();
-        act(&mut model, [Action::Open(Open::Lab(lab)), Action::Page(Page::Tab(Tab::Events))]);
+        open_requests(&mut model, lab);
+        act(&mut model, [Action::Page(Page::Tab(Tab::Events))]);
         let end_us = model.run.until_us;
         seek(&mut model, end_us);
         settle(&mut model);

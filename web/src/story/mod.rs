@@ -36,7 +36,6 @@ mod walk_tests;
 pub(crate) mod what_if;
 pub(crate) mod words;
 
-use lockstep_core::lab::Choice;
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Question, Scenario, Wording, Words};
@@ -166,8 +165,6 @@ pub enum Action {
     LookInside,
     /// The timeline is pulled up, or down.
     Taller(bool),
-    /// A node is cut off from all others.
-    CutOff(NodeId),
     /// Timers run, slowly, until one of them would run out.
     RunTimers,
     /// A finger is put down on the sentence, so far from the left.
@@ -181,8 +178,6 @@ pub enum Action {
 pub enum Request {
     /// Open the story that one learns after this one.
     OpenNext(Story),
-    /// Intervene in the run.
-    Intervene(Choice),
     /// Show the selection among the laboratory's details.
     LookInside,
     /// Show a future that ends otherwise.

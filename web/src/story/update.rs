@@ -2,14 +2,12 @@
 
 use std::cmp::Ordering;
 
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Wording, Words};
-use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
-use crate::interventions::update::parted;
 use crate::playback::update as playback;
 use crate::run::stories;
 use crate::run::{Origin, Run};
@@ -53,7 +51,6 @@ pub(crate) fn update(
         Action::Guess(answer) => return guess(telling, run, answer),
         Action::Choose(nth) => return choose(telling, run, nth),
         Action::RunTimers => run_timers(telling, run),
-        Action::CutOff(node) => return cut_off(run, node),
         Action::Press(at) => telling.pressed = Some(at),
         Action::Lift(at) => {
             let way = telling.pressed.take().map_or(0, |from| at - from);
@@ -414,14 +411,4 @@ pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
 pub(crate) fn follow(telling: &mut Telling, run: &mut Run) {
     (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
     play_on(telling, run);
-}
-
-/// A node hears from nobody, and nobody from it.
-fn cut_off(run: &Run, node: NodeId) -> Option<Request> {
-    let others = parted(run.session.names()).filter(|other| *other != node);
-    let others: Vec<NodeId> = others.collect();
-    if others.is_empty() {
-        return None;
-    }
-    Some(Request::Intervene(Choice::Partition(vec![vec![node], others])))
 }

@@ -1,9 +1,9 @@
-//! What can be done to what is selected in a story: the few things that "what if?" needs.
+//! The row below a story's picture: hints, other branches, and the actions for a selected message.
 
 use lockstep_core::lab::session::usual_name;
 use yew::prelude::*;
 
-use crate::interventions::{Command, condition, lie};
+use crate::interventions::Command;
 use crate::run;
 use crate::run::{Run, Selection};
 use crate::story::strip::branch_name;
@@ -22,8 +22,7 @@ pub(crate) fn row(
     signs: &'static str,
     offer: Option<Html>,
 ) -> Html {
-    let look = button(page.language.telling(TellWord::LookInside), page.on(Action::LookInside));
-    selected(run, page, command, Some(look)).unwrap_or_else(|| {
+    selected(run, page, command).unwrap_or_else(|| {
         let hint = page.language.telling(TellWord::Hint);
         // A phone has room for one of them: first for what one can do, then for what one sees.
         let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
@@ -45,47 +44,21 @@ fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<H
     is_cut.then(|| button(page.word(Word::Heal), command.reform(|_| Command::Heal)))
 }
 
-/// Draws the faults that can be injected into the selection, followed by `extra`. Returns `None` if
-/// nothing is selected.
+/// Draws the actions for the selected message, if there is one. A node has its menu instead.
 pub(crate) fn selected(
     run: &Run,
     page: &Page<Action>,
     command: &Callback<Command>,
-    extra: Option<Html>,
 ) -> Option<Html> {
-    let does = |word, what| button(page.word(word), command.reform(move |_| what));
-    let names = run.session.names();
-    let (name, buttons) = match run.selection? {
-        Selection::Node(node) => {
-            let cut_off = page.on(Action::CutOff(node));
-            let cut_off = button(page.language.telling(TellWord::CutOff), cut_off);
-            let mut buttons = match condition(&run.scene.view, node) {
-                (false, _) => vec![does(Word::Restart, Command::Restart)],
-                (true, paused) => {
-                    let pause = if paused { Word::ResumeNode } else { Word::PauseNode };
-                    vec![does(Word::Crash, Command::Crash), does(pause, Command::Pause), cut_off]
-                }
-            };
-            if lie::toggle(run, node).is_ok() {
-                let label = page.language.lie_button(lie::selected(run).is_some());
-                // Second, so that a phone shows it without scrolling.
-                buttons.insert(1, button(label, command.reform(|_| Command::Lie)));
-            }
-            (names.name(node).to_string(), buttons)
-        }
-        Selection::Message(id) => {
-            (names.message(id).to_string(), vec![does(Word::Lose, Command::Lose)])
-        }
-        Selection::Event(_) => (String::new(), Vec::new()),
-    };
-    let clear = page.act(run::Action::Select(None));
+    let Selection::Message(id) = run.selection? else { return None };
+    let look = page.language.telling(TellWord::LookInside);
     Some(html! {
         <>
-            <b class="chosen-name">{ name }</b>
-            { for buttons }
+            <b class="chosen-name">{ run.session.names().message(id).to_string() }</b>
+            { button(page.word(Word::Lose), command.reform(|_| Command::Lose)) }
             { for heal(run, page, command) }
-            { for extra }
-            { button(page.word(Word::ClearSelection), clear) }
+            { button(look, page.on(Action::LookInside)) }
+            { button(page.word(Word::ClearSelection), page.act(run::Action::Select(None))) }
         </>
     })
 }

@@ -122,7 +122,7 @@ fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
     act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2)))), Command::Crash.into()]);
     settle(&mut model);
     let said = crate::app::view::said(&model, Language::English);
-    assert!(said.ends_with("The story's script also crashes n1, n2 at 1.76 s."), "{said}");
+    assert!(said.starts_with("You crashed n3. The story crashes n1 and n2"), "{said}");
     assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
 }
 

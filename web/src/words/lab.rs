@@ -1,6 +1,7 @@
 //! The lab-specific texts, which load with their lab or with the lazy UI chunk.
 
 use lockstep_core::check::{Check, Failure, LaneState};
+use lockstep_core::lab::declared::Rule;
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
@@ -110,6 +111,11 @@ pub trait LabWords: Sync {
     /// What a node says of itself, in a sentence.
     fn note(&self, _: Language, _: Names, _: NodeName, _: &Own) -> String {
         String::new()
+    }
+
+    /// Returns the text of a declared lab's rule, and the heading of its group.
+    fn rule(&self, _: Language, rule: &Rule) -> [&'static str; 2] {
+        [rule.name, rule.file]
     }
 
     /// That somebody is asked for something, in a sentence, where there is more to say than what.

@@ -6,7 +6,7 @@ use lockstep_core::lab::machine::Machine;
 use lockstep_core::lab::view::{MessageKind, OperationView, OutcomeView, RoleView, message_kind};
 use lockstep_core::raft::message::Message;
 
-use crate::words::{Language, Word, choose, words};
+use crate::words::{Language, Word, choose, say, words};
 
 impl Language {
     /// Returns the name that a kind of message has in a lab.
@@ -168,6 +168,17 @@ impl Language {
                 return choose!(self, "sure of a failure", "yakin ada yang gagal");
             }
         })
+    }
+
+    /// Says which answer a client has received.
+    pub(crate) fn answer_received(self, answered: &OperationView) -> String {
+        let (client, answer) = (answered.client, self.outcome(answered));
+        let operation = &answered.operation;
+        say!(
+            self,
+            "{client} accepts the answer to “{operation}”: {answer}.",
+            "{client} menerima jawaban untuk “{operation}”: {answer}.",
+        )
     }
 
     /// What became of an operation: its answer, or a word.

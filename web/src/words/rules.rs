@@ -118,7 +118,11 @@ impl Language {
                 "The candidate's log is behind: reject.",
                 "Log candidate tertinggal: tolak.",
             ),
-            Rule::Vote => choose!(self, "Otherwise: grant the vote.", "Selain itu: beri suara."),
+            Rule::Vote => choose!(
+                self,
+                "No other vote this term, and the candidate's log is not behind: grant the vote.",
+                "Belum memilih di term ini, dan log candidate tak tertinggal: beri suara.",
+            ),
             Rule::RefuseOldLeader => choose!(
                 self,
                 "The leader's term is stale: reject.",

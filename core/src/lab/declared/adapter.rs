@@ -76,8 +76,9 @@ impl<P: Protocol> ProtocolAdapter for P {
     }
 
     fn own_note(note: P::Note) -> Own {
+        let rule = P::rule(&note);
         let (name, fields) = P::trace_event(note);
-        Own::Declared(Box::new(TraceEvent { lab: P::MANIFEST.lab, name, fields }))
+        Own::Declared(Box::new(TraceEvent { lab: P::MANIFEST.lab, name, fields, rule }))
     }
 
     fn operation(ask: Ask) -> Option<P::Operation> {

@@ -216,7 +216,8 @@ impl Setup for Manifest {
 
     fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         if config.asks_store() {
-            return matches!(ask, Ask::Store(_));
+            let names_server = matches!(ask, Ask::Connect(server) if server.0 < config.servers);
+            return names_server || matches!(ask, Ask::Store(_));
         }
         let Ask::Declared(request) = ask else { return false };
         let Some(row) = request.row().filter(|_| request.lab() == self.lab) else { return false };

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Fields, Label, Protocol, RequestKind, Shape};
+use super::{Fields, Label, Protocol, RequestKind, Rule, Shape};
 use crate::lab::Lab;
 use crate::lab::machine::own::Value;
 use crate::sim::digest::{Digest, Encode};
@@ -107,6 +107,8 @@ pub struct TraceEvent {
     pub name: &'static str,
     /// The contents.
     pub fields: Fields,
+    /// The rule that the node has followed, if the event reports one.
+    pub rule: Option<&'static Rule>,
 }
 
 /// A user's request to a node of a declared lab. Links store it: **its fields never change.**

@@ -9,7 +9,7 @@ use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::json_codec::{Field, JsonCodec, read_disk};
 use crate::lab::machine::{Ask, Own};
-use crate::lab::store_codec::{operation, read_clients, write_operation};
+use crate::lab::store_codec::{read_clients, read_request, write_operation};
 use crate::lab::{LabConfig, Names};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
@@ -72,7 +72,7 @@ impl JsonCodec for Manifest {
     /// Reads `"write": { "value": 7 }`. An argument that is left out has its default.
     fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
         if config.asks_store() {
-            return operation(fields).map(Ask::Store);
+            return read_request(fields, config);
         }
         if self.requests.is_empty() {
             return Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)));

@@ -5,8 +5,8 @@
 //!
 //! The page loads a manifest before its lab, so its functions must not call the protocol.
 
-use super::Config;
 use super::looks::{Label, Shape, Tone};
+use super::{Config, Rule};
 use crate::check::{Check, Kind};
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
@@ -60,6 +60,10 @@ pub struct Manifest {
     pub bugs: &'static [Named],
     /// The checks.
     pub checks: &'static [Property],
+    /// The protocol's rules, in the order in which they are listed.
+    pub rules: &'static [Rule],
+    /// The rule by which the lab's [caller](super::Protocol::caller) accepts an answer.
+    pub answer_rule: Option<&'static Rule>,
     /// The requests that a user can make of a client, or of a server if there are no clients.
     pub requests: &'static [RequestKind],
     /// The protocol's timers, in the order of its `Timer` enum. No two have the same role.
@@ -114,6 +118,8 @@ impl Manifest {
             settings: &[],
             bugs: &[],
             checks: &[],
+            rules: &[],
+            answer_rule: None,
             requests: &[],
             timers: &[],
             messages: &[],

@@ -20,6 +20,7 @@ mod macros;
 mod manifest;
 mod monitor;
 mod quiz;
+mod rule;
 mod store;
 mod timing;
 mod view;
@@ -33,6 +34,7 @@ pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
 pub(crate) use macros::{declare, stories};
 pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+pub use rule::Rule;
 pub use store::BoxedCaller;
 pub use view::{NodeView, Picture, View};
 
@@ -78,6 +80,11 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
 
     /// Returns the name and the contents of a trace event.
     fn trace_event(note: Self::Note) -> (&'static str, Fields);
+
+    /// Returns the rule that a trace event reports: a row of [`Manifest::rules`].
+    fn rule(_note: &Self::Note) -> Option<&'static Rule> {
+        None
+    }
 
     /// Converts a user's request to an operation. `kind` is an index into [`Manifest::requests`],
     /// and the arguments are within their bounds.

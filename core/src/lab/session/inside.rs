@@ -49,6 +49,13 @@ impl Session {
         Some(self.history.run().world.node(node).process.client()?.endpoint(node))
     }
 
+    /// Tells whether `node` is a client of the store that asks the server which it is connected to.
+    /// A client with a [caller](crate::raft::caller) chooses its servers itself.
+    #[must_use]
+    pub fn can_connect(&self, node: NodeId) -> bool {
+        self.history.run().world.node(node).process.client().is_some_and(|it| !it.has_caller())
+    }
+
     /// Returns the network-wide link settings at the cursor.
     #[must_use]
     pub fn network(&self) -> LinkSettings {

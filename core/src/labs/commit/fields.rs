@@ -170,5 +170,14 @@ pub(super) fn of_note(Note(id, event): Note) -> (&'static str, Fields) {
         Event::Chosen(vote) => ("decision_chosen", with_vote(fields, vote)),
         Event::Finished(outcome) => ("finished", fields.with("outcome", outcome)),
         Event::Told(answer) => ("client_told", fields.with("answer", answer)),
+        Event::AskedForVotes => ("votes_requested", fields),
+        Event::Counted(nodes) => ("reply_counted", fields.with("replies", nodes)),
+        Event::PreCommitted => ("precommit_recorded", fields),
+        Event::Shared(outcome) => ("decision_shared", fields.with("outcome", outcome)),
+        Event::AbortedUnasked => ("aborted_unasked", fields),
+        Event::Unsure => ("doubt_reported", fields),
+        Event::Promised(ballot) => ("ballot_promised", fields.with("ballot", ballot_text(ballot))),
+        Event::Accepted(vote) => ("vote_cast", with_vote(fields, vote)),
+        Event::Rejected(ballot) => ("ballot_refused", fields.with("promised", ballot_text(ballot))),
     }
 }

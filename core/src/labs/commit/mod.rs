@@ -8,12 +8,14 @@ pub mod picture;
 pub mod protocol;
 mod queries;
 mod quiz;
+pub mod rules;
 
 pub use fields::ballot_text;
 
 use crate::lab::declared::{
     Adapter, Config, Count, Fields, Lab, Label, Manifest, Metric, Named, Names, Number, Observed,
-    Picture, Property, Protocol, RequestKind, Shape, TimerRole, Tone, Value, declare, stories,
+    Picture, Property, Protocol, RequestKind, Rule, Shape, TimerRole, Tone, Value, declare,
+    stories,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
@@ -206,6 +208,7 @@ pub static MANIFEST: Manifest = Manifest {
     settings: Setting::ROWS,
     bugs: Bug::ROWS,
     checks: Check::ROWS,
+    rules: rules::Rule::ROWS,
     requests: &[
         RequestKind { name: "spread", arguments: &[FROM, AMOUNT] },
         RequestKind { name: "pay", arguments: &[FROM, TO, AMOUNT] },
@@ -305,6 +308,10 @@ impl Protocol for Node {
 
     fn message_fields(message: &Message) -> Fields {
         fields::of_message(message)
+    }
+
+    fn rule(note: &Note) -> Option<&'static Rule> {
+        rules::of(note.1).map(rules::Rule::row)
     }
 
     fn trace_event(note: Note) -> (&'static str, Fields) {

@@ -7,6 +7,7 @@ pub mod protocol;
 mod queries;
 mod quiz;
 mod replica;
+pub mod rules;
 mod view;
 
 pub use queries::{NONE, SEVERAL};
@@ -175,6 +176,7 @@ pub static MANIFEST: Manifest = Manifest {
     settings: Setting::ROWS,
     bugs: Bug::ROWS,
     checks: Check::ROWS,
+    rules: rules::Rule::ROWS,
     requests: &[RequestKind {
         name: "propose",
         arguments: &[Number::one_of("value", &Letter::NAMES)],

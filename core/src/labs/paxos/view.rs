@@ -4,9 +4,9 @@ use super::checks::{Checks, leader};
 use super::picture::Board;
 use super::protocol::synod::{Ballot, Vote};
 use super::protocol::{Command, Event, Letter, Message, Role, Server, Slot};
-use super::{MANIFEST, MessageKind, NONE, SEVERAL, Setting, State, cluster};
+use super::{MANIFEST, MessageKind, NONE, SEVERAL, Setting, State, cluster, rules};
 use crate::lab::declared::{
-    Config, Fields, Label, Manifest, Names, Observed, Picture, Protocol, Shape, Tone, Value,
+    Config, Fields, Label, Manifest, Names, Observed, Picture, Protocol, Rule, Shape, Tone, Value,
 };
 use crate::raft::exchange::Exchange;
 use crate::sim::process::NodeId;
@@ -108,6 +108,10 @@ impl Protocol for Server {
         }
     }
 
+    fn rule(event: &Event) -> Option<&'static Rule> {
+        Some(rules::of(event).row())
+    }
+
     fn trace_event(event: Event) -> (&'static str, Fields) {
         let of = |ballot: Ballot| Fields::new().with("ballot", ballot);
         let of_vote = |slot: Slot, it: Vote<Command>| {
@@ -132,6 +136,20 @@ impl Protocol for Server {
                 ("value_learned", Fields::new().with("value", &value).with("slot", slot))
             }
             Event::Preempted(ballot, by) => ("ballot_preempted", of(ballot).with("higher", by)),
+            Event::RefusedVote(slot, vote, by) => {
+                ("ballot_refused", of_vote(slot, vote).with("promised", by))
+            }
+            Event::LacksPromises(ballot, acceptors, needed) => (
+                "promise_counted",
+                of(ballot).with("count", acceptors.len()).with("needed", needed),
+            ),
+            Event::LacksVotes(vote, acceptors, needed) => {
+                let fields = of(vote.ballot).with("value", &vote.value);
+                ("vote_counted", fields.with("count", acceptors.len()).with("needed", needed))
+            }
+            Event::Redirected(client) => {
+                ("client_redirected", Fields::new().with("client", client))
+            }
         }
     }
 

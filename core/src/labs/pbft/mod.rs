@@ -10,6 +10,7 @@ mod queries;
 mod quiz;
 mod replays;
 mod replica;
+pub mod rules;
 mod view;
 
 use crate::lab::declared::{
@@ -212,6 +213,8 @@ pub static MANIFEST: Manifest = Manifest {
     settings: Setting::ROWS,
     bugs: Bug::ROWS,
     checks: Check::ROWS,
+    rules: rules::Rule::ROWS,
+    answer_rule: Some(rules::Rule::MatchReplies.row()),
     timers: Timer::ROWS,
     messages: MessageKind::ROWS,
     states: State::ROWS,

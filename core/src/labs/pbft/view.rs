@@ -3,10 +3,10 @@
 use super::checks::Checks;
 use super::picture::Board;
 use super::protocol::{Client, Command, Event, Message, Phase, Replica, Signed, Vote};
-use super::{MANIFEST, MessageKind, Setting, State, cluster, edits, queries};
+use super::{MANIFEST, MessageKind, Setting, State, cluster, edits, queries, rules};
 use crate::lab::declared::{
-    BoxedCaller, Config, Edit, Fields, Label, Manifest, Names, Observed, Picture, Protocol, Shape,
-    Tone, Value,
+    BoxedCaller, Config, Edit, Fields, Label, Manifest, Names, Observed, Picture, Protocol, Rule,
+    Shape, Tone, Value,
 };
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -103,6 +103,10 @@ impl Protocol for Replica {
             }
             Message::Decision(commits) => of_certificate(commits),
         }
+    }
+
+    fn rule(event: &Event) -> Option<&'static Rule> {
+        Some(rules::of(event).row())
     }
 
     fn trace_event(event: Event) -> (&'static str, Fields) {

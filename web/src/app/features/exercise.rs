@@ -94,13 +94,17 @@ fn replay(model: &mut Model, cursor: Moment) {
 /// Handles an action that means something else on the student's page, or nothing: there, only the
 /// allowed moves change the run. Returns `None` for any other action.
 pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> {
-    model.exercise.as_ref().filter(|_| model.find.shown.is_none())?;
+    let solving = model.exercise.as_ref().filter(|_| model.find.shown.is_none())?;
     match action {
-        Any::Touch(node) => Some(send(model, Action::Pick(*node))),
+        Any::Touch(node) if solving.has_form() => Some(send(model, Action::Pick(*node))),
         Any::Copied { link, copied } => Some(send(model, Action::Copied(link.clone(), *copied))),
         Any::Interventions(interventions::Action::Menu(message)) => {
             model.run.player.playing = false;
             Some(update::select(model, Some(Selection::Message(*message))))
+        }
+        Any::Interventions(interventions::Action::Press(_)) if !solving.has_form() => {
+            model.interventions.node_menu = None;
+            Some(Vec::new())
         }
         Any::Page(Page::Escape) if model.dialog.is_none() => {
             model.exercise.as_mut()?.close_form().then(Vec::new)

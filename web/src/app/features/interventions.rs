@@ -13,9 +13,9 @@ use crate::branches;
 use crate::exercise;
 use crate::interventions;
 use crate::interventions::view::Offer;
-use crate::interventions::{Action, Command, Deed, Request, lie};
+use crate::interventions::{Action, Command, Deed, Request, Verb, condition, lie, verb};
 use crate::labs;
-use crate::run::{Reason, Selection};
+use crate::run::{Reason, Run, Selection};
 use crate::story;
 use crate::words::Language;
 
@@ -53,6 +53,15 @@ fn own_deed(model: &Model, command: Command) -> Option<Result<Deed, Reason>> {
     } else {
         labs::page(model.run.scene.lab).deed(&model.run, command)
     }
+}
+
+/// Lists the verbs of a node. A node that is down or paused has none.
+pub(crate) fn verbs(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+    if run.session.is_travelling() || condition(&run.scene.view, node) != (true, false) {
+        return Vec::new();
+    }
+    let own = labs::page(run.scene.lab).verbs(run, language, node);
+    own.unwrap_or_else(|| verb::of_store(run, language, node))
 }
 
 /// An intervention as it is offered now.

@@ -85,9 +85,6 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::OpenNext(story) => {
             app::update::update(model, app::action::Action::Find(find::Action::PlayNext(story)))
         }
-        Request::Intervene(choice) => {
-            lazy_ui().map(|lazy_ui| lazy_ui.intervene(model, choice)).unwrap_or_default()
-        }
         Request::LookInside => {
             lazy_ui().map(|lazy_ui| lazy_ui.look_inside(model)).unwrap_or_default()
         }

@@ -45,7 +45,7 @@ fn a_full_link_of_an_unchanged_story_is_passed_on_as_a_short_one() {
 #[test]
 fn a_changed_story_and_a_moment_between_steps_get_a_full_link() {
     let mut changed = visited("story=minority-leader&step=2");
-    act(&mut changed, [Action::Story(story::Action::CutOff(NodeId(2)))]);
+    act(&mut changed, [Action::Interventions(crate::interventions::Action::CutOff(NodeId(2)))]);
     settle(&mut changed);
     let mut between = visited("story=minority-leader&step=2");
     let later_us = between.run.scene.moment.time_us + 1;

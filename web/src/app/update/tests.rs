@@ -1,8 +1,8 @@
 //! The page without a browser: actions in, model and effects out.
 
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::view::RoleView;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;
@@ -479,4 +479,12 @@ fn a_choice_without_effect_gets_one_note() {
     assert!(said.contains("Ignored (the node is up)") && said.contains("n2"), "{said}");
     seek(&mut model, 1_200_000);
     assert_eq!(model.notice, None);
+}
+
+/// Opens a run with the requests of a lab's first story, and none of its faults or captions.
+pub(crate) fn open_requests(model: &mut Model, lab: Lab) {
+    let Scenario { config, seed, until_us, mut choices, .. } = labs::first_story(lab).scenario();
+    choices.retain(|(_, choice)| matches!(choice, Choice::Operate { .. }));
+    let scenario = Scenario { config, seed, until_us, choices, ..Scenario::default() };
+    act(model, [Action::Open(Open::Link(scenario.encode()))]);
 }

@@ -16,10 +16,11 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
     let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
     let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
+    let step = run.last_step(page.language).map(|step| step.sentence);
     let added = Additions {
         way_back: html! { if is_watching { <button class="button" {onclick}>{ label }</button> } },
         picture: stage_card::drawing(model, page),
-        last_step: stage_card::last_step(page, &run.scene.events, run.session.names()),
+        last_step: stage_card::last_step(&step.unwrap_or_default()),
         notice: notice::shown(model, page),
     };
     html! {

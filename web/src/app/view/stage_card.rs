@@ -1,16 +1,16 @@
 //! The stage: the sentence, the drawing or the metrics, and the line below them.
 
-use lockstep_core::lab::{Event, Names};
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
-use crate::app::view::{Context, lab_page, notice, run_bar};
+use crate::app::view::sentence::Sentence;
+use crate::app::view::{Context, notice, run_bar};
 use crate::geometry::room::LEAST_SCALE;
 use crate::inspect::Tab;
-use crate::interventions::{self, Tool, lie};
+use crate::interventions::{self, Tool};
 use crate::labs;
 use crate::labs::Shown;
 use crate::metrics;
@@ -36,10 +36,14 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     // A node's menu has this button itself.
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
     let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
+    let sentence = Sentence::of(model, page.language);
     let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
     html! {
         <>
-            { head(page, model, run.said(page.language)) }
+            <div class="stage-head">
+                { run_bar::row(model, page) }
+                { sentence.draw(model, page.language) }
+            </div>
             <section
                 class={classes!("stage-card", asks.then_some("has-form"))}
                 aria-labelledby="headline"
@@ -49,7 +53,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
                 } else {
                     { drawing(model, page) }
                 }
-                { last_step(page, &run.scene.events, run.session.names()) }
+                { last_step(&sentence.below) }
                 <div class="tools-box">
                     if shows(run.window.embed, Control::Act) {
                         { actions(model, page) }
@@ -90,22 +94,26 @@ fn room(model: &Model, page: &Context) -> Html {
     let width =
         scrolls.then(|| tenths(model.run.scene.layout.width * LEAST_SCALE / EM_PX + 0.05) + "em");
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
+    let fit = if is_whole { Word::LargerPicture } else { Word::WholePicture };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
-        <div {class}>
-            <div class="pane">
-                { drawn(&model.shown(), page, [marked(model, page), menu], width) }
+        <>
+            <div {class}>
+                <div class="pane">
+                    { drawn(&model.shown(), page, [marked(model, page), menu], width) }
+                </div>
+                if is_cramped {
+                    <button class="button fit" onclick={other}>
+                        { page.word(fit) }
+                    </button>
+                }
+                // The laboratory has these in its View menu.
+                if model.is_told() {
+                    { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
+                }
             </div>
-            if is_cramped {
-                <button class="button fit" onclick={other}>
-                    { page.word(if is_whole { Word::LargerPicture } else { Word::WholePicture }) }
-                </button>
-            }
-            // The laboratory has these in its View menu.
-            if model.is_told() {
-                { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
-            }
-        </div>
+            { for lazy_ui().and_then(|lazy_ui| lazy_ui.node_sheet(model, page)) }
+        </>
     }
 }
 
@@ -185,43 +193,7 @@ pub(crate) fn actions(model: &Model, page: &Context) -> Html {
     interventions::view::bar(&model.interventions, &model.run, &own, offer, form)
 }
 
-/// Draws the run's menus, and one sentence that says what is going on. A failed check replaces it.
-fn head(page: &Context, model: &Model, caption: Option<&str>) -> Html {
-    let language = page.language;
-    let view = &model.run.scene.view;
-    let (headline, remark) = lab_page(model).head(language, view);
-    // What is broken matters more than what is going on, and stays broken.
-    let (checks, names) = (&model.run.scene.checks, model.run.session.names());
-    let harm = language.main_harm_by_liars(checks, names);
-    let remark = match &harm {
-        None => lie::view::remark(&model.run, language).unwrap_or(remark),
-        Some(_) if view.liars.is_empty() => remark,
-        Some(_) => language.lies(&view.liars),
-    };
-    let failed = language.first_failure(checks, names).or(harm);
-    let (class, headline, remark) = match failed {
-        Some(failed) => ("headline failed", failed, format!("{headline}. {remark}")),
-        None => ("headline", headline, remark),
-    };
-    html! {
-        <div class="stage-head">
-            { run_bar::row(model, page) }
-            <div class="situation">
-                <h2 id="headline" {class}>{ headline }</h2>
-                <p class="subline">{ remark }</p>
-                { stage::liars::legend(&model.run, language) }
-                if let Some(caption) = caption {
-                    <p class="second-line caption">{ caption }</p>
-                }
-            </div>
-        </div>
-    }
-}
-
-/// What happened last, in words.
-pub(crate) fn last_step(page: &Context, events: &[Event], names: Names) -> Html {
-    let last = events.last().map(|event| event.id.step());
-    let of_last = events.iter().filter(|event| Some(event.id.step()) == last);
-    let sentences = of_last.filter_map(|event| page.language.event(names, event));
-    html! { <p class="last-step">{ sentences.collect::<Vec<_>>().join(" ") }</p> }
+/// Draws a line of text below the picture.
+pub(crate) fn last_step(text: &str) -> Html {
+    html! { <p class="last-step">{ text }</p> }
 }

@@ -143,9 +143,9 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Stri
         return sentence.to_owned();
     }
     let (headline, remark) = labs::page(run.scene.layout.lab).head(language, &run.scene.view);
-    let more = telling.is_left(run).then(|| labs::page(run.scene.lab).off_story(language, run));
-    let more = more.flatten().map(|more| format!(" {more}")).unwrap_or_default();
-    format!("{headline}. {remark}{more}")
+    let situation = format!("{headline}. {remark}");
+    let lazy_ui = lazy_ui().filter(|_| telling.is_left(run));
+    lazy_ui.and_then(|it| it.after_move(run, language, &situation)).unwrap_or(situation)
 }
 
 /// What is said where the run is, and what is asked there in a line of its own.

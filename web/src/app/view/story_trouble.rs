@@ -1,6 +1,7 @@
 //! A failed check or a lie as the sentence of a story's page.
 
 use lockstep_core::check::Verdict;
+use lockstep_core::lab::Choice;
 use yew::prelude::*;
 
 use crate::app::model::Model;
@@ -33,7 +34,11 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Opti
     if telling.sentence(run, language).is_some() {
         return None;
     }
-    language.main_harm_by_liars(checks, names).or_else(|| lie::view::remark(run, language))
+    // A reader who has made another move wants to know what follows from it, not the story's lie.
+    let is_lie = |choice: &Choice| matches!(choice, Choice::Twin { .. } | Choice::Tamper { .. });
+    let is_about_lie = run.own_moves().next().is_none() || run.own_moves().any(is_lie);
+    let lie = || lie::view::remark(run, language).filter(|_| is_about_lie);
+    language.main_harm_by_liars(checks, names).or_else(lie)
 }
 
 /// Names the planted bugs, if the sentence reports a failed check.

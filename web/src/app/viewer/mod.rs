@@ -83,8 +83,8 @@ pub struct WholeViewer;
 
 /// Tells whether an action of a story only moves through it or answers its question.
 const fn is_reading(action: &story::Action) -> bool {
-    use story::Action::{CutOff, LookInside, Taller, Tell};
-    !matches!(action, Tell(_) | LookInside | Taller(_) | CutOff(_))
+    use story::Action::{LookInside, Taller, Tell};
+    !matches!(action, Tell(_) | LookInside | Taller(_))
 }
 
 impl Viewer for WholeViewer {
@@ -196,6 +196,9 @@ impl Viewer for WholeViewer {
 
     fn what_if(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
+        if let Some(tool) = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page)) {
+            return tool;
+        }
         let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
         let signs = view::signs(&model.run, view::lab_page(model), page.language);
         let offer = view::story_futures::offer(model, telling, page);

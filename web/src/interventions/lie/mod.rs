@@ -114,7 +114,7 @@ fn hears_only(sides: &Sides, copy: usize, peer: NodeId) -> bool {
 }
 
 /// Lists the store's clients that run and wait for no answer.
-fn free_clients(run: &Run) -> impl Iterator<Item = NodeId> {
+pub(super) fn free_clients(run: &Run) -> impl Iterator<Item = NodeId> {
     let is_free = |client: &&ClientView| {
         let waits = client.last.as_ref().is_some_and(|last| last.outcome == OutcomeView::Pending);
         client.up && !client.paused && !waits

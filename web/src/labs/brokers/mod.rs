@@ -6,6 +6,7 @@ pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
+mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
@@ -21,7 +22,7 @@ use yew::prelude::*;
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Layout, Room};
 use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool};
+use crate::interventions::{Command, Deed, Tool, Verb};
 use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
@@ -176,6 +177,10 @@ impl LabPage for BrokersPage {
     fn tool(&self, shown: &Shown<'_>, page: &Page<Action>, form: &Own) -> Html {
         let Some(form) = form.get::<PutForm>() else { return Html::default() };
         view::put_bar(page, shown.run.session.names(), form)
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
+        Some(verbs::of(run, language, node))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

@@ -1,6 +1,7 @@
 //! The words of the commit lab.
 
 use crate::labs::commit::checks::CHECKS;
+use crate::labs::commit::rules::RULES;
 use crate::labs::commit::sentences::SENTENCES;
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 
@@ -8,8 +9,8 @@ use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 pub const WORDS: Dictionary = Dictionary {
     name: ["Commit", "Commit"],
     subject: ["Atomic commit", "Commit atomik"],
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + SENTENCES.len() }>(&[
-        TERMS, CHECKS, SENTENCES,
+    entries: &joined::<{ TERMS.len() + CHECKS.len() + RULES.len() + SENTENCES.len() }>(&[
+        TERMS, CHECKS, RULES, SENTENCES,
     ]),
 };
 

@@ -12,10 +12,12 @@ mod checks;
 mod dictionary;
 mod geometry;
 mod participant;
+mod rules;
 mod sentences;
 mod situation;
 #[cfg(test)]
 mod tests;
+mod verbs;
 
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
@@ -31,9 +33,11 @@ pub use crate::labs::commit::dictionary::WORDS;
 
 use crate::branches::figures::Figure;
 use crate::geometry::{Form, Lane, Layout, Room};
+use crate::interventions::Verb;
 use crate::labs::commit::situation::Situation;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
+use crate::run::Run;
 use crate::stage::drawn::facts;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
@@ -140,6 +144,10 @@ impl Drawing for Accounts {
             Some(facts(participant::details(it, account)))
         };
         situation.and_then(own).unwrap_or_default()
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+        verbs::of(run, language, node)
     }
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {

@@ -180,4 +180,49 @@ pub(super) const SENTENCES: &[Entry] = &[
         "{node} gets its answer to {transaction}: {answer}.",
         "{node} menerima jawaban untuk {transaction}: {answer}.",
     ),
+    event(
+        "votes_requested",
+        "The coordinator has the first vote on {transaction}, and asks for the others.",
+        "Koordinator menerima suara pertama untuk {transaction}, dan meminta yang lain.",
+    ),
+    event(
+        "reply_counted",
+        "The coordinator has replies on {transaction} from {replies}, and waits for more.",
+        "Koordinator punya balasan untuk {transaction} dari {replies}, dan menunggu yang lain.",
+    ),
+    event(
+        "precommit_recorded",
+        "{node} records that all have voted yes on {transaction}.",
+        "{node} mencatat bahwa semua bersuara ya untuk {transaction}.",
+    ),
+    event(
+        "decision_shared",
+        "{node} answers that {transaction} is {outcome}.",
+        "{node} menjawab bahwa {transaction} {outcome}.",
+    ),
+    event(
+        "aborted_unasked",
+        "{node} aborts {transaction} when asked, because it has not voted yet.",
+        "{node} membatalkan {transaction} saat ditanya, karena belum bersuara.",
+    ),
+    event(
+        "doubt_reported",
+        "{node} cannot tell the outcome of {transaction}, because it is in doubt too.",
+        "{node} tak bisa memberi tahu hasil {transaction}, karena ia juga ragu.",
+    ),
+    event(
+        "ballot_promised",
+        "{node} promises ballot {ballot} for {transaction}.",
+        "{node} berjanji untuk ballot {ballot} pada {transaction}.",
+    ),
+    event(
+        "vote_cast",
+        "In ballot {ballot}, {node} votes that {transaction} is {outcome}.",
+        "Pada ballot {ballot}, {node} memberi suara agar {transaction} {outcome}.",
+    ),
+    event(
+        "ballot_refused",
+        "{node} refuses a ballot for {transaction}, because it has promised {promised}.",
+        "{node} menolak ballot untuk {transaction}, karena sudah berjanji untuk {promised}.",
+    ),
 ];

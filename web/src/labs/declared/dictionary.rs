@@ -37,6 +37,10 @@ pub(super) enum Kind {
     Event,
     /// The label of a request on the timeline.
     Brief,
+    /// The text of a rule.
+    Rule,
+    /// The heading of the rules that one file implements.
+    Heading,
 }
 
 /// Creates the entry for `name`, with its label. A story's label is its title.
@@ -67,7 +71,7 @@ pub const fn statement(
 }
 
 /// Creates the sentence for a trace event or a request. It can use `{node}`, and the name of each
-/// field or argument in braces.
+/// field or argument in braces. A sentence under the name of a trace event's rule takes precedence.
 #[must_use]
 pub const fn event(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
     Entry { kind: Kind::Event, ..entry(name, english, indonesian) }
@@ -77,6 +81,18 @@ pub const fn event(name: &'static str, english: &'static str, indonesian: &'stat
 #[must_use]
 pub const fn brief(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
     Entry { kind: Kind::Brief, ..entry(name, english, indonesian) }
+}
+
+/// Creates the text of a [rule](lockstep_core::lab::declared::Rule), as one sentence.
+#[must_use]
+pub const fn rule(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
+    Entry { kind: Kind::Rule, ..entry(name, english, indonesian) }
+}
+
+/// Creates the heading of the rules that `file` implements.
+#[must_use]
+pub const fn heading(file: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
+    Entry { kind: Kind::Heading, ..entry(file, english, indonesian) }
 }
 
 /// Joins the entries of several files.

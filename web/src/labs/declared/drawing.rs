@@ -10,8 +10,10 @@ use yew::prelude::*;
 
 use crate::branches::figures::Figure;
 use crate::geometry::{Lane, Layout, Room};
-use crate::labs::declared::{cards, geometry};
+use crate::interventions::Verb;
+use crate::labs::declared::{cards, geometry, request};
 use crate::labs::{Action, Shown};
+use crate::run::Run;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::kinds::is_routine;
@@ -80,6 +82,11 @@ pub trait Drawing: Debug + Sync {
     /// Draws the part of the inspector that follows a node's fields.
     fn details(&self, _: &Shown<'_>, _: &Page<Action>, _: NodeId) -> Html {
         Html::default()
+    }
+
+    /// Lists the verbs of a running node's menu. By default, each kind of request is one.
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+        request::verbs(run, language, node)
     }
 
     /// Lists the latest key moments up to this view, oldest first. The timeline marks them.

@@ -31,7 +31,7 @@ pub use crate::labs::declared::words::DeclaredUi;
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Lane, Layout, Room};
 use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, fire, selected_node};
+use crate::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::run::{Reason, Run};
 use crate::table::Own;
@@ -113,10 +113,11 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
         if has_heartbeats { &[Group::Beats] } else { &[] }
     }
 
-    /// Leaves out the tabs that are about Raft.
+    /// Leaves out the tabs that the lab has nothing for.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         let is_shown = match tab {
-            Tab::Logs | Tab::Rules => false,
+            Tab::Logs => false,
+            Tab::Rules => !manifest(self.0).rules.is_empty(),
             Tab::Clients => manifest(self.0).has_store,
             _ => true,
         };
@@ -136,6 +137,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
             }
             _ => None,
         }
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
+        (!run.session.config().asks_store()).then(|| self.1.verbs(run, language, node))
     }
 
     fn tool(&self, shown: &Shown<'_>, page: &Page<Action>, form: &Own) -> Html {

@@ -6,13 +6,13 @@ use lockstep_core::lab::{Choice, Lab, Names};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::interventions::{Deed, Tool, asking, numbers, selected_node};
+use crate::interventions::{Deed, Tool, Verb, asking, numbers, selected_node};
 use crate::labs::declared::form::{blank, parse};
 use crate::labs::declared::manifest;
 use crate::labs::{Action, Shown};
 use crate::run::{Reason, Run};
 use crate::ui::Page;
-use crate::words::{Word, choose, words};
+use crate::words::{Language, Word, capitalised, choose, words};
 
 /// A request as far as it has been typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +29,22 @@ impl RequestForm {
         let form = Self { lab, node, kind, arguments: Vec::new() };
         let defaults = form.row().arguments.iter().map(|argument| argument.default.to_string());
         Self { arguments: defaults.collect(), ..form }
+    }
+
+    /// Creates a request of the kind with this index, with the given arguments.
+    pub(crate) fn with(lab: Lab, node: NodeId, kind: u8, arguments: &[u64]) -> Self {
+        Self { lab, node, kind, arguments: arguments.iter().map(u64::to_string).collect() }
+    }
+
+    /// Returns the verb that sends the request, and shows its last argument.
+    pub(crate) fn into_verb(self, label: &str) -> Option<Verb> {
+        let Choice::Operate { node, operation } = self.choice()? else { return None };
+        let (_, arguments) = operation.typed();
+        let verb = Verb::new(label, node, operation);
+        Some(match arguments.split_whitespace().next_back() {
+            Some(last) => verb.changed_by(last.to_owned(), self.into_tool()),
+            None => verb,
+        })
     }
 
     fn row(&self) -> &'static RequestKind {
@@ -52,6 +68,18 @@ impl RequestForm {
 /// Lists the nodes that take requests: the clients, or the servers if there are no clients.
 fn receivers(names: Names) -> impl Iterator<Item = NodeId> {
     (if names.clients == 0 { 0 } else { names.servers }..names.servers + names.clients).map(NodeId)
+}
+
+/// Lists a verb for each kind of request, with its defaults, if the node takes requests.
+pub(super) fn verbs(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+    let lab = run.scene.lab;
+    let is_receiver = receivers(run.session.names()).any(|receiver| receiver == node);
+    let kinds = (0..).zip(manifest(lab).requests).filter(|_| is_receiver);
+    let verb = |(kind, row): (u8, &RequestKind)| {
+        let label = capitalised(words(lab).term(language, row.name));
+        RequestForm::new(lab, node, kind).into_verb(&label)
+    };
+    kinds.filter_map(verb).collect()
 }
 
 /// Opens the bar for the selected node, or else for the first receiver that is up.

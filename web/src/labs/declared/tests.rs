@@ -175,3 +175,29 @@ fn a_hint_narrows_the_bugs_down_but_does_not_name_one() {
         }
     }
 }
+
+#[test]
+fn every_rule_has_words_and_code_and_fires_only_where_it_is_listed() {
+    for manifest in Lab::manifests().filter(|manifest| !manifest.rules.is_empty()) {
+        let (lab, mut fired) = (manifest.lab, BTreeSet::new());
+        for seed in 0..150 {
+            let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+            let mut run = trial.config.begin(seed, true);
+            while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
+            let config = trial.config.declared().expect("the lab is a declared one");
+            for rule in run.world.take_events().iter().filter_map(|it| manifest.rule_in(it)) {
+                assert!(rule.applies(config), "{lab:?}, seed {seed}: {rule:?}");
+                fired.insert(rule.name);
+            }
+        }
+        for rule in manifest.rules {
+            assert!(fired.contains(rule.name), "{lab:?}: {rule:?} never fires");
+            assert!(dictionary(lab).entry(Kind::Rule, rule.name).is_some(), "{rule:?}");
+            assert!(dictionary(lab).entry(Kind::Heading, rule.file).is_some(), "{rule:?}");
+            let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/labs");
+            let file = format!("{folder}/{}/protocol/{}.rs", lab.name(), rule.file);
+            let code = std::fs::read_to_string(file).expect("the file exists");
+            assert!(code.contains(&format!("fn {}(", rule.function)), "{rule:?}");
+        }
+    }
+}

@@ -1,7 +1,7 @@
 //! Builds a declared lab's labels and sentences from its dictionary.
 
 use lockstep_core::check::{Check, LaneState};
-use lockstep_core::lab::declared::Number;
+use lockstep_core::lab::declared::{Number, Rule};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
@@ -181,7 +181,9 @@ impl LabWords for DeclaredUi {
         let (node, texts) = (node.to_string(), event.fields.texts(names));
         let fields = texts.iter().map(|(name, value)| (*name, self.translated(language, value)));
         let values: Vec<_> = fields.clone().chain([("node", node.as_str())]).collect();
-        if let Some(own) = self.dictionary.filled(language, (Kind::Event, event.name), &values) {
+        let sentence = |name| self.dictionary.filled(language, (Kind::Event, name), &values);
+        let of_rule = event.rule.and_then(|rule| sentence(rule.name));
+        if let Some(own) = of_rule.or_else(|| sentence(event.name)) {
             return own;
         }
         let field = |(name, value)| format!("{} {value}", self.term(language, name));
@@ -192,6 +194,13 @@ impl LabWords for DeclaredUi {
         } else {
             format!("{node}: {label} ({}).", fields.join(", "))
         }
+    }
+
+    fn rule(&self, language: Language, rule: &Rule) -> [&'static str; 2] {
+        [(Kind::Rule, rule.name), (Kind::Heading, rule.file)].map(|(kind, name)| {
+            let texts = self.dictionary.entry(kind, name).map(|entry| entry.texts[0]);
+            texts.map_or(name, |[english, indonesian]| language.pick(english, indonesian))
+        })
     }
 
     fn hint(&self, language: Language) -> &'static str {

@@ -7,6 +7,7 @@ pub(crate) mod subject;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
+mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
@@ -25,7 +26,7 @@ use yew::prelude::*;
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Layout, Room};
 use crate::inspect::Tab;
-use crate::interventions::{Command, Deed};
+use crate::interventions::{Command, Deed, Verb};
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::run::{Reason, Run};
@@ -146,6 +147,10 @@ impl LabPage for DetectorsPage {
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
         let Action::Detectors(deal) = action else { return Vec::new() };
         update::deal(changed.run, deal).into_iter().collect()
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
+        Some(verbs::of(run, language, node))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

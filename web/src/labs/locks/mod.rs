@@ -8,6 +8,7 @@ pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod update;
+mod verbs;
 pub(crate) mod view;
 pub mod words;
 
@@ -21,7 +22,7 @@ use yew::prelude::*;
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Layout, Room};
 use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, selected_node};
+use crate::interventions::{Command, Deed, Tool, Verb, selected_node};
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::locks::geometry::Cast;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
@@ -125,6 +126,10 @@ impl LabPage for LocksPage {
     /// A client of the lock manager is given a script.
     fn command(&self, language: Language, command: Command) -> Option<&'static str> {
         (command == Command::Operate).then(|| language.script())
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
+        Some(verbs::of(run, language, node))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

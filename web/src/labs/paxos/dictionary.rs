@@ -2,14 +2,15 @@
 
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 use crate::labs::paxos::checks::CHECKS;
+use crate::labs::paxos::rules::RULES;
 use crate::labs::paxos::sentences::SENTENCES;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: ["Paxos", "Paxos"],
     subject: ["Paxos and Multi-Paxos", "Paxos dan Multi-Paxos"],
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + SENTENCES.len() }>(&[
-        TERMS, CHECKS, SENTENCES,
+    entries: &joined::<{ TERMS.len() + CHECKS.len() + RULES.len() + SENTENCES.len() }>(&[
+        TERMS, CHECKS, RULES, SENTENCES,
     ]),
 };
 

@@ -7,24 +7,29 @@ mod dictionary;
 mod geometry;
 mod log;
 mod notes;
+mod rules;
 mod sentences;
 #[cfg(test)]
 mod tests;
+mod verbs;
 
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::labs::paxos::picture::{Board, Decree};
 use lockstep_core::labs::paxos::{MessageKind, State};
+use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 pub use crate::labs::paxos::dictionary::WORDS;
 
 use crate::branches::figures::Figure;
 use crate::geometry::{Area, Lane, Layout, Room};
+use crate::interventions::Verb;
 use crate::labs::declared::shapes::{rounded, two_lines};
 use crate::labs::declared::{Drawing, fact_figures, selectable, state};
 use crate::labs::{Action, Shown};
+use crate::run::Run;
 use crate::stage::links::line;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
@@ -130,6 +135,10 @@ impl Drawing for PaxosDrawing {
             "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
             "Ballot 2.3 artinya ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
         )
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+        verbs::of(run, language, node)
     }
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {

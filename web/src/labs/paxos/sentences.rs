@@ -55,6 +55,21 @@ pub(super) const SENTENCES: &[Entry] = &[
         "{node} gives up ballot {ballot}, because it has heard of {higher}.",
         "{node} melepas ballot {ballot}, karena mendengar ada ballot {higher}.",
     ),
+    event(
+        "promise_counted",
+        "{node} has {count} of the {needed} promises that ballot {ballot} needs.",
+        "{node} punya {count} dari {needed} janji yang dibutuhkan ballot {ballot}.",
+    ),
+    event(
+        "vote_counted",
+        "{node} has {count} of the {needed} votes that {value} needs in ballot {ballot}.",
+        "{node} punya {count} dari {needed} suara yang dibutuhkan {value} di ballot {ballot}.",
+    ),
+    event(
+        "client_redirected",
+        "{node} turns {client} away, because it does not lead.",
+        "{node} menolak {client}, karena ia bukan leader.",
+    ),
     // Queries.
     question("chosen", "Which value is chosen?", "Nilai mana yang terpilih?"),
     statement("chosen", "{answer} is chosen", "{answer} terpilih"),

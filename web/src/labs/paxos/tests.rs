@@ -138,8 +138,8 @@ fn only_a_log_has_the_clients_tab_and_the_key_skips_missing_tabs() {
             model.tab
         })
     };
-    assert_eq!(visited("paxos-chosen"), [Tab::Events, Tab::Checks, Tab::Inspect, Tab::Events]);
-    assert_eq!(visited("paxos-gap"), [Tab::Events, Tab::Checks, Tab::Clients, Tab::Inspect]);
+    assert_eq!(visited("paxos-chosen"), [Tab::Events, Tab::Checks, Tab::Rules, Tab::Inspect]);
+    assert_eq!(visited("paxos-gap"), [Tab::Events, Tab::Checks, Tab::Clients, Tab::Rules]);
 }
 
 #[test]

@@ -2,14 +2,15 @@
 
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 use crate::labs::pbft::checks::CHECKS;
+use crate::labs::pbft::rules::RULES;
 use crate::labs::pbft::sentences::SENTENCES;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: ["PBFT", "PBFT"],
     subject: ["Byzantine fault tolerance", "Toleransi kesalahan Bizantium"],
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + SENTENCES.len() }>(&[
-        TERMS, CHECKS, SENTENCES,
+    entries: &joined::<{ TERMS.len() + CHECKS.len() + RULES.len() + SENTENCES.len() }>(&[
+        TERMS, CHECKS, RULES, SENTENCES,
     ]),
 };
 

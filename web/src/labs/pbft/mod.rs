@@ -15,6 +15,7 @@ mod geometry;
 mod labels;
 mod replica;
 mod request;
+mod rules;
 mod sentences;
 mod situation;
 #[cfg(test)]

@@ -15,6 +15,7 @@ pub(crate) mod tests;
 #[cfg(test)]
 mod timing_tests;
 pub(crate) mod update;
+mod verbs;
 pub(crate) mod view;
 mod waiting;
 pub(crate) mod words;
@@ -30,7 +31,7 @@ use yew::prelude::*;
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Lane, Layout, Room};
 use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool};
+use crate::interventions::{Command, Deed, Tool, Verb};
 use crate::labs;
 use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
@@ -120,10 +121,6 @@ impl LabPage for SystemPage {
         view::footer::footer(shown)
     }
 
-    fn off_story(&self, language: Language, run: &Run) -> Option<String> {
-        language.scripted_fault(run)
-    }
-
     fn show_layer(&self, run: &mut Run, layer: Lab) {
         update::look(run, update::Sight::Alone(layer));
     }
@@ -206,6 +203,10 @@ impl LabPage for SystemPage {
 
     fn command(&self, language: Language, command: Command) -> Option<&'static str> {
         labs::page(Lab::Locks).command(language, command)
+    }
+
+    fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
+        Some(verbs::of(run, language, node))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

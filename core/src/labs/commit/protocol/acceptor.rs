@@ -1,6 +1,6 @@
 //! The acceptor of the replicated decision: one instance of Paxos for each transaction (4.1).
 
-use super::{Body, Context, Disk, Message, Outcome, TransactionId};
+use super::{Body, Context, Disk, Event, Message, Outcome, TransactionId};
 use crate::labs::paxos::protocol::synod;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
@@ -26,22 +26,25 @@ impl Acceptor {
     pub(super) fn receive(&mut self, from: NodeId, message: Message, context: &mut Context<'_>) {
         let Message { transaction, body } = message;
         let mut instance = self.instance(transaction.id);
-        let reply = match body {
+        let result = match body {
             // Phase 1b: promise a higher ballot, and report the last vote.
-            Body::NewBallot(ballot) => {
-                instance.prepare(ballot).map(|()| Body::Promise(ballot, instance.vote))
-            }
+            Body::NewBallot(ballot) => instance
+                .prepare(ballot)
+                .map(|()| (Event::Promised(ballot), Body::Promise(ballot, instance.vote))),
             // Phase 2b: vote, unless a higher ballot has been promised.
-            Body::Accept(vote) => {
-                instance.accept(vote.ballot, vote.value).map(|()| Body::Accepted(vote))
-            }
+            Body::Accept(vote) => instance
+                .accept(vote.ballot, vote.value)
+                .map(|()| (Event::Accepted(vote), Body::Accepted(vote))),
             _ => return,
         };
-        if reply.is_ok() {
+        let (event, reply) =
+            result.unwrap_or_else(|promised| (Event::Rejected(promised), Body::Nack(promised)));
+        transaction.note(event, context);
+        if result.is_ok() {
             self.instances.insert(transaction.id, instance);
             self.latest = Some(transaction.id);
             context.persist(Disk::Acceptor(self.clone()));
         }
-        transaction.send(from, reply.unwrap_or_else(Body::Nack), context);
+        transaction.send(from, reply, context);
     }
 }

@@ -102,6 +102,7 @@ impl Coordinator {
             // The first vote starts the protocol: ask the other participants (3.1).
             (Body::Prepared, None) if is_new => {
                 self.enter(transaction, Phase::Voting, setup, context);
+                transaction.note(Event::AskedForVotes, context);
                 let others = transaction.participants().without(from);
                 transaction.broadcast(others, Body::Prepare, context);
                 self.count(from, transaction.id, setup, context);
@@ -154,7 +155,7 @@ impl Coordinator {
             _ => replies.cover(transaction.participants()),
         };
         if !is_complete {
-            return;
+            return transaction.note(Event::Counted(replies.nodes), context);
         }
         // Round 0 is the coordinator's. No ballot is lower, so it needs no phase 1 (4.1). It only
         // ever carries commit, so a restarted coordinator can safely use it again.

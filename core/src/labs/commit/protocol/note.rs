@@ -1,6 +1,7 @@
 //! Trace events.
 
 use super::{Answer, Ballot, Outcome, TransactionId, Vote};
+use crate::sim::node_set::NodeSet;
 
 /// A trace event about one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,4 +42,22 @@ pub enum Event {
     Finished(Outcome),
     /// A client gets its answer.
     Told(Answer),
+    /// The coordinator has the first vote, and asks for the others.
+    AskedForVotes,
+    /// The coordinator has the replies of these nodes, and waits for more.
+    Counted(NodeSet),
+    /// A participant of three-phase commit records that all have voted yes.
+    PreCommitted,
+    /// A participant passes the decision on to a peer in doubt.
+    Shared(Outcome),
+    /// A participant that has not voted is asked for the decision, and aborts.
+    AbortedUnasked,
+    /// A participant is asked for the decision, and is in doubt itself.
+    Unsure,
+    /// An acceptor promises a ballot.
+    Promised(Ballot),
+    /// An acceptor votes.
+    Accepted(Vote),
+    /// An acceptor refuses a ballot, because it has promised this one.
+    Rejected(Ballot),
 }

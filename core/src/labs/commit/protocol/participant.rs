@@ -110,6 +110,7 @@ impl Participant {
             }
             // Three-phase commit: remember that all have voted yes (BHG).
             (Body::PreCommit, Some(_), _) => {
+                transaction.note(Event::PreCommitted, context);
                 self.precommit(context);
                 transaction.send(from, Body::PreCommitted, context);
             }
@@ -122,15 +123,18 @@ impl Participant {
             }
             // Cooperative termination: a participant that knows the decision passes it on (BHG).
             (Body::Inquire, _, Some(outcome)) => {
+                transaction.note(Event::Shared(outcome), context);
                 transaction.send(from, Body::Decision(outcome), context);
             }
             // One that has not voted is still free to abort, and so decides for all (BHG).
             (Body::Inquire, None, None) => {
+                transaction.note(Event::AbortedUnasked, context);
                 self.finish(transaction, Outcome::Aborted, context);
                 transaction.send(from, Body::Decision(Outcome::Aborted), context);
             }
             // One that is in doubt itself cannot help.
             (Body::Inquire, Some(Lock { is_precommitted, .. }), None) => {
+                transaction.note(Event::Unsure, context);
                 let has_restarted = self.doubt.has_restarted;
                 let standing = Standing::Prepared { is_precommitted, has_restarted };
                 transaction.send(from, Body::Unsure(standing), context);

@@ -30,7 +30,9 @@ impl Server {
         }
         let mut acceptor = self.acceptor(slot);
         if let Err(promised) = acceptor.accept(ballot, value.clone()) {
-            return self.refuse(ballot, promised, context);
+            // An acceptor never votes in a ballot below its promise.
+            let event = || Event::RefusedVote(slot, Vote { ballot, value }, promised);
+            return self.nack(ballot, promised, event, context);
         }
         if !self.bugs.has(Bug::VoteKeepsPromise) {
             self.promised = acceptor.promised;
@@ -42,12 +44,23 @@ impl Server {
         self.reply(ballot, Message::Accepted { ballot, slot }, context);
     }
 
+    /// Refuses a ballot below the promise.
+    pub(super) fn refuse(&self, ballot: Ballot, promised: Ballot, context: &mut Context<'_>) {
+        self.nack(ballot, promised, || Event::Refused(ballot, promised), context);
+    }
+
     /// Tells the owner of `ballot` that it is too late. Safety would allow silence, but a refusal
     /// saves the proposer a timeout (section 2.2).
-    pub(super) fn refuse(&self, ballot: Ballot, promised: Ballot, context: &mut Context<'_>) {
+    fn nack(
+        &self,
+        ballot: Ballot,
+        promised: Ballot,
+        event: impl FnOnce() -> Event,
+        context: &mut Context<'_>,
+    ) {
         // A second copy of a `Prepare` needs no answer.
         if promised > ballot && ballot.server != self.id {
-            context.note(|| Event::Refused(ballot, promised));
+            context.note(event);
             context.send(ballot.server, Message::Nack { promised });
         }
     }

@@ -112,6 +112,7 @@ impl Server {
     /// Sends a client to the owner of the highest ballot, which is the likeliest leader.
     fn redirect(&self, request: &Request, attempt: u32, context: &mut Context<'_>) {
         let leader = self.highest.map(|ballot| ballot.server).filter(|leader| *leader != self.id);
+        context.note(|| Event::Redirected(request.client));
         send_reply(request, attempt, Reply::NotLeader(leader), context);
     }
 }

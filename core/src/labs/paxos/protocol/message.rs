@@ -134,4 +134,12 @@ pub enum Event {
     Learned(Slot, Command),
     /// A proposer gives up the first ballot, because it has heard of the second.
     Preempted(Ballot, Ballot),
+    /// An acceptor refuses to vote, because it has promised this higher ballot.
+    RefusedVote(Slot, Vote<Command>, Ballot),
+    /// A proposer has the promises of these acceptors, and needs so many.
+    LacksPromises(Ballot, NodeSet, u32),
+    /// A proposer has the votes of these acceptors for its proposal, and needs so many.
+    LacksVotes(Vote<Command>, NodeSet, u32),
+    /// A server that does not lead turns this client away.
+    Redirected(NodeId),
 }

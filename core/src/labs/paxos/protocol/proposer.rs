@@ -120,6 +120,9 @@ impl Server {
             let arrivals = || candidacy.promises.iter().map(|(.., arrival)| *arrival).collect();
             context.note_because(|| Event::Prepared(candidacy.ballot, quorum), arrivals);
             self.lead(&candidacy, context);
+        } else {
+            let needed = self.cluster.quorums.phase1;
+            context.note(|| Event::LacksPromises(candidacy.ballot, quorum, needed));
         }
     }
 
@@ -201,8 +204,10 @@ impl Server {
         }
         proposal.voters = proposal.voters.with(from);
         proposal.arrivals.push(context.event());
-        if proposal.voters.len() < self.cluster.quorums.phase2 {
-            return;
+        let needed = self.cluster.quorums.phase2;
+        if proposal.voters.len() < needed {
+            let vote = || Vote { ballot, value: proposal.value.clone() };
+            return context.note(|| Event::LacksVotes(vote(), proposal.voters, needed));
         }
         let (value, voters) = (proposal.value.clone(), proposal.voters);
         let counted = || Event::Counted(slot, Vote { ballot, value: value.clone() }, voters);

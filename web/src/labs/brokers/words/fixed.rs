@@ -141,8 +141,8 @@ impl Language {
             QueueWord::Where => choose!(self, "Where", "Di mana"),
             QueueWord::NoMessages => choose!(
                 self,
-                "No messages yet. Select a producer and press Operation.",
-                "Belum ada pesan. Pilih producer, lalu tekan Operasi.",
+                "No messages yet. Select a producer and choose Send.",
+                "Belum ada pesan. Pilih producer, lalu tekan Kirim.",
             ),
             QueueWord::Owner => choose!(self, "owner", "pemilik"),
             QueueWord::OnDisk => choose!(self, "on disk at", "di disk"),

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::inspect::view as inspect;
 use crate::labs::cache::coherence::{Look, state_named};
+use crate::labs::cache::verbs::fresh_value;
 use crate::labs::cache::view::{node, state_text, words_said};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown, timers};
@@ -115,13 +116,8 @@ fn asks(
     copy: Option<&CopyView>,
 ) -> Html {
     let address = Address { line: Line(line), word: 0 };
-    // A value that is nowhere yet.
-    let memory = cache.lines.iter().filter(|one| one.line == line).flat_map(|one| &one.memory);
-    let copies = cache.caches.iter().flat_map(|one| &one.copies);
-    let held = copies.filter(|copy| copy.line == line).flat_map(|copy| &copy.words);
-    let latest = memory.chain(held).copied().max().unwrap_or(0);
-    let here = copy.and_then(|copy| copy.words.first()).copied().unwrap_or(latest);
-    let fresh = latest.saturating_add(1);
+    let fresh = fresh_value(cache, line);
+    let here = copy.and_then(|copy| copy.words.first()).copied().unwrap_or(fresh - 1);
     let all = [
         Operation::Read(address),
         Operation::Write(address, fresh),

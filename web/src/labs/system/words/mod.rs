@@ -6,7 +6,6 @@ pub(crate) mod machine;
 pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod rules;
-mod script;
 pub(crate) mod stories;
 mod timing;
 mod tour;

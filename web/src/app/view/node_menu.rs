@@ -1,0 +1,118 @@
+//! Fills the menu of a node with the entries that apply on this page.
+
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::app::action::{Action, Page};
+use crate::app::features::exercise_editor;
+use crate::app::features::interventions::{offer, verbs};
+use crate::app::model::Model;
+use crate::app::parts::classroom;
+use crate::app::view::{Context, stage_card};
+use crate::geometry::Form;
+use crate::inspect::Tab;
+use crate::interventions::node_menu::{self, Entry};
+use crate::interventions::update::cut_off;
+use crate::interventions::view::offered;
+use crate::interventions::{self, Command, Tool, Verb, condition, leads};
+use crate::run::Selection;
+use crate::run::embed::{Control, shows};
+use crate::story;
+use crate::story::words::TellWord;
+use crate::words::{Language, say};
+
+/// Draws the open menu beside its node, in a wide picture.
+pub(crate) fn in_drawing(model: &Model, page: &Context) -> Option<Html> {
+    let (node, entries) = open(model, page, Form::Wide)?;
+    Some(node_menu::beside(&model.run, node, entries))
+}
+
+/// Draws the open menu as a sheet, on a phone.
+pub(crate) fn sheet(model: &Model, page: &Context) -> Option<Html> {
+    let (node, entries) = open(model, page, Form::Narrow)?;
+    Some(node_menu::sheet(&model.run, page, node, entries))
+}
+
+/// Draws the row of the intervention that is being put together, for a page that has no toolbar.
+pub(crate) fn tool(model: &Model, page: &Context) -> Option<Html> {
+    (model.interventions.tool != Tool::None).then(|| stage_card::actions(model, page))
+}
+
+/// Names the first verb of a run that has neither choices nor a workload.
+pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
+    let run = &model.run;
+    let is_idle = run.session.choices().is_empty() && run.session.config().load_us.is_none();
+    if !is_idle || !shows(run.window.embed, Control::Act) {
+        return None;
+    }
+    run.session.names().nodes().find_map(|(node, name)| {
+        let label = verbs(run, language, node).into_iter().next()?.label;
+        Some(say!(
+            language,
+            "Select a node such as {name}, and choose “{label}”.",
+            "Pilih node seperti {name}, lalu tekan “{label}”.",
+        ))
+    })
+}
+
+/// Returns the node whose menu is open in a picture of this form, and the menu's entries.
+fn open(model: &Model, page: &Context, form: Form) -> Option<(NodeId, Vec<Entry>)> {
+    let (run, node) = (&model.run, model.interventions.node_menu?);
+    let is_shown = run.scene.layout.form == form
+        && run.selection == Some(Selection::Node(node))
+        && node.index() < run.scene.layout.bodies()
+        && model.interventions.tool == Tool::None
+        && model.dialog.is_none()
+        && model.find.shown.is_none()
+        && !run.window.prints
+        && (model.is_told() || shows(run.window.embed, Control::Act));
+    if !is_shown {
+        return None;
+    }
+    let verbs = verbs(run, page.language, node);
+    let entries = if model.exercise.is_some() {
+        classroom()?.allowed_moves(model, page, node, &verbs)
+    } else {
+        entries(model, page, node, verbs)
+    };
+    (!entries.is_empty()).then_some((node, entries))
+}
+
+/// Lists the verbs, the faults that apply now, and the way to the node's details.
+fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) -> Vec<Entry> {
+    let (language, view) = (page.language, &model.run.scene.view);
+    let own = page.of(Action::Interventions);
+    let is_drafting = exercise_editor::shown(model).is_some();
+    // An exercise cannot allow the `connect` that sends a request to one server.
+    verbs.retain(|verb| !is_drafting || verb.call.server.is_none());
+    let verb = |Verb { label, call, change }| {
+        let change = change.map(|(text, form)| (text, own.on(interventions::Action::Take(form))));
+        Entry::of_verb(language, &label, own.on(interventions::Action::Call(call)), change)
+    };
+    let mut entries: Vec<Entry> = verbs.into_iter().map(verb).collect();
+
+    let (is_up, is_paused) = condition(view, node);
+    let is_leader = view.servers.get(node.index()).is_some_and(leads);
+    let of_leader = Command::OF_LEADERS.into_iter().filter(|_| is_leader);
+    // A leader's only timer sends the next heartbeat.
+    let faults = Command::OF_NODES.into_iter().filter(|it| !is_leader || *it != Command::TimeOut);
+    let offers = of_leader.chain(faults).map(|command| offer(model, command, language));
+    for offer in offers.filter(|offer| offer.reason.is_none()) {
+        if offer.command == Command::CutLink && is_up && cut_off(&model.run, node).is_ok() {
+            let onclick = own.on(interventions::Action::CutOff(node));
+            entries.push(Entry::new(language.telling(TellWord::CutOff), onclick));
+        }
+        let label = offer.name.unwrap_or_else(|| language.command(offer.command));
+        entries.push(Entry::of_button(label, offered(&own, offer, is_paused)));
+    }
+
+    let look = match model.story {
+        _ if is_drafting || model.author.writes() => None,
+        Some(_) => Some(Action::Story(story::Action::LookInside)),
+        None if model.run.window.embed.is_some() => None,
+        None => Some(Action::Page(Page::Tab(Tab::Inspect))),
+    };
+    let label = language.telling(TellWord::LookInside);
+    entries.extend(look.map(|action| Entry::new(label, page.on(action))));
+    entries
+}

@@ -1,0 +1,117 @@
+//! The laboratory's sentence: a failed check, else the step at which the run rests, else the
+//! situation.
+
+use yew::prelude::*;
+
+use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
+use crate::app::view::lab_page;
+use crate::interventions::lie;
+use crate::run::narration::Narrated;
+use crate::stage;
+use crate::words::{Language, choose};
+
+/// The texts above and below the picture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Sentence {
+    /// The sentence in large type.
+    pub(crate) headline: String,
+    /// Whether it reports a failed check.
+    pub(crate) is_failure: bool,
+    /// The remark after it.
+    pub(crate) remark: String,
+    /// The rule that the step in the headline has followed.
+    pub(crate) rule: Option<&'static str>,
+    /// The line below the picture: the last step, or the situation if the headline has that step.
+    pub(crate) below: String,
+}
+
+impl Sentence {
+    /// Chooses the texts for the run as it stands.
+    pub(crate) fn of(model: &Model, language: Language) -> Self {
+        let (run, view) = (&model.run, &model.run.scene.view);
+        let (headline, remark) = lab_page(model).head(language, view);
+        let (checks, names) = (&run.scene.checks, run.session.names());
+        let harm = language.main_harm_by_liars(checks, names);
+        let lies = match &harm {
+            None => lie::view::remark(run, language),
+            Some(_) => (!view.liars.is_empty()).then(|| language.lies(&view.liars)),
+        };
+        let step = run.last_step(language);
+        let below = step.as_ref().map(|step| step.sentence.clone()).unwrap_or_default();
+        // A failed check matters more than what is going on, and stays failed.
+        if let Some(failure) = language.first_failure(checks, names).or(harm) {
+            let remark = format!("{headline}. {}", lies.unwrap_or(remark));
+            return Self { headline: failure, is_failure: true, remark, rule: None, below };
+        }
+        match step.filter(|_| run.rests_at_step()) {
+            Some(Narrated { sentence, rule, .. }) => Self {
+                headline: sentence,
+                is_failure: false,
+                remark: lies.unwrap_or_default(),
+                rule,
+                below: format!("{headline}. {remark}"),
+            },
+            None => Self { headline, remark: lies.unwrap_or(remark), below, ..Self::default() },
+        }
+    }
+
+    /// Draws the sentence. The second line is the author's note, or the rule, or says how to begin.
+    pub(crate) fn draw(&self, model: &Model, language: Language) -> Html {
+        let caption = model.run.said(language);
+        let rule_class = if caption.is_some() { "subline rule" } else { "second-line rule" };
+        let has_room = caption.is_none() && self.rule.is_none();
+        let lazy_ui = lazy_ui().filter(|_| has_room);
+        let class = classes!("headline", self.is_failure.then_some("failed"));
+        html! {
+            <div class="situation">
+                <h2 id="headline" {class}>{ &self.headline }</h2>
+                <p class="subline">{ &self.remark }</p>
+                { stage::liars::legend(&model.run, language) }
+                if let Some(rule) = self.rule {
+                    <p class={rule_class}>
+                        <b>{ choose!(language, "Rule:", "Aturan:") }</b>{ " " }{ rule }
+                    </p>
+                }
+                if let Some(caption) = caption {
+                    <p class="second-line caption">{ caption }</p>
+                }
+                if let Some(invitation) = lazy_ui.and_then(|it| it.invitation(model, language)) {
+                    <p class="second-line invitation">{ invitation }</p>
+                }
+            </div>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+    use lockstep_core::sim::process::NodeId;
+
+    use super::*;
+    use crate::app::action::{Action, Open};
+    use crate::app::features::interventions::verbs;
+    use crate::app::update::tests::{act, page, seek};
+    use crate::app::view::node_menu::invitation;
+    use crate::interventions;
+
+    #[test]
+    fn a_new_run_says_what_to_do_and_then_tells_the_move_with_its_rule() {
+        let (mut model, language) = (page(), Language::English);
+        act(&mut model, [Action::Open(Open::Lab(Lab::Paxos))]);
+        let invited = invitation(&model, language);
+        assert_eq!(invited.as_deref(), Some("Select a node such as n1, and choose “Propose”."));
+
+        let call = verbs(&model.run, language, NodeId(0)).remove(0).call;
+        act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
+        let Sentence { headline, rule, .. } = Sentence::of(&model, language);
+        let begun = "You asked n1 to propose X. n1 begins ballot 1.1 and asks for promises.";
+        assert_eq!(headline, begun);
+        assert_eq!(rule, Some("A proposer begins a ballot above all that it has heard of."));
+        assert_eq!(invitation(&model, language), None);
+
+        seek(&mut model, 1_000_000);
+        assert_eq!(Sentence::of(&model, language).rule, None, "the run rests at no step");
+    }
+}

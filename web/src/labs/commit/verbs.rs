@@ -1,0 +1,30 @@
+//! The verbs of the commit lab: Transfer and Read.
+
+use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::sim::process::NodeId;
+
+use crate::interventions::Verb;
+use crate::labs::declared::RequestForm;
+use crate::run::Run;
+use crate::words::{Language, choose};
+
+/// The indexes of `spread` and `read` among the lab's requests.
+const SPREAD: u8 = 0;
+const READ: u8 = 2;
+/// The amount of a transfer.
+const AMOUNT: u64 = 30;
+
+/// Lists the verbs of a node. They are about its account if it has one, and else about the first.
+pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+    let nodes = run.scene.view.declared_nodes().iter();
+    let clients = nodes.filter(|it| it.up && !it.paused && matches!(it.name, NodeName::Client(_)));
+    let Some(client) = clients.map(|client| client.node).min_by_key(|client| *client != node)
+    else {
+        return Vec::new();
+    };
+    let account = if node.0 < run.session.names().servers { node.0.into() } else { 0 };
+    let transfer = RequestForm::with(Lab::Commit, client, SPREAD, &[account, AMOUNT]);
+    let read = RequestForm::with(Lab::Commit, client, READ, &[account]);
+    let verbs = [transfer.into_verb("Transfer"), read.into_verb(choose!(language, "Read", "Baca"))];
+    verbs.into_iter().flatten().collect()
+}
