@@ -133,13 +133,15 @@ fn nothing_overlaps_and_nothing_leaves_the_stage() {
 fn only_a_log_has_the_clients_tab_and_the_key_skips_missing_tabs() {
     let visited = |story| {
         let mut model = at(story, 0);
-        [(); 4].map(|()| {
+        [(); 5].map(|()| {
             act(&mut model, [Action::Page(Page::NextTab)]);
             model.tab
         })
     };
-    assert_eq!(visited("paxos-chosen"), [Tab::Events, Tab::Checks, Tab::Rules, Tab::Inspect]);
-    assert_eq!(visited("paxos-gap"), [Tab::Events, Tab::Checks, Tab::Clients, Tab::Rules]);
+    let (decree, log) = (visited("paxos-chosen"), visited("paxos-gap"));
+    assert_eq!(decree[..4], [Tab::Inspect, Tab::Events, Tab::Rules, Tab::Checks]);
+    assert!(!decree.contains(&Tab::Clients));
+    assert_eq!(log, [Tab::Inspect, Tab::Events, Tab::Rules, Tab::Checks, Tab::Clients]);
 }
 
 #[test]

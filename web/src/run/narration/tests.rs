@@ -66,13 +66,11 @@ fn every_lab_tells_its_steps_and_never_a_disk_write() {
 fn a_round_of_steps_is_told_by_its_most_telling_one() {
     let mut model = page();
     open_raft(&mut model, r#"{ "at": "0s", "timeout": "n1" }"#);
-    let all = stepped(&mut model, 16);
-    let won = all.iter().position(|step| step.sentence.starts_with("n1 becomes the leader"));
-    let won = won.unwrap_or_else(|| panic!("{all:#?}"));
-    // The step after the election is a vote that comes too late to matter.
-    act(&mut model, [Action::Play(Play::Step(i64::try_from(won).expect("it is small") - 14))]);
-    assert_ne!(model.run.last_step(ENGLISH).as_ref(), Some(&all[won]));
-    assert_eq!(model.run.best_step_since(ENGLISH, 1).as_ref(), Some(&all[won]));
+    let mut told = (0..40).flat_map(|_| stepped(&mut model, 1));
+    let won = told.find(|step| step.sentence.starts_with("n1 becomes the leader"));
+    let later = told.find(|step| Some(step) != won.as_ref());
+    assert!(won.is_some() && later.is_some());
+    assert_eq!(model.run.best_step_since(ENGLISH, 1), won, "and not {later:?}");
 }
 
 #[test]
