@@ -54,7 +54,7 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 37] = [
+pub const PAGE_ORDER: [&str; 39] = [
     "root",
     "browser",
     "app",
@@ -82,6 +82,8 @@ pub const PAGE_ORDER: [&str; 37] = [
     "film",
     "new_run",
     "quiz",
+    "by_hand",
+    "moves",
     "stage",
     "interventions",
     "timeline",

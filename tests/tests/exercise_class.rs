@@ -55,6 +55,19 @@ impl Student<'_> {
         Attempt { moves: choices.iter().map(own).collect(), setting: None }
     }
 
+    /// Makes [taps](crate::taps) that use the file's roles, as the page makes them.
+    pub(crate) fn tapped(&self, words: &str) -> Attempt {
+        let (start, mut moves) = (self.own.start(), Vec::new());
+        for word in words.split_whitespace() {
+            let mut session =
+                Session::open(&start.config, start.seed, self.own.replayed(&moves, None));
+            session.go(Goal::Moment(self.own.cursor_after(&moves)));
+            let choices = crate::taps::choices(&session, word, |node| self.variant.node(node));
+            moves.extend(self.own.tap(&moves, &choices));
+        }
+        Attempt { moves, setting: None }
+    }
+
     /// Returns the node that takes the role which `name` has in the file.
     pub(crate) fn node(&self, name: &str) -> NodeId {
         self.variant.node(self.own.config().names().id(name.parse().unwrap()).unwrap())

@@ -40,6 +40,10 @@ fn at_moment(own: &Assignment, moves: &[Timed], at: Moment) -> Session {
 /// Returns the moves as a student makes them, who seeks only where they wait for something other
 /// than their own request.
 fn as_played(own: &Assignment, moves: &[Timed]) -> Vec<Timed> {
+    if own.is_manual() {
+        // The page chooses the time of a tap.
+        return moves.to_vec();
+    }
     play(own, moves, |index| {
         let time_us = moves[index].0.time_us;
         let follows = moves[..index].last().is_some_and(|(at, choice)| {

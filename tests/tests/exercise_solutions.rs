@@ -29,7 +29,11 @@ fn check(name: &str, rule: fn(&Student<'_>) -> Attempts, max_copied_percent: usi
     let size = std::env::var("LOCKSTEP_STUDENTS").map_or(200, |size| size.parse().unwrap());
     for (index, student) in (0..size).map(|index| (index, case.student(index))) {
         let (who, Attempts { right, wrong }) = (&student.number, rule(&student));
-        assert_eq!(Some(right.moves.len()), fewest_moves, "{who}: the number of moves");
+        assert_eq!(
+            Some(student.own.count(&right.moves)),
+            fewest_moves,
+            "{who}: the number of moves"
+        );
         let verdict = student.verdict(&right);
         assert!(verdict.is_reached(), "{who}: {right:?} gives {verdict:?}");
         assert!(!student.verdict(&Attempt::default()).is_reached(), "{who}: doing nothing passes");
@@ -95,6 +99,10 @@ exercises! {
     money_from_nothing: 15,
     outvoted_backup: 5,
     six_replicas: 5,
+    last_to_stand: 10,
+    figure_8_by_hand: 5,
+    duelling_proposers: 10,
+    blocked_by_hand: 10,
 }
 
 #[test]

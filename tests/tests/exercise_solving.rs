@@ -332,3 +332,24 @@ pub(crate) fn six_replicas(student: &Student<'_>) -> Attempts {
     };
     translated(student, &(twin("n1", "n4") + &twin("n4", "n1")), &twin("n1", "n4"))
 }
+
+fn tapped(student: &Student<'_>, right: &str, wrong: &str) -> Attempts {
+    Attempts { right: student.tapped(right), wrong: student.tapped(wrong) }
+}
+
+pub(crate) fn last_to_stand(student: &Student<'_>) -> Attempts {
+    tapped(student, "3>4 3>5 A", "A A T3 A A")
+}
+
+pub(crate) fn figure_8_by_hand(student: &Student<'_>) -> Attempts {
+    tapped(student, crate::taps::FIGURE_8, "T1 A A W1 A A T5 A A")
+}
+
+pub(crate) fn duelling_proposers(student: &Student<'_>) -> Attempts {
+    tapped(student, "A Y3 A T1 A T3 A A", "Y3 A A A A")
+}
+
+pub(crate) fn blocked_by_hand(student: &Student<'_>) -> Attempts {
+    // n1 would tell n2 the decision.
+    tapped(student, "A A A A 0>1 0x2 K0 K1", "A A A A 0>1 0x2 K0")
+}

@@ -37,6 +37,7 @@ pub const fn process_of(event: &Event) -> Option<NodeId> {
             | Choice::Pause(_)
             | Choice::Resume(_)
             | Choice::Fire { .. }
+            | Choice::FireTwin { .. }
             | Choice::ClockRate { .. }
             | Choice::ClockJump { .. }
             | Choice::Twin { .. }

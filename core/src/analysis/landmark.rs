@@ -127,6 +127,8 @@ pub const fn is_fault(event: &Event) -> bool {
         Choice::Restart(_)
         | Choice::Resume(_)
         | Choice::Fire { .. }
+        | Choice::FireTwin { .. }
+        | Choice::Manual(_)
         | Choice::Heal { .. }
         | Choice::HealAll
         | Choice::Deliver(_)

@@ -98,11 +98,13 @@ pub(crate) fn blocking_fault<P: Process>(world: &World<P>) -> Option<Assumption>
     let is_paused = world.nodes().iter().any(|node| node.paused);
     let loses =
         |from| all.iter().any(|to| world.link(from, to).settings.loss != Probability::NEVER);
-    if !stalled(world, all).is_empty() {
+    if world.is_manual() {
+        Some(Assumption::Manual)
+    } else if !stalled(world, all).is_empty() {
         Some(Assumption::DisksSlow)
     } else if is_paused || !are_connected(world, all) {
         Some(Assumption::NodesFailed)
-    } else if world.flights().any(|flight| flight.held_us.is_some()) {
+    } else if world.is_held() {
         Some(Assumption::NetworkSlow)
     } else {
         all.iter().any(loses).then_some(Assumption::NetworkLossy)

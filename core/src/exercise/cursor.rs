@@ -17,9 +17,12 @@ impl Assignment {
     ///
     /// A fault takes no time, so that several can hit one moment. A request is played until its
     /// messages and disk writes are done: otherwise the next move would race with it, and the
-    /// variant's seed would pick the winner.
+    /// variant's seed would pick the winner. By hand, a tap is played to its end.
     #[must_use]
     pub fn cursor_after(&self, moves: &[Timed]) -> Moment {
+        if self.is_manual() {
+            return self.played_by_hand(moves).moment();
+        }
         let Some((at, choice)) = moves.last() else {
             return Moment::before(self.exercise.allow.from_us);
         };

@@ -8,6 +8,7 @@
 //! - [`proposal`]: rules and goal lines that follow from a lecturer's solution.
 //! - [`recipe`]: a solution that is passed on as counts of steps or milliseconds.
 //! - `review`: the comparison of a hand-in with the lecturer's exercise.
+//! - `taps`: exercises that are played by hand.
 //! - [`trial`]: the test of a new exercise on variants and random moves.
 //! - `variant`: a student's own roles, times, value and seed.
 //!
@@ -19,6 +20,7 @@ mod cursor;
 pub mod proposal;
 pub mod recipe;
 mod review;
+mod taps;
 pub mod trial;
 mod variant;
 
@@ -63,7 +65,7 @@ pub enum Breach {
     Kind(usize),
     /// This move names a node that its kind may not name.
     Node(usize, NodeId),
-    /// This move comes before the earliest time.
+    /// This move comes before the earliest time, or by hand before its message or timer is due.
     TooEarly(usize),
     /// The attempt has more moves than are allowed.
     TooMany,
@@ -192,24 +194,26 @@ impl Assignment {
         nodes.map(|(node, _)| node).collect()
     }
 
-    /// Checks an attempt against the exercise's rules, without running it.
+    /// Checks an attempt against the exercise's rules, without judging its goal.
     ///
     /// # Errors
     /// The first rule that it breaks.
     pub fn check(&self, attempt: &Attempt) -> Result<(), Breach> {
-        let allow = &self.exercise.allow;
+        let (allow, is_manual) = (&self.exercise.allow, self.is_manual());
         for (index, (at, choice)) in attempt.moves.iter().enumerate() {
-            let kind = MoveKind::of(choice, self.config());
-            let permission = allow.moves.iter().find(|it| Some(&it.kind) == kind.as_ref());
-            let permission = permission.ok_or(Breach::Kind(index))?;
-            if let Some(node) = permission.forbidden(choice) {
-                return Err(Breach::Node(index, node));
+            if !(is_manual && taps::is_always_allowed(choice)) {
+                let kind = MoveKind::of(choice, self.config());
+                let permission = allow.moves.iter().find(|it| Some(&it.kind) == kind.as_ref());
+                let permission = permission.ok_or(Breach::Kind(index))?;
+                if let Some(node) = permission.forbidden(choice) {
+                    return Err(Breach::Node(index, node));
+                }
             }
             if at.time_us < allow.from_us {
                 return Err(Breach::TooEarly(index));
             }
         }
-        if attempt.moves.len() > allow.max_moves.into() {
+        if self.taps(&attempt.moves)?.len() > allow.max_moves.into() {
             return Err(Breach::TooMany);
         }
         match attempt.setting {

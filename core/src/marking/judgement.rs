@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::analysis::goal::{Finding, setting_text};
-use crate::exercise::{Assignment, Attempt, Objection, Review};
+use crate::exercise::{Assignment, Attempt, Breach, Objection, Review};
 use crate::lab::{Choice, LabConfig, Timed};
 use crate::scenario::Scenario;
 use crate::scenario::exercise::{MoveKind, Requirement};
@@ -63,7 +63,18 @@ impl Judgement {
         let is_other_run = attempt.moves.is_empty()
             && matches!(objection, Some(Objection::Differs(_) | Objection::WrongVariant));
         let timed = if is_other_run { Attempt::claimed(&link).moves } else { attempt.moves };
-        let moves: Vec<Move> = timed.iter().map(|timed| Move::new(timed, &link.config)).collect();
+        // The other objections name a choice by its index, or are about another run.
+        let is_counted = matches!(
+            objection,
+            None | Some(Objection::NoStudent | Objection::Breach(Breach::TooMany))
+        );
+        let taps = is_counted.then(|| assignment.taps(&timed).ok()).flatten();
+        let moves: Vec<Move> = match taps {
+            Some(taps) => {
+                taps.into_iter().map(|it| Move::of_tap(&timed[it], &link.config)).collect()
+            }
+            None => timed.iter().map(|timed| Move::new(timed, &link.config)).collect(),
+        };
         let has_common_seed = exercise.exercise().vary.has_common_seed;
         let timing = timed.iter().any(|timed| is_irregular(timed, &assignment, has_common_seed));
         let timing = timing.then(|| moves.iter().map(|it| (it.time_us, it.kind.clone())).collect());
@@ -103,6 +114,14 @@ fn is_irregular((at, _): &Timed, variant: &Assignment, has_common_seed: bool) ->
 }
 
 impl Move {
+    /// Describes a tap by its client's operation, or as a round of deliveries.
+    fn of_tap(tap: &[Timed], config: &LabConfig) -> Self {
+        let operation = tap.iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
+        let named = Self::new(operation.unwrap_or(&tap[0]), config);
+        let is_round = tap.len() > 1 && operation.is_none();
+        if is_round { Self { text: "deliver all".to_owned(), ..named } } else { named }
+    }
+
     fn new((at, choice): &Timed, config: &LabConfig) -> Self {
         let names = config.names();
         let text = match choice {

@@ -120,6 +120,8 @@ pub(crate) enum Fact {
     /// The start of a configuration that is run side by side with the scenario's. The facts that
     /// follow describe it.
     Beside,
+    /// The choices of a branch that continue a move, in the form of [`Self::ByHand`].
+    Joined(u16, Vec<u16>),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

@@ -91,6 +91,8 @@ pub struct Scenario {
     /// Which of them a person made who played, by their places, ascending. The others are the
     /// script, which goes on where somebody acts in the past.
     pub by_hand: Vec<usize>,
+    /// The user's choices that belong to one move with the choice before, by branch and moment.
+    pub joined: Vec<Cursor>,
     /// Further branches.
     pub branches: Vec<Branch>,
     /// Where to open it; at the beginning if not given.
@@ -245,6 +247,7 @@ impl Default for Scenario {
             first: usual_name(0),
             choices: Vec::new(),
             by_hand: Vec::new(),
+            joined: Vec::new(),
             branches: Vec::new(),
             cursor: None,
             compare: None,
@@ -432,6 +435,11 @@ impl Scenario {
             }
             session.rename(place, branch.name.clone());
         }
+        for Cursor { branch, at } in
+            self.joined.iter().filter(|it| it.branch <= self.branches.len())
+        {
+            session.history.join(*branch, *at);
+        }
         if let Some(Cursor { branch, at }) = self.cursor {
             session.switch(branch);
             session.seek(Goal::Moment(at));
@@ -451,6 +459,7 @@ impl Scenario {
             Some(Branch { parent, at, name, choices, by_hand, follows })
         });
         let Record { choices, by_hand, .. } = session.record(0);
+        let joined = |branch| session.joined(branch).map(move |at| Cursor { branch, at });
         let mut config = session.config().clone();
         // A newer engine's run went by the rules of today.
         config.rules = config.rules.min(Rules::TODAY);
@@ -461,6 +470,7 @@ impl Scenario {
             first: session.branch_names()[0].clone(),
             choices,
             by_hand,
+            joined: (0..infos.len()).flat_map(joined).collect(),
             branches: grown.collect(),
             cursor: Some(Cursor { branch: session.current_branch(), at: session.moment() }),
             digest: Some(session.digest()),
@@ -493,6 +503,12 @@ impl Scenario {
                 *expected = Expected::HoldsOrVoid;
             }
         }
+    }
+
+    /// Lists the indexes of those `choices` of `branch` that continue a move.
+    fn joined_on(&self, branch: usize, choices: &[Timed]) -> Vec<usize> {
+        let own = self.joined.iter().filter(|it| it.branch == branch);
+        own.filter_map(|it| choices.binary_search_by_key(&it.at, |(at, _)| *at).ok()).collect()
     }
 
     /// The end of the run that the command line makes of it: the cursor, else `until`.

@@ -253,6 +253,9 @@ impl<P: Process> World<P> {
             holds,
         };
         self.queue.push(key, Item::Flight(flight));
+        if self.manual.is_on {
+            self.hold_flights(Some(id));
+        }
     }
 
     fn begin_sync(&mut self, node: NodeId) {

@@ -14,6 +14,7 @@
 //! state over time ([`Band`]s), step counts over time ([`Density`]), and the edge itself.
 
 mod lately;
+mod moves;
 mod scouting;
 mod script;
 
@@ -62,6 +63,8 @@ pub struct Branch<P: Process, M> {
     pub shared: usize,
     /// For each choice, whether the user made it. The others belong to the script.
     by_hand: Vec<bool>,
+    /// The moments of the user's choices that continue a move, in ascending order.
+    joined: Vec<Moment>,
     keyframes: Vec<Rc<Run<P, M>>>,
     spacing: u64,
     edge: Moment,
@@ -110,6 +113,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         let branch = Branch {
             parent: None,
             by_hand: vec![false; choices.len()],
+            joined: Vec::new(),
             choices,
             shared: 0,
             keyframes: vec![Rc::new(run.clone())],
@@ -276,26 +280,39 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     /// overrules a scripted choice that the branch did not inherit from its parent.
     ///
     /// The rest of the script still applies, except for the choices that this one overrules. The
-    /// user's later choices are not copied to the new branch.
+    /// user's later choices are not copied to the new branch. In the manual mode, a choice
+    /// overrules the whole script.
     ///
     /// # Panics
     /// If a seek is in progress.
     pub fn act(&mut self, choice: Choice<P::Operation>) {
+        self.make_way(std::slice::from_ref(&choice));
+        let (applied, is_manual) = (self.run.applied(), self.run.world.is_manual());
+        self.branches[self.current].leave_out(applied, &choice, is_manual);
+        self.apply(choice);
+    }
+
+    /// Forks a branch at the cursor if one of `choices` would alter an existing future.
+    pub(crate) fn make_way(&mut self, choices: &[Choice<P::Operation>]) {
         assert!(self.goal.is_none(), "a choice is made where the cursor is");
-        self.revision += 1;
-        let moment = self.run.world.moment();
-        let applied = self.run.applied();
-        let is_known = moment < self.branch().edge || self.branch().has_deeds_ahead(applied);
+        let (moment, is_manual) = (self.run.world.moment(), self.run.world.is_manual());
+        let (applied, line) = (self.run.applied(), self.branch());
+        let is_known = moment < line.edge || line.has_deeds_ahead(applied);
         let is_own = |place| !self.is_taken_over(self.current, place);
-        let is_changed = self.branch().overruled(applied, &choice).any(is_own);
+        let is_changed =
+            choices.iter().any(|it| line.overruled(applied, it, is_manual).any(is_own));
         if self.is_shared(moment) || is_known || is_changed {
-            let branch = self.branch().fork(self.current, &self.run);
+            let branch = line.fork(self.current, &self.run);
             self.branches.push(branch);
             self.current = self.branches.len() - 1;
         }
-        let branch = &mut self.branches[self.current];
-        branch.leave_out(applied, &choice);
-        branch.insert(applied, (moment, choice));
+        self.revision += 1;
+    }
+
+    /// Inserts a user's choice at the cursor, and takes its step.
+    fn apply(&mut self, choice: Choice<P::Operation>) {
+        let timed = (self.run.world.moment(), choice);
+        self.branches[self.current].insert(self.run.applied(), timed);
         self.go(Goal::Steps(self.run.world.steps() + 1));
     }
 
@@ -321,6 +338,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
             choices: self.branches[parent].choices[..shared].to_vec(),
             shared,
             by_hand: self.branches[parent].by_hand[..shared].to_vec(),
+            joined: self.branches[parent].joined.clone(),
             keyframes: self.branches[0].keyframes[..1].to_vec(),
             spacing: FIRST_SPACING,
             edge: Moment::START,
@@ -328,6 +346,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
             bands: self.branches[0].bands.iter().map(|node| first_of(node)).collect(),
             density: Density::new(self.run.world.nodes().len()),
         };
+        branch.joined.retain(|at| *at < moment);
         branch.choices.extend(choices);
         branch.by_hand.resize(branch.choices.len(), false);
         keep_ascending(&mut branch.choices);
@@ -521,6 +540,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
         let mut branch = self.clone();
         branch.parent = Some((own, run.world.moment()));
         branch.drop_deeds_ahead(run.applied());
+        branch.joined.retain(|at| *at < run.world.moment());
         branch.shared = run.applied();
         branch.keyframes.retain(|frame| frame.world.steps() <= steps);
         let aspects = branch.bands.iter_mut().flatten();

@@ -15,6 +15,7 @@
 //! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
 //! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
 //! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]).
+//! In the [`manual`] mode, messages and timers wait for the user.
 //! Nodes can be far apart ([`place`], [`geography`]), and connections can take a [`detour`].
 //!
 //! The [`history`] is a tree of branches in which any moment can be reached. A [`reader`]
@@ -37,6 +38,7 @@ mod handling;
 pub mod history;
 mod intervening;
 pub mod liar;
+pub mod manual;
 pub mod monitor;
 pub mod network;
 pub mod node_set;

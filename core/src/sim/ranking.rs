@@ -115,7 +115,7 @@ impl<P: Process> World<P> {
     }
 
     /// Recomputes the arrival times on the stream of `id`, starting at message number `since`.
-    fn rank(&mut self, id: MessageId, since: u32, event: EventId) {
+    pub(super) fn rank(&mut self, id: MessageId, since: u32, event: EventId) {
         let (from, to, apart) = (id.from, id.to, self.is_on_second(id));
         let place = Connection::place(from, to);
         let opens_us = self.connections[place].end_mut(from).opens_us;

@@ -35,10 +35,10 @@ impl<P: Process> World<P> {
     }
 
     /// Tells whether a message is held on a stream. All later messages on that stream then wait, as
-    /// if the link were cut.
+    /// if the link were cut. The manual mode counts too, on either transport.
     #[must_use]
     pub fn is_stream_held(&self) -> bool {
-        self.has_streams() && self.flights().any(|flight| flight.held_us.is_some())
+        self.is_manual() || self.has_streams() && self.is_held()
     }
 
     /// Tells whether messages travel over connections.
@@ -93,6 +93,9 @@ impl<P: Process> World<P> {
             holds,
         };
         self.queue.push(key, Item::Flight(flight));
+        if self.manual.is_on {
+            self.hold_flights(Some(id));
+        }
     }
 
     /// Breaks the connection between two nodes, or aborts their handshake, if there is either.

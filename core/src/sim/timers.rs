@@ -27,7 +27,7 @@ pub struct Slot {
     /// Whether the timer uses the node's steady clock, so that clock jumps do not affect it.
     steady: bool,
     sequence: u64,
-    /// Whether the node is paused, in which case the timer cannot expire.
+    /// Whether the node is paused or the manual mode is on. The timer then cannot expire.
     frozen: bool,
 }
 
@@ -175,6 +175,20 @@ impl Timers {
     /// node resumes.
     pub fn freeze(&mut self, node: NodeId, frozen: bool) {
         self.change_all(node, |slot| slot.frozen = frozen);
+    }
+
+    /// Starts a node's overdue timers again, each with the duration that it had. Returns the last
+    /// of their new expiry times, or 0 if none was overdue.
+    pub(super) fn restart_overdue(&mut self, node: NodeId, clock: &Clock, now_us: u64) -> u64 {
+        let mut last_us = 0;
+        self.change_all(node, |slot| {
+            if slot.due_us < now_us {
+                (slot.due_us, slot.set_us) = (now_us + (slot.due_us - slot.set_us), now_us);
+                slot.shown_due_us = clock.shows_us(slot.due_us);
+                last_us = last_us.max(slot.due_us);
+            }
+        });
+        last_us
     }
 
     /// Recomputes a node's expiry times after its clock changed at `now_us`, possibly with a jump

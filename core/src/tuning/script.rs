@@ -72,6 +72,8 @@ const fn kind(choice: &Choice) -> Kind {
         | Choice::Hold(_)
         | Choice::Deliver(_)
         | Choice::Fire { .. }
+        | Choice::FireTwin { .. }
+        | Choice::Manual(_)
         | Choice::Instruct { .. }
         | Choice::Luck(_) => Kind::RunSpecific,
     }

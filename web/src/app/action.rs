@@ -9,6 +9,7 @@ use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::author;
 use crate::branches;
+use crate::by_hand;
 use crate::comparison;
 use crate::exercise;
 use crate::exercise_editor;
@@ -24,6 +25,7 @@ use crate::labs;
 use crate::map;
 use crate::marking;
 use crate::metrics;
+use crate::moves;
 use crate::new_run;
 use crate::practice;
 use crate::quiz;
@@ -69,6 +71,10 @@ pub enum Action {
     SelectNextClient,
     /// A person does something to the run.
     Interventions(interventions::Action),
+    /// An input to a run that is led by hand.
+    ByHand(by_hand::Action),
+    /// Undo, redo, or a change of a move.
+    Moves(moves::Action),
     /// Another run is to be shown.
     Open(Open),
     /// A link to this moment is wanted.
@@ -262,7 +268,7 @@ impl Action {
             | Self::Timeline(_)
             | Self::Fetch(_)
             | Self::Saved(saved::Action::OpenAlone) => true,
-            Self::Interventions(_) => embed.has(Control::Act),
+            Self::Interventions(_) | Self::ByHand(_) | Self::Moves(_) => embed.has(Control::Act),
             _ => false,
         }
     }

@@ -5,10 +5,12 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Page};
 use crate::app::model::Dialog;
 use crate::branches;
+use crate::by_hand;
 use crate::futures;
 use crate::interventions;
 use crate::interventions::Command;
 use crate::metrics;
+use crate::moves;
 use crate::quiz;
 use crate::run::Play;
 use crate::saved;
@@ -99,6 +101,12 @@ pub enum Shortcut {
     SelectMessage,
     /// An intervention.
     Do(Command),
+    /// Lead the run by hand, or let it play again.
+    ByHand,
+    /// Take back the last move.
+    Undo,
+    /// Repeat the move that was taken back.
+    Redo,
     /// Confirm the partition.
     Confirm,
     /// Share this moment.
@@ -134,7 +142,7 @@ pub enum Group {
 
 impl Shortcut {
     /// Every shortcut, in the order in which they are listed.
-    pub const ALL: [Self; 63] = [
+    pub const ALL: [Self; 66] = [
         Self::PlayPause,
         Self::StepForward,
         Self::StepBack,
@@ -188,6 +196,9 @@ impl Shortcut {
         Self::Do(Command::Settings),
         Self::Do(Command::Transfer),
         Self::Do(Command::Members),
+        Self::ByHand,
+        Self::Undo,
+        Self::Redo,
         Self::Confirm,
         Self::Share,
         Self::Keep,
@@ -238,6 +249,9 @@ impl Shortcut {
             Self::SelectClient => &["0"],
             Self::SelectMessage => &["m"],
             Self::Do(_) => &[],
+            Self::ByHand => &[":"],
+            Self::Undo => &["Ctrl+z"],
+            Self::Redo => &["Ctrl+Shift+z", "Ctrl+y"],
             Self::Confirm => &["Enter"],
             Self::Share => &["s"],
             Self::Keep => &["a"],
@@ -296,6 +310,9 @@ impl Shortcut {
             Self::SelectClient => "0",
             Self::SelectMessage => "M",
             Self::Do(command) => command.key(),
+            Self::ByHand => ":",
+            Self::Undo => "Ctrl Z",
+            Self::Redo => "Ctrl Y",
             Self::Confirm => ENTER,
             Self::Share => "S",
             Self::Keep => "A",
@@ -346,6 +363,9 @@ impl Shortcut {
             | Self::SelectClient
             | Self::SelectMessage
             | Self::Do(_)
+            | Self::ByHand
+            | Self::Undo
+            | Self::Redo
             | Self::Confirm => Group::Act,
             Self::Share
             | Self::Keep
@@ -399,6 +419,9 @@ impl Shortcut {
             Self::SelectMessage => Action::SelectNextMessage,
             Self::Do(command) => Action::from(command),
             Self::Confirm => Action::Interventions(interventions::Action::Confirm),
+            Self::ByHand => Action::ByHand(by_hand::Action::Switch),
+            Self::Undo => Action::Moves(moves::Action::Undo),
+            Self::Redo => Action::Moves(moves::Action::Redo),
             Self::Share => Action::Share,
             Self::Keep => Action::Saved(saved::Action::Show),
             Self::NewRun => Action::Page(Page::Dialog(Dialog::NewRun)),
@@ -451,7 +474,15 @@ impl Keyboard {
     }
 }
 
-/// What a key does, pressed where it was. Keys with Ctrl, Alt or the like are the browser's.
+/// Returns the action of a key that is pressed with Ctrl or ⌘. A text field undoes its own typing.
+#[must_use]
+pub fn pressed_with_control(key: &str, shift: bool, focus: Focus) -> Option<Action> {
+    let name = ["Ctrl+", if shift { "Shift+" } else { "" }, &key.to_ascii_lowercase()].concat();
+    let shortcut = Shortcut::ALL.into_iter().find(|other| other.is_done_by(&name))?;
+    (focus != Focus::Text).then(|| shortcut.action(&name))
+}
+
+/// Returns the action of a key that is pressed without Ctrl, Alt or the like.
 #[must_use]
 pub fn pressed(key: &str, shift: bool, focus: Focus) -> Option<Action> {
     let lower = key.to_ascii_lowercase();
@@ -536,6 +567,15 @@ mod tests {
                 assert_eq!(pressed(key, false, focus), Some(Action::Story(action.clone())));
             }
         }
+    }
+
+    #[test]
+    fn control_z_undoes_a_move_but_not_in_a_text_field() {
+        let [undo, redo] = [moves::Action::Undo, moves::Action::Redo].map(Action::Moves).map(Some);
+        assert_eq!(pressed_with_control("z", false, Focus::Button), undo);
+        assert_eq!(pressed_with_control("Z", true, Focus::Page), redo);
+        assert_eq!(pressed_with_control("z", false, Focus::Text), None);
+        assert_eq!(pressed_with_control("k", false, Focus::Page), None);
     }
 
     #[test]

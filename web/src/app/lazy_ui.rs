@@ -108,6 +108,12 @@ pub trait LazyUi: Debug + Sync {
     /// Draws a phone's open node menu, which lies outside the drawing.
     fn node_sheet(&self, model: &Model, page: &Context) -> Option<Html>;
 
+    /// Draws the tray, if the run is led by hand.
+    fn tray(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws the marks of the user's moves over the timeline.
+    fn move_marks(&self, model: &Model, page: &Context) -> Html;
+
     /// Draws the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
 
@@ -301,6 +307,15 @@ impl LazyUi for WholeLazyUi {
 
     fn node_sheet(&self, model: &Model, page: &Context) -> Option<Html> {
         view::node_menu::sheet(model, page)
+    }
+
+    fn tray(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::by_hand::tray(model, page)
+    }
+
+    fn move_marks(&self, model: &Model, page: &Context) -> Html {
+        let frame = features::timeline::frame(model);
+        crate::moves::view::marks(&model.moves, &model.run, &page.of(Action::Moves), frame)
     }
 
     fn menu(&self, model: &Model, page: &Context) -> Html {

@@ -14,6 +14,7 @@ use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
 use crate::author::Author;
 use crate::branches::Branches;
+use crate::by_hand::Tray;
 use crate::comparison::Board;
 use crate::exercise::Solving;
 use crate::exercise_editor::Editor;
@@ -26,11 +27,13 @@ use crate::interventions::Interventions;
 use crate::labs::{self, Labs};
 use crate::marking::Marking;
 use crate::metrics::Metrics;
+use crate::moves::Moves;
 use crate::new_run::NewRun;
 use crate::paper::answers::Answers;
 use crate::practice::Practice;
 use crate::quiz::Quiz;
 use crate::recording::Viewer;
+use crate::run::embed::{Control, shows};
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
 use crate::run::stories;
@@ -68,6 +71,10 @@ pub struct Model {
     pub side_by_side: SideBySide,
     /// How the run is looked at in time.
     pub timeline: Timeline,
+    /// The tray of a run that is led by hand.
+    pub tray: Tray,
+    /// Undo, redo and the marks of the user's moves.
+    pub moves: Moves,
     /// The figures of the run.
     pub metrics: Metrics,
     /// What is asked about its futures.
@@ -179,6 +186,8 @@ pub enum Notice {
     CannotShare(Problem),
     /// A branch has grown.
     Branched,
+    /// So many later moves no longer apply after a move was removed or moved.
+    LeftOut(usize),
     /// A check has failed, and the bug is to be named.
     Broken,
     /// The run was made with an older engine, and goes by its rules.
@@ -236,6 +245,7 @@ impl Notice {
             Self::LinkCopied { .. }
             | Self::CannotDo(_)
             | Self::Branched
+            | Self::LeftOut(_)
             | Self::Broken
             | Self::Ignored(_)
             | Self::OlderRules
@@ -341,6 +351,8 @@ impl Model {
             shows_details: preferences.details && window.form == Form::Wide,
             notice: None,
             new_run: NewRun::default(),
+            tray: Tray::default(),
+            moves: Moves::default(),
             quiz: None,
             practice: None,
             comparison: None,
@@ -429,6 +441,13 @@ impl Model {
     /// Tells whether this run has a tab.
     pub(crate) fn has_tab(&self, tab: Tab) -> bool {
         self.tabs(Language::English).iter().any(|(other, _)| *other == tab)
+    }
+
+    /// Tells whether the run is led by hand, and only the user's next tap can move it on.
+    #[must_use]
+    pub fn takes_taps(&self) -> bool {
+        let may_act = shows(self.run.window.embed, Control::Act);
+        self.story.is_none() && may_act && crate::by_hand::awaits_tap(&self.run)
     }
 
     /// Whether the page must be called at the next frame.

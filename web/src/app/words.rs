@@ -102,6 +102,11 @@ impl Language {
                 "Cabang baru dimulai di sini. Cabang lama tetap ada: tekan B untuk pindah.",
             )
             .to_owned(),
+            Notice::LeftOut(count) => say!(
+                self,
+                "Later moves that no longer find their message or timer are left out: {count}.",
+                "Langkah berikutnya yang kehilangan pesan atau timernya dilewati: {count}.",
+            ),
             Notice::Broken => self.quiz(QuizWord::Broken).to_owned(),
             Notice::OlderRules => choose!(
                 self,
@@ -190,6 +195,13 @@ impl Language {
                 choose!(self, "Select the next message", "Pilih pesan berikutnya")
             }
             Shortcut::Do(command) => self.command_meaning(command),
+            Shortcut::ByHand => choose!(
+                self,
+                "By hand, on or off. Space then delivers all",
+                "Manual atau otomatis. Spasi lalu mengantar semua",
+            ),
+            Shortcut::Undo => choose!(self, "Undo", "Urungkan"),
+            Shortcut::Redo => choose!(self, "Redo", "Ulangi"),
             Shortcut::Confirm => choose!(self, "Confirm the partition", "Terapkan partisi"),
             Shortcut::Search => choose!(self, "Search the events", "Cari di peristiwa"),
             Shortcut::Share => self.word(Word::ShareMoment),

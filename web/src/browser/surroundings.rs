@@ -226,8 +226,7 @@ fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventList
 
 /// Does what a key means. `false`: it means nothing here, or is not for the page.
 fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Action>) -> bool {
-    let browser = event.ctrl_key() || event.meta_key() || event.alt_key();
-    if browser || event.default_prevented() || in_dialog(event) {
+    if event.alt_key() || event.default_prevented() || in_dialog(event) {
         return false;
     }
     if chores().is_some_and(|chores| chores.takes(event)) {
@@ -238,7 +237,9 @@ fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Act
         return false;
     }
     let allowed = |action: &Action| embed().is_none_or(|embed| action.is_allowed(embed));
-    let action = keys::pressed(key, event.shift_key(), focus).filter(allowed);
+    let has_control = event.ctrl_key() || event.meta_key();
+    let pressed = if has_control { keys::pressed_with_control } else { keys::pressed };
+    let action = pressed(key, event.shift_key(), focus).filter(allowed);
     if let Some(action) = action {
         event.prevent_default();
         dispatch.emit(action);

@@ -5,8 +5,8 @@ use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 
 use crate::exercise::{Action, MoveForm, Solving, words};
-use crate::interventions::Verb;
 use crate::interventions::node_menu::Entry;
+use crate::interventions::{Verb, verb};
 use crate::run::Run;
 use crate::ui::Page;
 
@@ -58,15 +58,19 @@ pub(super) fn offers<'a>(
         form.pick(node, assignment.config());
         fits.then_some(form)
     };
-    // An exercise cannot allow the `connect` that sends a request to one server.
-    let verbs = verbs.iter().filter(|verb| verb.call.server.is_none()).filter_map(|verb| {
+    // Only an exercise by hand allows the `connect` that sends a request to one server.
+    let is_allowed = |verb: &&Verb| verb.call.server.is_none() || assignment.is_manual();
+    let verbs = verbs.iter().filter(is_allowed).filter_map(|verb| {
         let choice = Choice::Operate { node: verb.call.node, operation: verb.call.ask.clone() };
         let kind = MoveKind::of(&choice, assignment.config())?;
         let permission = allow.moves.iter().find(|permission| permission.kind == kind)?;
         let (_, text) = verb.call.ask.typed();
         let form = MoveForm { text, ..form_at(permission, verb.call.node)? };
-        let verb = Some((verb, form));
-        Some(Offer { kind: &permission.kind, action: Action::Make(choice), verb })
+        let action = match assignment.is_manual() {
+            true => Action::Tap(verb::choices(run, verb.call.clone())),
+            false => Action::Make(choice),
+        };
+        Some(Offer { kind: &permission.kind, action, verb: Some((verb, form)) })
     });
     let mut offers: Vec<Offer<'_>> = verbs.collect();
     for permission in &allow.moves {

@@ -22,10 +22,12 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
+use std::ops::Range;
+
 use lockstep_core::exercise::{Assignment, Attempt, BuiltIn, Verdict};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Timed};
-use lockstep_core::scenario::exercise::HandIn;
+use lockstep_core::scenario::exercise::{HandIn, MoveKind};
 use lockstep_core::scenario::{Problem, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -47,6 +49,10 @@ pub struct Solving {
     number: String,
     /// The moves, in the order in which the student made them.
     moves: Vec<Timed>,
+    /// The moves as they are counted: in taps if the exercise is played by hand.
+    taps: Vec<Range<usize>>,
+    /// The moment at which the next tap is made, if the exercise is played by hand.
+    tap_moment: Option<Moment>,
     own: HandIn,
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
@@ -115,6 +121,10 @@ pub enum Action {
     Submit,
     /// Makes a move at the cursor.
     Make(Choice),
+    /// Makes the choices of one gesture. By hand, they count as one tap.
+    Tap(Vec<Choice>),
+    /// Takes back the last move or tap.
+    Undo,
     /// Removes the move with this index.
     Remove(usize),
     /// Sets the attempt aside, and starts an empty one.
@@ -182,6 +192,8 @@ impl Solving {
             assignment,
             stage: if handed_in.is_some() { Stage::Moves } else { Stage::Number },
             moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
+            taps: Vec::new(),
+            tap_moment: None,
             own: handed_in.unwrap_or_default(),
             form: None,
             checked: None,
@@ -193,6 +205,7 @@ impl Solving {
             is_received: scenario.hand_in.is_some() && scenario.cursor.is_none(),
         };
         solving.detach();
+        solving.count_taps();
         Ok(solving)
     }
 
@@ -252,11 +265,32 @@ impl Solving {
 
     /// Returns the moment that shows the result of the last check.
     fn result_moment(&self) -> Moment {
-        self.decisive.unwrap_or_else(|| Moment::after(self.assignment.start().until_us))
+        let start = self.assignment.start();
+        // By hand, nothing happens after the last tap unless the script goes on.
+        let last = self.tap_moment.filter(|last| start.choices.iter().all(|(at, _)| at < last));
+        self.decisive.or(last).unwrap_or_else(|| Moment::after(start.until_us))
     }
 
     fn moves_left(&self) -> usize {
-        usize::from(self.assignment.exercise().allow.max_moves).saturating_sub(self.moves.len())
+        usize::from(self.assignment.exercise().allow.max_moves).saturating_sub(self.taps.len())
+    }
+
+    /// Works out the taps again after the moves may have changed.
+    fn count_taps(&mut self) {
+        let Self { assignment, moves, .. } = self;
+        let each = |_| (0..moves.len()).map(|index| index..index + 1).collect();
+        self.taps = assignment.taps(moves).unwrap_or_else(each);
+        self.tap_moment = assignment.is_manual().then(|| assignment.cursor_after(moves));
+    }
+
+    /// Tells whether the exercise is played by hand, and a tap can be made at `moment`.
+    pub(crate) fn takes_taps(&self, moment: Moment) -> bool {
+        self.tap_moment == Some(moment) && self.moves_left() > 0
+    }
+
+    /// Tells whether the exercise allows the loss of a message.
+    pub(crate) fn may_drop(&self) -> bool {
+        self.assignment.exercise().allow.moves.iter().any(|it| it.kind == MoveKind::Lose)
     }
 
     fn is_reached(&self) -> bool {

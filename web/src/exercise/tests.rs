@@ -329,3 +329,23 @@ fn a_nodes_menu_has_only_the_allowed_moves() {
     let model = started();
     assert!(menu::offers(solving(&model), &model.run, node, &[]).is_empty(), "it only partitions");
 }
+
+#[test]
+fn an_exercise_by_hand_counts_taps_and_undoes_a_whole_round() {
+    use crate::by_hand::Action::{DeliverAll, Switch, Tap};
+    let mut model = page();
+    act(&mut model, [Any::Open(Open::Link("#exercise=last-to-stand".into()))]);
+    send(&mut model, Action::StartWithoutNumber);
+    act(&mut model, [DeliverAll, Switch].map(Any::ByHand));
+    assert_eq!((solving(&model).moves.len(), solving(&model).moves_left()), (12, 4));
+    act(&mut model, [Any::Moves(crate::moves::Action::Undo)]);
+    assert_eq!((solving(&model).moves_left(), model.run.session.waiting().len()), (5, 12));
+    for to in [3, 4] {
+        let mut ids = model.run.session.waiting().into_iter().map(|waiting| waiting.id);
+        let id = ids.find(|id| (id.from, id.to) == (NodeId(2), NodeId(to))).expect("n3 has asked");
+        act(&mut model, [Any::ByHand(Tap(Choice::Deliver(id)))]);
+    }
+    act(&mut model, [Any::ByHand(DeliverAll)]);
+    send(&mut model, Action::Check);
+    assert!(solving(&model).is_reached() && solving(&model).moves_left() == 2);
+}

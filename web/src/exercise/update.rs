@@ -1,7 +1,7 @@
 //! Action handling for the student's page.
 
 use lockstep_core::exercise::student_key;
-use lockstep_core::lab::Choice;
+use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -19,6 +19,7 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         solving.link = None;
     }
     let requests = apply(solving, run, action);
+    solving.count_taps();
     solving.notice_change(is_stale);
     requests
 }
@@ -54,7 +55,18 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             return choice.map(|choice| make(solving, run, choice)).unwrap_or_default();
         }
         Action::Make(choice) => return make(solving, run, choice),
-        Action::Remove(index) if index < solving.moves.len() => {
+        Action::Tap(choices) if solving.tap_moment.is_some() => return tap(solving, run, &choices),
+        Action::Tap(choices) => {
+            return choices.into_iter().flat_map(|choice| make(solving, run, choice)).collect();
+        }
+        Action::Undo => {
+            let Some(first) = solving.taps.last().map(|tap| tap.start) else { return Vec::new() };
+            let (at, _) = solving.moves.split_off(first).swap_remove(0);
+            let before =
+                solving.tap_moment.map(|_| solving.assignment.cursor_after(&solving.moves));
+            return changed(solving, before.unwrap_or(at));
+        }
+        Action::Remove(index) if solving.tap_moment.is_none() && index < solving.moves.len() => {
             let (at, _) = solving.moves.remove(index);
             return changed(solving, at);
         }
@@ -134,9 +146,26 @@ fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {
 fn make(solving: &mut Solving, run: &Run, choice: Choice) -> Vec<Request> {
     let (at, assignment) = (run.session.moment(), &solving.assignment);
     let Some(choice) = valid(choice, assignment.config()) else { return Vec::new() };
-    let mut attempt = solving.attempt();
-    attempt.moves.push((at, choice));
-    let is_open = solving.stage != Stage::Number && at.time_us <= assignment.start().until_us;
+    if solving.tap_moment.is_some() {
+        return tap(solving, run, &[choice]);
+    }
+    add(solving, vec![(at, choice)])
+}
+
+/// Makes a tap after the last one, in an exercise that is played by hand.
+fn tap(solving: &mut Solving, run: &Run, choices: &[Choice]) -> Vec<Request> {
+    if !solving.takes_taps(run.session.moment()) {
+        return Vec::new();
+    }
+    add(solving, solving.assignment.tap(&solving.moves, choices))
+}
+
+/// Adds moves to the attempt, if the exercise allows them.
+fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
+    let (mut attempt, assignment) = (solving.attempt(), &solving.assignment);
+    let is_in_time = moves.iter().all(|(at, _)| at.time_us <= assignment.start().until_us);
+    attempt.moves.extend(moves);
+    let is_open = solving.stage != Stage::Number && is_in_time;
     if !is_open || assignment.check(&attempt).is_err() {
         return Vec::new();
     }

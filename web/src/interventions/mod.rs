@@ -218,6 +218,8 @@ pub enum Action {
     Lie(Choice),
     /// Sends a write to one copy of a liar: 0 for the first, 1 for the second.
     WriteTo(NodeId, usize),
+    /// Delivers a message that waits for a tap.
+    Deliver(MessageId),
     /// The menu of a message opens.
     Menu(MessageId),
     /// A pointer is pressed on the stage.

@@ -95,6 +95,7 @@ pub(crate) fn update(
                 Err(reason) => vec![Request::Say(reason)],
             };
         }
+        Action::Deliver(message) => return vec![Request::Make(Choice::Deliver(message))],
         Action::Menu(message) => {
             // A menu at something that runs away could not be used.
             run.player.playing = false;
@@ -252,16 +253,16 @@ fn operation(form: &OperationForm) -> Option<Operation> {
     })
 }
 
-/// Makes a choice where the cursor is, and tells whether a branch has grown: it does where the
+/// Makes a move where the cursor is, and tells whether a branch has grown: it does where the
 /// future has been seen.
-pub(crate) fn make(run: &mut Run, choice: Choice) -> bool {
+pub(crate) fn make(run: &mut Run, choices: &[Choice]) -> bool {
     let before = run.scene.branches.len();
     let steps = run.session.steps();
     if matches!(run.selection, Some(Selection::Event(event)) if event.step() > steps) {
         // What is ahead becomes another branch's.
         run.selection = None;
     }
-    run.session.act(choice);
+    run.session.make_move(choices);
     // What its link says is no longer what is shown.
     run.replay = Replay::Unclaimed;
     run.refresh();

@@ -63,7 +63,9 @@ pub(crate) fn choices(run: &Run, Call { node, server, ask }: Call) -> Vec<Choice
         } else {
             client.and_then(|client| run.session.names().id(client.target))
         };
-    let connect = server.filter(|server| next != Some(*server)).map(Ask::Connect);
+    // By hand, a busy client gives up first, and then turns to another server.
+    let connect =
+        server.filter(|server| next != Some(*server) || run.session.is_manual()).map(Ask::Connect);
     connect.into_iter().chain([ask]).map(|operation| Choice::Operate { node, operation }).collect()
 }
 

@@ -18,6 +18,7 @@ use crate::timeline::Frame;
 use crate::timeline::frame::RULER;
 use crate::ui::Page;
 use crate::words::Language;
+use crate::words::choose;
 use crate::words::number::{fraction, tenths};
 
 /// The button that opens it.
@@ -76,7 +77,14 @@ pub(crate) fn charts(
             tabindex="0"
             aria-label={page.language.metrics(MetricWord::Metrics)}
         >
-            { for (0..own.record.series().len()).map(figure) }
+            if run.session.was_manual() {
+                <li class="led-by-hand">{ choose!(
+                    page.language,
+                    "This run was led by hand: latencies and rates include the waits for a tap.",
+                    "Simulasi ini dijalankan manual: latensi dan laju mencakup waktu menunggu.",
+                ) }</li>
+            }
+            <>{ for (0..own.record.series().len()).map(figure) }</>
         </ul>
     }
 }

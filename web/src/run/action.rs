@@ -80,6 +80,12 @@ pub enum Reason {
     AtStart,
     /// Nothing will ever happen by itself.
     NothingAhead,
+    /// No message waits to be delivered.
+    NothingWaits,
+    /// The user has made no move.
+    NothingToUndo,
+    /// No move was undone since the last one.
+    NothingToRedo,
     /// No note lies this way.
     NoNote,
     /// No server leads.

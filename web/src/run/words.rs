@@ -23,6 +23,17 @@ impl Language {
                 choose!(self, "This node cannot lie.", "Node ini tidak bisa berbohong.")
             }
             Reason::NoDisk => choose!(self, "This node has no disk.", "Node ini tidak punya disk."),
+            Reason::NothingWaits => choose!(
+                self,
+                "No message waits. Fire a timer, or tap a node for its menu.",
+                "Tidak ada pesan yang menunggu. Picu timer, atau ketuk node untuk menunya.",
+            ),
+            Reason::NothingToUndo => {
+                choose!(self, "There is no move to undo.", "Tidak ada langkah untuk diurungkan.")
+            }
+            Reason::NothingToRedo => {
+                choose!(self, "There is no move to redo.", "Tidak ada langkah untuk diulangi.")
+            }
             Reason::ClientsBusy => choose!(
                 self,
                 "No client is free. Play on until one has its answer.",

@@ -1,6 +1,6 @@
 //! The changes that the sender of a link made by hand, which its receiver is told about.
 
-use lockstep_core::lab::{Names, Session, Timed};
+use lockstep_core::lab::{Choice, Names, Session, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
@@ -16,7 +16,10 @@ pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
     let is_by_hand =
         |at: Moment| session.has_acted(at, Moment { taken: at.taken.saturating_add(1), ..at });
     let before = session.choices().iter().take_while(|(at, _)| *at < cursor.at);
-    before.filter(|(at, _)| is_by_hand(*at)).cloned().collect()
+    let changes: Vec<_> = before.filter(|(at, _)| is_by_hand(*at)).cloned().collect();
+    // The taps of a run that was led by hand are the run itself, and its strip lists them.
+    let is_led = changes.iter().any(|(_, choice)| matches!(choice, Choice::Manual(true)));
+    if is_led { Vec::new() } else { changes }
 }
 
 impl Language {

@@ -33,6 +33,8 @@ pub(crate) struct Props {
     /// Whether it will be lost on its way.
     pub(crate) doomed: bool,
     pub(crate) held: bool,
+    /// Whether it waits for a tap, which delivers it.
+    pub(crate) waits: bool,
     pub(crate) selected: bool,
     /// Whether it is pointed at, here or on the timeline.
     pub(crate) lit: bool,
@@ -56,8 +58,9 @@ pub(crate) fn MessageMark(props: &Props) -> Html {
     // Once more, where it is selected already, opens its menu.
     let menu = Action::Menu(*id);
     let select = run::Action::Select(Some(Selection::Message(*id)));
-    let (by_click, by_key) = match selected {
-        true => (page.on::<MouseEvent>(menu.clone()), page.on_key(menu.clone())),
+    let tap = if props.waits { Action::Deliver(*id) } else { menu.clone() };
+    let (by_click, by_key) = match *selected || props.waits {
+        true => (page.on::<MouseEvent>(tap.clone()), page.on_key(tap)),
         false => (page.act::<MouseEvent>(select), page.act_on_key(select)),
     };
     let dispatch = page.dispatch.clone();

@@ -89,7 +89,8 @@ pub(crate) fn drawing(
     let (view, layout) = (&*scene.view, &scene.layout);
     let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
     let has_room = !layout.is_map() && layout.form == Form::Wide;
-    let has_labels = has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM;
+    // By hand, the tray has the labels.
+    let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own, has_labels };
     let names = run.session.names();
     let form = match layout.form {
@@ -232,7 +233,8 @@ impl Stage<'_> {
                     entries={message.entries}
                     {tail}
                     doomed={message.breaks_us.is_some()}
-                    held={message.held}
+                    held={message.held && !scene.view.manual}
+                    waits={message.held && scene.view.manual}
                     selected={run.selection == Some(Selection::Message(message.id))}
                     lit={run.focus.lit == Some(message.id)}
                     shift={shift(says.as_deref(), at, &scene.layout)}

@@ -466,6 +466,11 @@ impl Language {
                 "Two nodes could not reach each other, not even through a machine.",
                 "Dua node tidak bisa saling menjangkau, bahkan lewat mesin lain.",
             ),
+            Assumption::Manual => choose!(
+                self,
+                "The run is led by hand, so messages and timers can wait for any length of time.",
+                "Simulasi dijalankan manual, sehingga pesan dan timer bisa menunggu tanpa batas.",
+            ),
             Assumption::ClientsImpatient => choose!(
                 self,
                 "The request timeout is too short: clients give up before they can be served.",

@@ -136,7 +136,17 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node} resumes.", "{node} aktif lagi.")
             }
-            Choice::Fire { node, .. } => {
+            Choice::Manual(true) => say!(
+                self,
+                "By hand: messages and timers now wait for a tap.",
+                "Manual: pesan dan timer kini menunggu diketuk.",
+            ),
+            Choice::Manual(false) => say!(
+                self,
+                "Messages and timers go on by themselves again.",
+                "Pesan dan timer kembali berjalan sendiri.",
+            ),
+            Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
                 let node = name(node);
                 say!(self, "{node}'s timer is forced to expire.", "Timer {node} dipaksa habis.")
             }
@@ -341,7 +351,9 @@ impl Language {
             Choice::Restart(_) => choose!(self, "restart", "hidup"),
             Choice::Pause(_) => choose!(self, "pause", "jeda"),
             Choice::Resume(_) => choose!(self, "resume", "lanjut"),
-            Choice::Fire { .. } => choose!(self, "time out", "timeout"),
+            Choice::Fire { .. } | Choice::FireTwin { .. } => choose!(self, "time out", "timeout"),
+            Choice::Manual(true) => choose!(self, "by hand", "manual"),
+            Choice::Manual(false) => choose!(self, "automatic", "otomatis"),
             Choice::Cut { .. } => choose!(self, "cut", "putus"),
             Choice::Heal { .. } | Choice::HealAll => choose!(self, "heal", "pulih"),
             Choice::Partition(_) => choose!(self, "partition", "partisi"),

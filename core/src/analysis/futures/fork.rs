@@ -68,12 +68,18 @@ impl<'a> Fork<'a> {
         self.run.as_ref().map_or(0, |run| run.world.steps())
     }
 
+    /// Tells whether the run is led by hand here. Its futures switch back, and leave out its taps.
+    fn is_manual(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| run.world.is_manual())
+    }
+
     /// Where a future with other luck ends: where the run does.
     pub(super) fn end(&self) -> Moment {
         let end = self.session.moment();
         // Other luck is a step, too, and counts among those of its microsecond.
         let is_at_end = self.run.is_some() && self.moment().time_us == end.time_us;
-        Moment { taken: end.taken + u32::from(is_at_end), ..end }
+        let added = if is_at_end { 1 + u32::from(self.is_manual()) } else { 0 };
+        Moment { taken: end.taken + added, ..end }
     }
 
     /// The future of a seed, at its beginning.
@@ -88,13 +94,15 @@ impl<'a> Fork<'a> {
 
     /// The choices that lie ahead, if they are made.
     pub(super) fn ahead(&self) -> Option<&'a [Timed]> {
-        self.goes_on.then(|| &self.session.choices()[self.made().len()..])
+        let ahead = &self.session.choices()[self.made().len()..];
+        self.goes_on.then(|| if self.is_manual() { &[][..] } else { ahead })
     }
 
     /// All choices of the future that has the luck of a seed.
     pub(super) fn with_luck(&self, seed: u64) -> Vec<Timed> {
         let mut choices = self.made().to_vec();
         choices.extend(self.run.is_some().then(|| (self.moment(), Choice::Luck(seed))));
+        choices.extend(self.is_manual().then(|| (self.moment(), Choice::Manual(false))));
         // Luck that the run chooses later would make all futures alike again.
         let ahead = self.ahead().unwrap_or_default().iter();
         choices.extend(ahead.filter(|(_, choice)| !matches!(choice, Choice::Luck(_))).cloned());

@@ -190,7 +190,7 @@ impl Liveness {
             let flights = world.flights().filter(|flight| flight.held_us.is_none());
             let since_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
             let missing = self.obstacle;
-            let quiet_us = since_us.max(world.now_us()).max(world.connections_settle_us());
+            let quiet_us = since_us.max(world.now_us()).max(world.settles_us());
             let network = settings.map(|settings| Network::of(world, (members, absent), settings));
             let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
             FaultFree { until_us, missing, target: None, quiet_us, network, absent }

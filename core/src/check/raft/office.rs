@@ -82,6 +82,9 @@ impl Offices {
         findings: &mut Findings,
     ) {
         let (id, now_us, term) = (leader.id(), world.now_us(), leader.current_term());
+        if world.has_late_timers() {
+            return self.begin_anew(id);
+        }
         let span_us = leader.settings().election_max_us + leader.settings().heartbeat_us;
         let span_us = span_us + span_us / TOLERANCE;
         let mut sent = PerServer::default();

@@ -35,7 +35,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
     };
     let hour = LONGEST_RUN_US;
     match choice {
-        Choice::Fire { timer, .. } => {
+        Choice::Fire { timer, .. } | Choice::FireTwin { timer, .. } => {
             let last = Timer::ALL.len() as u64 - 1;
             bounded("timer", (*timer).into(), 0, last, Must::LieBetween)
         }
@@ -104,6 +104,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         | Choice::HealAll
         | Choice::AtPlace { .. }
         | Choice::Locate { .. }
+        | Choice::Manual(_)
         | Choice::Luck(_) => Ok(()),
     }
 }

@@ -25,7 +25,7 @@ impl LabConfig {
             }
             Choice::Instruct { .. } => lab.has_raft(),
             Choice::Disk { .. } => lab.has_disks(),
-            Choice::Twin { .. } | Choice::StopLying(_) => lab.can_lie(),
+            Choice::Twin { .. } | Choice::StopLying(_) | Choice::FireTwin { .. } => lab.can_lie(),
             Choice::Tamper { edit, .. } => lab.edits().contains(edit),
             Choice::AtPlace { place, .. } | Choice::Locate { place, .. } => {
                 self.places.knows(place)

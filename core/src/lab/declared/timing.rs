@@ -50,6 +50,7 @@ impl Timing {
             self.changed_us = now_us;
         }
         let broken = match choice {
+            Choice::Manual(true) => Assumption::Manual,
             Choice::Pause(_) => Assumption::NodesFailed,
             _ if choice.cuts() => Assumption::NodesFailed,
             Choice::Lose(_) | Choice::Duplicate(_) | Choice::Deliver(_) => {
@@ -59,9 +60,10 @@ impl Timing {
             Choice::Disk { speed: DiskSpeed::Slow(_) | DiskSpeed::Hung, .. } => {
                 Assumption::DisksSlow
             }
-            Choice::Fire { .. } | Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
-                Assumption::ClocksStray
-            }
+            Choice::Fire { .. }
+            | Choice::FireTwin { .. }
+            | Choice::ClockRate { .. }
+            | Choice::ClockJump { .. } => Assumption::ClocksStray,
             _ => return,
         };
         self.asynchrony.get_or_insert(broken);
@@ -102,13 +104,13 @@ impl Timing {
         self.stopped = absent.iter().filter(|id| world.node(*id).up).collect();
         let is_fault_free = !is_lossy
             && outage::are_connected(world, outage::all_nodes(world).minus(self.stopped))
-            && world.flights().all(|flight| flight.held_us.is_none())
+            && !world.is_held()
             && ids().all(|id| !world.node(id).paused || self.stopped.contains(id))
             && world.nodes().iter().all(|node| !node.clock.drifts(MAX_DRIFT_PPM));
         // The period starts once everything that the faults may have delayed has happened.
         let arrivals = world.flights().map(|flight| flight.due_us);
         let pending = arrivals.chain(expiries_us(world));
-        let since_us = pending.fold(world.now_us().max(world.connections_settle_us()), u64::max);
+        let since_us = pending.fold(world.now_us().max(world.settles_us()), u64::max);
         self.fault_free_since_us = is_fault_free.then_some(since_us);
     }
 }

@@ -81,8 +81,8 @@ impl Families {
         Family::ALL.into_iter().filter(move |family| self.has(*family))
     }
 
-    /// Tells whether the set contains every family that `fault` needs. Changing a setting and
-    /// lying are never allowed.
+    /// Tells whether the set contains every family that `fault` needs. Changing a setting, lying
+    /// and leading by hand are never allowed.
     pub(super) fn allow(self, lab: Lab, fault: Fault) -> bool {
         let needs: &[Family] = match fault {
             Fault::Crash | Fault::CrashUnsynced | Fault::CrashLeader | Fault::PowerFailure => {
@@ -104,7 +104,7 @@ impl Families {
             Fault::ForgetLeader => &[Family::Crashes, Family::Cuts, Family::Clocks],
             Fault::DestroyDisk => &[Family::Disks],
             Fault::SlowDisk => &[Family::SlowDisks],
-            Fault::Set | Fault::Lie => return false,
+            Fault::Set | Fault::Lie | Fault::Manual => return false,
             Fault::Own(own) => return lab.fault_model().family(own).is_some_and(|it| self.has(it)),
         };
         needs.iter().all(|family| self.has(*family))

@@ -67,6 +67,8 @@ pub(crate) enum Fault {
     Lie,
     /// One disk slows down or hangs for a while.
     SlowDisk,
+    /// The run is led by hand for a few taps.
+    Manual,
     /// A lab-specific fault. Each lab numbers its own from 0.
     Own(u8),
 }
@@ -106,12 +108,13 @@ impl Fault {
     ];
 
     /// The maximum number of kinds.
-    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 3 + MAX_OWN as usize;
+    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 4 + MAX_OWN as usize;
 
     /// Returns every kind, in index order.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
-        Self::OF_RAFT.into_iter().chain([Self::DestroyDisk, Self::Lie, Self::SlowDisk]).chain(own)
+        let others = [Self::DestroyDisk, Self::Lie, Self::SlowDisk, Self::Manual];
+        Self::OF_RAFT.into_iter().chain(others).chain(own)
     }
 
     /// Returns this kind's index among all kinds.
@@ -121,7 +124,8 @@ impl Fault {
             Self::DestroyDisk => Self::OF_RAFT.len(),
             Self::Lie => Self::OF_RAFT.len() + 1,
             Self::SlowDisk => Self::OF_RAFT.len() + 2,
-            Self::Own(number) => Self::OF_RAFT.len() + 3 + usize::from(number),
+            Self::Manual => Self::OF_RAFT.len() + 3,
+            Self::Own(number) => Self::OF_RAFT.len() + 4 + usize::from(number),
             shared => Self::OF_RAFT.iter().position(|other| *other == shared).unwrap_or(0),
         }
     }

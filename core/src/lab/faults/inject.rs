@@ -85,6 +85,7 @@ impl Nemesis {
             }
             Fault::Lie => self.lie(run),
             Fault::SlowDisk => self.slow_disk(run),
+            Fault::Manual => self.lead_by_hand(run),
             Fault::Own(fault) => self.profile.config.lab().fault_model().inject(self, run, fault),
         }
     }

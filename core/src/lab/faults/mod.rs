@@ -19,6 +19,7 @@
 //! bug is planted. *Wild* fault injection may violate them.
 
 mod bias;
+mod by_hand;
 mod coverage;
 mod family;
 mod fault;

@@ -197,6 +197,24 @@ impl Nemesis {
         Stop::Steps
     }
 
+    /// Advances the run to `time_us`, with the choices that fall due. Returns `false` if the run
+    /// has ended instead.
+    pub(super) fn wait_until(&mut self, run: &mut Run, time_us: u64) -> bool {
+        let time_us = time_us.min(LONGEST_RUN_US);
+        loop {
+            let goal = Goal::Moment(Moment::before(self.due_us.min(time_us)));
+            if self.ending.has_come(run) {
+                return false;
+            } else if run.step(&self.choices, goal).is_some() {
+                continue;
+            } else if self.due_us > time_us {
+                run.settle(goal);
+                return true;
+            }
+            self.catch_up(run);
+        }
+    }
+
     /// Advances the run until a step leaves a node exposed, and returns that node. Gives up after
     /// the mean gap between faults.
     fn lie_in_wait(&self, run: &mut Run) -> Option<NodeId> {
@@ -265,7 +283,7 @@ impl Nemesis {
     }
 
     /// Draws a kind of fault by weight, and injects it if it is possible now.
-    fn trouble(&mut self, run: &mut Run) {
+    pub(super) fn trouble(&mut self, run: &mut Run) {
         let Some(place) = self.rng.weighted(&self.profile.weights) else { return };
         if let Some(fault) = Fault::all().nth(place) {
             self.inject(run, fault);

@@ -106,6 +106,11 @@ impl FaultProfile {
             let others: u64 = profile.weights.iter().sum();
             profile.weights[Fault::SlowDisk.place()] = 1 + others / disks.scale(1, 16);
         }
+        let mut manual = rng.apart(Apart::Manual);
+        if demand.bug.is_none() && manual.once_in(10) {
+            let others: u64 = profile.weights.iter().sum();
+            profile.weights[Fault::Manual.place()] = 1 + others / manual.scale(2, 16);
+        }
         // Local reads break an assumption of the checks.
         let may_be_stale = demand.wild && demand.bug.is_none() && demand.lab.has_store();
         if may_be_stale && rng.apart(Apart::LocalReads).once_in(8) {

@@ -41,6 +41,8 @@ pub(crate) enum Apart {
     DiskFaults = 120,
     /// Whether reads are served locally.
     LocalReads = 121,
+    /// Whether stretches of the run are led by hand, and how often.
+    Manual = 122,
 }
 
 /// A seeded random number generator.

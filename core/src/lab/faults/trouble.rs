@@ -55,6 +55,9 @@ impl Trouble {
         profile.steps = run.world.steps() + self.steps;
         let mut nemesis = Nemesis::going_on(profile, rng, sequel);
         nemesis.act(run, Choice::Luck(seed));
+        if run.world.is_manual() {
+            nemesis.act(run, Choice::Manual(false));
+        }
         nemesis.direct(run);
         nemesis.into_new_choices()
     }

@@ -93,6 +93,7 @@ pub(super) fn view_of_servers(
         broken,
         opening,
         liars: nodes().filter_map(|named| liar_view(names, named)).collect(),
+        manual: world.is_manual(),
         slow_disks,
         hung_disks,
         own: None,

@@ -63,6 +63,9 @@ pub struct LabView {
     /// The servers that lie now.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub liars: Vec<LiarView>,
+    /// Whether the manual mode is on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub manual: bool,
     /// The nodes whose disks are slow.
     #[serde(skip)]
     pub slow_disks: NodeSet,

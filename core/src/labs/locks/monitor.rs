@@ -305,7 +305,7 @@ fn peace(world: &World<Participant<Machine>>, features: &Features, able: NodeSet
     let answer_us = (2 * clients.len() as u64 + 6) * round_us + 2 * server.settings().heartbeat_us;
     let flights = world.flights().filter(|flight| flight.held_us.is_none());
     let arrived_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
-    let since_us = arrived_us.max(attended_us(world)?).max(world.connections_settle_us());
+    let since_us = arrived_us.max(attended_us(world)?).max(world.settles_us());
     let collector = nodes().find_map(|(_, node)| node.process.lock_party()?.collector());
     let gathered_us = collector.map_or(0, |collector| (6 + 2 * absent) * collector.every_us());
     Some(Peace {

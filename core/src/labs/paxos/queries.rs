@@ -26,6 +26,7 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::open("voted_in", SERVER, Values::Name).optional(),
     Topic::new("state", SERVER, Answers::OneOf(State::NAMES)).optional(),
     Topic::new("leader", &[], Answers::Server),
+    Topic::new("proposals", SERVER, Answers::Open),
     Topic::new("ballots", &[], Answers::Open),
     Topic::open("slot", &[Subject::Request], Values::Name),
     Topic::new("slot_kind", &[Subject::Request], Answers::OneOf(&["command", "no-op", NONE])),
@@ -39,6 +40,7 @@ pub(super) const TOPICS: &[Topic] = &[
 pub(super) fn can_answer(config: &LabConfig, Question { word, answer, .. }: Question<'_>) -> bool {
     match (word, answer) {
         ("chosen" | "learned" | "voted" | "proposed" | "informed" | "voted_in", _)
+        | ("proposals", _)
         | ("state", Some("waiting")) => !config.asks_store(),
         ("log_length" | "entries" | "applied" | "value" | "told" | "answered", _)
         | ("slot_kind", Some("no-op")) => config.asks_store(),

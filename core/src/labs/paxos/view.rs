@@ -198,6 +198,11 @@ impl Protocol for Server {
                 let mut entries = checks.oracle.store.iter();
                 Some(entries.find(|(key, _)| &***key == subject).map(|(_, value)| &**value).into())
             }
+            "proposals" if !checks.cluster.has_log => {
+                let server = subject.strip_prefix('n')?.parse::<u8>().ok()?.checked_sub(1)?;
+                let ballots = checks.ledger.proposals.iter().map(|((_, ballot), _)| ballot);
+                Some((ballots.filter(|ballot| ballot.server.0 == server).count() as u64).into())
+            }
             // A reader can guess these, so "no value" is an answer with a name.
             "voted" | "learned" | "proposed" if !checks.cluster.has_log => {
                 let index = subject.strip_prefix('n')?.parse::<usize>().ok()?.checked_sub(1)?;

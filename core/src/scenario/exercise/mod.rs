@@ -20,6 +20,8 @@ use crate::sim::time::SECOND_US;
 
 /// The most moves that an exercise can allow.
 pub const MAX_MOVES: u8 = 20;
+/// The most taps that an exercise can allow if it is played by hand.
+pub const MAX_TAPS: u8 = 100;
 /// The most lines of a goal.
 pub const MAX_GOAL_LINES: usize = 12;
 /// The longest exercise, and the longest delay of a variant, in microseconds.
@@ -154,6 +156,13 @@ fn check_nodes(place: &str, nodes: &[NodeId], config: &LabConfig) -> Result<(), 
 }
 
 impl Scenario {
+    /// Tells whether the last choice up to `from_us` that switches the manual mode turns it on.
+    pub(crate) fn is_manual_from(&self, from_us: u64) -> bool {
+        let before = self.choices.iter().filter(|(at, _)| at.time_us <= from_us);
+        let mut switches = before.filter(|(_, choice)| matches!(choice, Choice::Manual(_)));
+        switches.next_back().is_some_and(|(_, choice)| *choice == Choice::Manual(true))
+    }
+
     /// Checks the sizes and bounds of the exercise and the hand-in.
     pub(super) fn check_exercise(&self) -> Result<(), Problem> {
         if let Some(HandIn { student, reason, setting, .. }) = self.hand_in.as_deref() {
@@ -175,7 +184,8 @@ impl Scenario {
         task.check("exercise.task", LONGEST_CAPTION)?;
         lasts("until", self.until_us, MAX_EXERCISE_US)?;
         lasts("exercise.from", allow.from_us, self.until_us)?;
-        within("exercise.max_moves", allow.max_moves.into(), (1, MAX_MOVES.into()))?;
+        let max_moves = if self.is_manual_from(allow.from_us) { MAX_TAPS } else { MAX_MOVES };
+        within("exercise.max_moves", allow.max_moves.into(), (1, max_moves.into()))?;
         let fewest = fewest_moves.unwrap_or(1).into();
         within("exercise.fewest_moves", fewest, (1, allow.max_moves.into()))?;
         counts("exercise.allow", allow.moves.len(), MAX_PERMISSIONS, Unit::Choices)?;

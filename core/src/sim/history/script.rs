@@ -46,19 +46,27 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
     }
 
     /// Returns the indices of the choices after the first `applied` that the user's `choice`
-    /// overrules.
+    /// overrules: all of them in the manual mode.
     pub(super) fn overruled(
         &self,
         applied: usize,
         choice: &Choice<P::Operation>,
+        is_manual: bool,
     ) -> impl Iterator<Item = usize> {
         let ahead = self.choices.iter().enumerate().skip(applied);
-        ahead.filter(|(_, (_, ahead))| choice.overrules(ahead)).map(|(place, _)| place)
+        ahead
+            .filter(move |(_, (_, ahead))| is_manual || choice.overrules(ahead))
+            .map(|(place, _)| place)
     }
 
     /// Removes the choices after the first `applied` that the user's `choice` overrules.
-    pub(super) fn leave_out(&mut self, applied: usize, choice: &Choice<P::Operation>) {
-        let places: Vec<usize> = self.overruled(applied, choice).collect();
+    pub(super) fn leave_out(
+        &mut self,
+        applied: usize,
+        choice: &Choice<P::Operation>,
+        is_manual: bool,
+    ) {
+        let places: Vec<usize> = self.overruled(applied, choice, is_manual).collect();
         for place in places.into_iter().rev() {
             self.choices.remove(place);
             self.by_hand.remove(place);
@@ -81,7 +89,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
     }
 
     /// Returns the scripted choices from index `first` on.
-    fn script_from(&self, first: usize) -> impl Iterator<Item = &Timed<P::Operation>> {
+    pub(super) fn script_from(&self, first: usize) -> impl Iterator<Item = &Timed<P::Operation>> {
         let all = self.choices.iter().zip(&self.by_hand).skip(first);
         all.filter(|(_, by_hand)| !**by_hand).map(|(timed, _)| timed)
     }

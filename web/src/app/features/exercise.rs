@@ -1,7 +1,7 @@
 //! The student's page: opening an exercise, keeping its run up to date, and its requests.
 
 use lockstep_core::analysis::goal::MAX_JUDGED_STEPS;
-use lockstep_core::lab::Lab;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -98,6 +98,9 @@ pub(crate) fn intercept(model: &mut Model, action: &Any) -> Option<Vec<Effect>> 
     match action {
         Any::Touch(node) if solving.has_form() => Some(send(model, Action::Pick(*node))),
         Any::Copied { link, copied } => Some(send(model, Action::Copied(link.clone(), *copied))),
+        Any::Interventions(interventions::Action::Deliver(message)) => {
+            Some(send(model, Action::Make(Choice::Deliver(*message))))
+        }
         Any::Interventions(interventions::Action::Menu(message)) => {
             model.run.player.playing = false;
             Some(update::select(model, Some(Selection::Message(*message))))

@@ -27,13 +27,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
     let interventions = &mut model.interventions;
     let asked = interventions::update::update(interventions, &mut model.run, own, action);
-    asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+    carry_out_all(model, asked)
 }
 
 /// A node was touched.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Vec<Effect> {
     let asked = interventions::update::touch(&mut model.interventions, &model.run, node);
-    asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+    carry_out_all(model, asked)
 }
 
 /// What an intervention comes to now.
@@ -73,44 +73,65 @@ pub(crate) fn offer(model: &Model, command: Command, language: Language) -> Offe
     Offer { command, name, reason: deed(model, command).err() }
 }
 
-/// Makes a choice where the cursor is. A story stays as it is: a branch grows, and is followed.
+/// Makes a move of one choice.
 pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
+    make_move(model, vec![choice])
+}
+
+/// Makes a move where the cursor is. A story stays as it is: a branch grows, and is followed.
+pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
     if model.exercise.is_some() {
-        return features::exercise::send(model, exercise::Action::Make(choice));
+        return features::exercise::send(model, exercise::Action::Tap(choices));
     }
-    if model.author.writes() {
-        return features::author::inject(model, choice);
-    }
-    if features::exercise_editor::shown(model).is_some() {
-        return features::exercise_editor::add_move(model, choice);
+    if is_scripting(model) {
+        let add = match model.author.writes() {
+            true => features::author::inject,
+            false => features::exercise_editor::add_move,
+        };
+        return choices.into_iter().flat_map(|choice| add(model, choice)).collect();
     }
     let Model { story, run, .. } = model;
     if let Some(telling) = story {
         story::update::keep(telling, run);
     }
-    let branched = interventions::update::make(run, choice);
+    let branched = interventions::update::make(run, &choices);
     if let Some(telling) = story {
         story::update::follow(telling, run);
         return Vec::new();
     }
-    if branched { say(model, Notice::Branched) } else { Vec::new() }
+    // A run that is led by hand shows its moves, and the notice would cover its next tap.
+    if branched && !run.session.is_manual() { say(model, Notice::Branched) } else { Vec::new() }
 }
 
 /// Tells whether the user's choices become the moves of an exercise or the script of a story.
-fn is_scripting(model: &Model) -> bool {
+pub(crate) fn is_scripting(model: &Model) -> bool {
     model.exercise.is_some()
         || model.author.writes()
         || features::exercise_editor::shown(model).is_some()
 }
 
-fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
+/// Carries out the requests of one gesture. Its choices become one move.
+fn carry_out_all(model: &mut Model, requests: Vec<Request>) -> Vec<Effect> {
+    let (mut choices, mut effects) = (Vec::new(), Vec::new());
+    for request in requests {
+        effects.extend(carry_out(model, request, &mut choices));
+    }
+    if !choices.is_empty() {
+        effects.extend(make_move(model, choices));
+    }
+    effects
+}
+
+fn carry_out(model: &mut Model, request: Request, choices: &mut Vec<Choice>) -> Vec<Effect> {
     match request {
-        Request::Make(choice) => make(model, choice),
         Request::Add(_) if is_scripting(model) => Vec::new(),
-        Request::Add(choice) => make(model, choice),
+        Request::Make(choice) | Request::Add(choice) => {
+            choices.push(choice);
+            Vec::new()
+        }
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),
         Request::Select(selection) => select(model, Some(selection)),
         Request::OpenNodeMenu(node) => {

@@ -6,6 +6,7 @@
 
 pub(crate) mod author;
 pub(crate) mod branches;
+pub(crate) mod by_hand;
 pub(crate) mod comparison;
 pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
@@ -18,6 +19,7 @@ pub(crate) mod labs;
 pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;
+pub(crate) mod moves;
 pub(crate) mod new_run;
 pub(crate) mod paper;
 pub(crate) mod practice;

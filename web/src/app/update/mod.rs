@@ -34,6 +34,7 @@ use crate::app::parts::{self, is_here, lazy_ui, viewer};
 use crate::app::recordings;
 use crate::app::speech::Pace;
 use crate::branches;
+use crate::by_hand;
 use crate::exercise_editor;
 use crate::inspect::Tab;
 use crate::metrics;
@@ -184,6 +185,10 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
             playing::frame(model, now_ms);
             lazy_ui().map(|lazy_ui| lazy_ui.work(model)).unwrap_or_default()
         }
+        // Playing would show nothing.
+        Action::Play(Play::Toggle) if model.takes_taps() && !model.run.player.playing => {
+            update(model, Action::ByHand(by_hand::Action::DeliverAll))
+        }
         Action::Play(play) => match told(model, &play) {
             Some(action) => features::story::update(model, action),
             None => playing::play(model, play),
@@ -264,6 +269,8 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
             select(model, next)
         }
         Action::Interventions(action) => features::interventions::update(model, action),
+        Action::ByHand(action) => features::by_hand::update(model, action),
+        Action::Moves(action) => features::moves::update(model, action),
         Action::Open(open) => open::open(model, open),
         // The link of a draft's run would hold the solution.
         Action::Share if features::exercise_editor::shown(model).is_some() => {

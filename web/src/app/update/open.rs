@@ -225,6 +225,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.shows_details |= model.quiz.is_some() && !model.has_sheet();
     model.find.shown = None;
     model.film = Film::default();
+    (model.tray, model.moves) = Default::default();
     model.author = Author::default();
     // Without the lazy UI, neither this run nor the one before has a draft or an exercise.
     if let Some(lazy_ui) = lazy_ui() {

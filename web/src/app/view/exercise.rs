@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::view::{Context, dialogs, header, notice, spoken, stage_card};
+use crate::app::view::{Context, by_hand, dialogs, header, notice, spoken, stage_card};
 use crate::exercise::Solving;
 use crate::exercise::view::{self, Additions};
 use crate::find::{self, Shown};
@@ -17,7 +17,10 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
     let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
     let step = run.last_step(page.language).map(|step| step.sentence);
+    let tray = by_hand::tray(model, page).filter(|_| solving.takes_taps(run.scene.moment));
+    let deliver_all = crate::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
     let added = Additions {
+        tray: tray.map(|tray| html! { <>{ deliver_all }{ tray }</> }),
         way_back: html! { if is_watching { <button class="button" {onclick}>{ label }</button> } },
         picture: stage_card::drawing(model, page),
         last_step: stage_card::last_step(&step.unwrap_or_default()),

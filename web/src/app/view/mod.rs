@@ -6,6 +6,7 @@
 //! that draws some texts again costs nothing that could be measured.
 
 pub(crate) mod about;
+pub(crate) mod by_hand;
 pub(crate) mod dialogs;
 pub(crate) mod doors;
 pub(crate) mod exercise;

@@ -37,6 +37,8 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
     let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
     let sentence = Sentence::of(model, page.language);
+    let tray = lazy_ui().and_then(|lazy_ui| lazy_ui.tray(model, page));
+    let by_hand = tray.is_some().then_some("by-hand");
     let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
     html! {
         <>
@@ -45,9 +47,10 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
                 { sentence.draw(model, page.language) }
             </div>
             <section
-                class={classes!("stage-card", asks.then_some("has-form"))}
+                class={classes!("stage-card", asks.then_some("has-form"), by_hand)}
                 aria-labelledby="headline"
             >
+                { tray.unwrap_or_default() }
                 if model.metrics.is_open {
                     { charts(model, page) }
                 } else {

@@ -6,13 +6,16 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::features;
 use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page};
 use crate::branches::{compare, notes, view as tree};
+use crate::by_hand;
 use crate::futures;
 use crate::inspect::Tab;
 use crate::metrics::view as metrics;
+use crate::moves;
 use crate::playback::view as playback;
-use crate::run::embed::Control;
+use crate::run::embed::{Control, shows};
 use crate::search::view as search;
 use crate::search::words::SearchWord;
 use crate::timeline::view::Over;
@@ -37,17 +40,34 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
 /// Draws the bottom bar: one flex row, in which the folded timeline takes the room that is left.
 fn bar(model: &Model, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Timeline));
-    let is_folded = model.timeline.is_folded(run);
+    let (hand, undoing) = (page.of(Action::ByHand), page.of(Action::Moves));
+    let (is_folded, is_manual) = (model.timeline.is_folded(run), run.scene.view.manual);
+    let is_whole_page = run.window.embed.is_none();
+    let line = match is_folded {
+        true if is_manual && is_whole_page => moves::view::strip(&model.moves, run, &undoing),
+        true => marked(model, page, folded(model, page)),
+        false => lens(model, page),
+    };
     html! {
         <div class="transport">
-            { playback::buttons(run, page) }
-            <div class="pace">
-                { playback::clock(run, page) }
-                { speed(model, page) }
-            </div>
-            <div class="line-box">
-                { if is_folded { folded(model, page) } else { lens(model, page) } }
-            </div>
+            if !model.takes_taps() || run.player.playing {
+                { playback::buttons(run, page) }
+            }
+            if is_manual && shows(run.window.embed, Control::Act) {
+                { by_hand::view::deliver_all(run, &hand) }
+            } else {
+                <div class="pace">
+                    { playback::clock(run, page) }
+                    { speed(model, page) }
+                </div>
+            }
+            if is_whole_page {
+                { by_hand::view::switch(run, &hand) }
+            }
+            <div class="line-box">{ line }</div>
+            if is_whole_page {
+                { moves::view::buttons(&model.moves, run, &undoing) }
+            }
             if let Some(embed) = run.window.embed {
                 if embed.has(Control::Step) {
                     { notes::walk(run, &page.of(Action::Branches)) }
@@ -81,6 +101,17 @@ fn speed(model: &Model, page: &Context) -> Html {
     }
 }
 
+/// Lays the marks of the user's moves over a timeline.
+fn marked(model: &Model, page: &Context, line: Html) -> Html {
+    let lazy_ui = lazy_ui().filter(|_| model.run.window.embed.is_none());
+    html! {
+        <div class="marked-line">
+            { line }
+            { lazy_ui.map(|lazy_ui| lazy_ui.move_marks(model, page)).unwrap_or_default() }
+        </div>
+    }
+}
+
 /// Draws the folded timeline, with the flags of the notes.
 fn folded(model: &Model, page: &Context) -> Html {
     let input = features::timeline::input(model);
@@ -109,7 +140,7 @@ fn unfolded(model: &Model, page: &Context) -> Html {
             if let Some(compared) = &branches.compared {
                 { compare::summary(compared, metrics, run, page.language) }
             }
-            { lanes(model, page) }
+            { marked(model, page, lanes(model, page)) }
             { futures::curve::under_lanes(futures, run, frame.window(), &page.of(Action::Futures)) }
             { tree::card(branches, metrics, run, timeline, frame, &page.of(Action::Branches)) }
         </>

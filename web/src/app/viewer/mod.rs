@@ -214,7 +214,8 @@ impl Viewer for WholeViewer {
         );
         let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
         let write = write.unwrap_or_default();
-        html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }</> }
+        let moves = view::by_hand::in_story(model, page);
+        html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }{ moves }</> }
     }
 
     fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {

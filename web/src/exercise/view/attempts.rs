@@ -1,5 +1,7 @@
 //! The student's moves, and the attempts that are set aside.
 
+use std::ops::Range;
+
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
@@ -7,6 +9,7 @@ use yew::prelude::*;
 use super::button;
 use crate::exercise::kept::Work;
 use crate::exercise::{Action, Note, Solving, words};
+use crate::moves;
 use crate::ui::Page;
 use crate::ui::icons::{icon_button, paths};
 use crate::words::{choose, say};
@@ -14,6 +17,9 @@ use crate::words::{choose, say};
 /// Lists the moves. Each leads to its moment.
 pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
     let (language, names) = (page.language, solving.assignment.config().names());
+    if solving.tap_moment.is_some() {
+        return taps(solving, page);
+    }
     let [title, remove, plays_on] = choose!(
         language,
         [
@@ -59,6 +65,21 @@ pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
             if has_request && solving.moves_left() > 0 {
                 <p class="goal-hint">{ plays_on }</p>
             }
+        }
+    }
+}
+
+/// Lists the taps of an exercise that is played by hand.
+fn taps(solving: &Solving, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, solving.assignment.config().names());
+    let item = |(index, tap): (usize, &Range<usize>)| {
+        let choices: Vec<_> = solving.moves[tap.clone()].iter().map(|it| it.1.clone()).collect();
+        html! { <li key={index}>{ moves::words::label(language, names, &choices) }</li> }
+    };
+    html! {
+        if !solving.taps.is_empty() {
+            <h3>{ choose!(language, "Your taps", "Ketukan Anda") }</h3>
+            <ol class="made-taps">{ for solving.taps.iter().enumerate().map(item) }</ol>
         }
     }
 }

@@ -91,7 +91,7 @@ fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
 
 /// Returns the result of the last check, and the fewest moves known.
 fn result(solving: &Solving, language: Language) -> String {
-    let used = words::moves(language, solving.moves.len());
+    let used = words::moves(language, solving.taps.len());
     let result = match solving.checked {
         None => String::new(),
         Some(Checked::Judged(_)) if solving.is_reached() => {

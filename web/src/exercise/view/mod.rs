@@ -13,6 +13,7 @@ mod moves;
 mod number;
 
 use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::scenario::exercise::MAX_MOVES;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -47,13 +48,15 @@ pub(crate) struct Additions {
     pub(crate) picture: Html,
     /// The sentence about the last step.
     pub(crate) last_step: Html,
+    /// The tray with the button that delivers all, while a tap can be made.
+    pub(crate) tray: Option<Html>,
     /// The page's notice.
     pub(crate) notice: Html,
 }
 
 /// Draws everything below the bar.
 pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Additions) -> Html {
-    let Additions { way_back, picture, last_step, notice } = added;
+    let Additions { way_back, picture, last_step, tray, notice } = added;
     if solving.stage == Stage::Number {
         let form = number::form(solving, page);
         return html! { <main class="exercise-start">{ form }{ notice }</main> };
@@ -62,7 +65,11 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
         <main class="exercise">
             { head(solving, page, way_back) }
             <div class="picture">{ picture }</div>
-            { timeline(solving, run, page, last_step) }
+            if solving.tap_moment.is_some() {
+                <div class="exercise-taps">{ last_step }{ tray.unwrap_or_default() }</div>
+            } else {
+                { timeline(solving, run, page, last_step) }
+            }
             { moves::row(solving, run, page) }
             { goal::card(solving, page) }
             { notice }
@@ -113,7 +120,9 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
             </div>
             <div class="moves-left">
                 <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>
-                <span aria-hidden="true">{ for (0..exercise.allow.max_moves).map(dot) }</span>
+                if exercise.allow.max_moves <= MAX_MOVES {
+                    <span aria-hidden="true">{ for (0..exercise.allow.max_moves).map(dot) }</span>
+                }
             </div>
             { way_back }
         </header>

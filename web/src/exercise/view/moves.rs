@@ -41,6 +41,15 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
         html! { <li key={permission.kind.name()}>{ button }</li> }
     };
     let content = match &solving.form {
+        _ if solving.tap_moment.is_some_and(|it| it != run.scene.moment) => {
+            let label = choose!(language, "Back to your last tap", "Kembali ke ketukan terakhir");
+            button(
+                page,
+                "button strong",
+                label,
+                Action::GoTo(solving.tap_moment.unwrap_or_default()),
+            )
+        }
         _ if solving.moves_left() == 0 => {
             html! { <p>{ choose!(language, "No moves are left.", "Langkah sudah habis.") }</p> }
         }
@@ -63,7 +72,7 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
         ["Moves", "Undo", "Start again", "Check", "Explain and hand in"],
         ["Langkah", "Urungkan", "Mulai lagi", "Periksa", "Jelaskan dan kumpulkan"],
     );
-    let last = solving.moves.len().checked_sub(1);
+    let has_moves = !solving.moves.is_empty();
     let (next, action) = match solving.is_reached() {
         true => (hand_in, Action::HandingIn(true)),
         false => (check, Action::Check),
@@ -71,10 +80,10 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     html! {
         <div id={MOVES} class="exercise-moves" role="group" aria-label={label} tabindex="-1">
             { content }
-            if let Some(last) = last {
-                { button(page, "button", undo, Action::Remove(last)) }
+            if has_moves {
+                { button(page, "button", undo, Action::Undo) }
             }
-            if last.is_some() || !solving.own.reason.is_empty() {
+            if has_moves || !solving.own.reason.is_empty() {
                 { button(page, "button", again, Action::StartAgain) }
                 { button(page, "primary near-check", next, action) }
             }

@@ -47,6 +47,7 @@ const TERMS: &[Entry] = &[
     entry("value", "value", "nilai"),
     entry("leader", "leader", "leader"),
     entry("ballots", "ballots begun", "ballot yang dimulai"),
+    entry("proposals", "ballots in phase 2", "ballot di fase 2"),
     entry("informed", "servers that have learned", "server yang sudah tahu"),
     entry("chosen_values", "most values in one slot", "nilai terbanyak di satu slot"),
     entry("log_length", "slots chosen without a gap", "slot terpilih tanpa celah"),

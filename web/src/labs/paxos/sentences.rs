@@ -98,6 +98,8 @@ pub(super) const SENTENCES: &[Entry] = &[
     statement("leader nobody", "nobody leads", "tidak ada leader"),
     question("ballots", "How many ballots have begun?", "Berapa ballot yang sudah dimulai?"),
     statement("ballots", "ballots begun: {answer}", "{answer} ballot sudah dimulai"),
+    question("proposals", "How often has {1} reached phase 2?", "Berapa kali {1} mencapai fase 2?"),
+    statement("proposals", "{1}'s ballots in phase 2: {answer}", "{1} {answer} kali di fase 2"),
     question("slot", "What is chosen in slot {1}?", "Apa yang terpilih di slot {1}?"),
     statement("slot", "slot {1} holds {answer}", "slot {1} berisi {answer}"),
     statement("slot none", "slot {1} is open", "slot {1} masih terbuka"),

@@ -16,6 +16,8 @@ use crate::words::{Language, words};
 
 /// The most steps that are searched for the protocol step before a row of disk syncs.
 const MAX_STEPS_BACK: u64 = 24;
+/// The most steps of one tap that are searched.
+const MAX_STEPS_OF_TAP: u64 = 200;
 
 /// A step in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,13 +110,6 @@ impl Run {
         self.narrate(language, &self.last_events())
     }
 
-    /// Describes the most telling step from step `first` up to the cursor.
-    #[must_use]
-    pub fn best_step_since(&self, language: Language, first: u64) -> Option<Narrated> {
-        let last = self.scene.steps();
-        (first <= last).then(|| self.narrate(language, &self.session.events(first, last)))?
-    }
-
     /// Lists the rules that have fired in the last step of the protocol, each with its node.
     #[must_use]
     pub fn fired_rules(&self) -> Vec<(Rule, NodeId)> {
@@ -131,6 +126,14 @@ impl Run {
     fn last_events(&self) -> Cow<'_, [Event]> {
         let is_sync = |event: &Event| event.what == What::Synced;
         let is_moving = self.player.playing || self.session.is_travelling();
+        // By hand, one tap can take many steps.
+        let tap = (self.scene.view.manual && !is_moving).then(|| self.session.moves());
+        if let Some(tap) = tap.into_iter().flatten().rfind(|it| it.at < self.scene.moment) {
+            let (first, last) =
+                (self.session.steps_before(self.scene.branch, tap.at), self.scene.steps());
+            let first = first.max(last.saturating_sub(MAX_STEPS_OF_TAP)) + 1;
+            return Cow::Owned(self.session.events(first, last));
+        }
         if is_moving || !self.scene.events.first().is_some_and(is_sync) {
             return Cow::Borrowed(&self.scene.events);
         }

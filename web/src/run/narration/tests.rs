@@ -1,10 +1,15 @@
 //! The sentence and the rule of a step, through the whole page.
 
+use lockstep_core::lab::Choice;
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::process::TimerKind;
+
 use super::*;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::said;
+use crate::by_hand::Action::{DeliverAll, Tap};
 use crate::interventions::Command;
 use crate::run::{Play, Selection};
 
@@ -65,12 +70,12 @@ fn every_lab_tells_its_steps_and_never_a_disk_write() {
 #[test]
 fn a_round_of_steps_is_told_by_its_most_telling_one() {
     let mut model = page();
-    open_raft(&mut model, r#"{ "at": "0s", "timeout": "n1" }"#);
-    let mut told = (0..40).flat_map(|_| stepped(&mut model, 1));
-    let won = told.find(|step| step.sentence.starts_with("n1 becomes the leader"));
-    let later = told.find(|step| Some(step) != won.as_ref());
-    assert!(won.is_some() && later.is_some());
-    assert_eq!(model.run.best_step_since(ENGLISH, 1), won, "and not {later:?}");
+    open_raft(&mut model, r#"{ "at": "0s", "manual": true }"#);
+    seek(&mut model, 0);
+    let timeout = Choice::Fire { node: NodeId(0), timer: Timer::Election.number() };
+    act(&mut model, [Tap(timeout), DeliverAll, DeliverAll].map(Action::ByHand));
+    let told = model.run.last_step(ENGLISH).expect("a round has steps").sentence;
+    assert!(told.starts_with("n1 becomes the leader"), "{told}");
 }
 
 #[test]

@@ -224,8 +224,10 @@ pub(super) fn disturbance<P: Process>(
     let all = || all().filter(|id| world.node(*id).up);
     let pairs = || all().flat_map(|from| all().map(move |to| (from, to)));
     let links = || pairs().filter(|(from, to)| from != to).map(|(from, to)| world.link(from, to));
-    let held = world.flights().any(|flight| flight.held_us.is_some());
-    if !runs || links().any(|link| !link.up) {
+    let held = world.is_held();
+    if world.is_manual() {
+        Some(Assumption::Manual)
+    } else if !runs || links().any(|link| !link.up) {
         Some(Assumption::NodesFailed)
     } else if links().any(|link| link.settings.loss != Probability::NEVER) {
         Some(Assumption::NetworkLossy)

@@ -466,6 +466,9 @@ impl BrokerMonitor {
             }
             // Nobody hears of a ring before it is on the keeper's disk.
             Some(Node::Keeper(keeper)) => {
+                if world.has_late_timers() {
+                    self.keeping.rest(false);
+                }
                 if node.runs() {
                     self.observe_keeper((keeper, node.clock.steady_us(world.now_us())), now);
                 } else {

@@ -60,6 +60,8 @@ pub struct Circumstances {
     /// When the last message that is on its way arrives, and the last connection is broken or
     /// open, in microseconds of true time.
     pub arrived_us: u64,
+    /// The time until which timers are late after a stretch that was led by hand, in microseconds.
+    pub late_until_us: u64,
 }
 
 impl Circumstances {
@@ -109,14 +111,14 @@ impl Circumstances {
             cut: !links().all(|link| link.up),
             broken: ids().any(|node| has_broken(world, members, node)),
             breakable: streams && links().any(|link| link.settings.loss != Probability::NEVER),
-            held: nodes().any(|node| node.paused)
-                || world.flights().any(|flight| flight.held_us.is_some()),
+            held: nodes().any(|node| node.paused) || world.is_held(),
             lease_us,
             strays: nodes().any(|node| node.clock.strays(MAX_DRIFT_PPM)),
             slowest_us: links().map(|link| slow(&link.settings)).max().unwrap_or(0),
             repeats_us: if repeats { repeats_us } else { 0 },
             switched: false,
-            arrived_us: arrived_us.max(world.connections_settle_us()),
+            arrived_us: arrived_us.max(world.settles_us()),
+            late_until_us: world.late_until_us(),
         }
     }
 

@@ -312,7 +312,7 @@ impl CacheMonitor {
     /// Somebody meddled with the world.
     pub fn survey(&mut self, circumstances: Circumstances, now_us: u64) {
         self.circumstances = circumstances;
-        self.surveyed_us = now_us;
+        self.surveyed_us = now_us.max(circumstances.late_until_us);
         self.missing.survey(&circumstances);
         let caches = self.caches.len();
         self.progress.survey((&circumstances, circumstances.is_whole()), now_us, caches);

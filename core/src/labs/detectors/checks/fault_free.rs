@@ -82,13 +82,13 @@ impl FaultFree {
             link.delay_max_us * factor
         });
         let delay_us = delay_us.max().unwrap_or(0);
-        let held = world.flights().any(|flight| flight.held_us.is_some());
+        let held = world.is_held();
         let arrived_us = world.flights().map(|flight| flight.due_us).max().unwrap_or(0);
         // A write may have to wait for the one before it.
         let write_us = 2 * world.max_sync_us();
         let is_writing = up.iter().any(|id| world.node(id).disk.is_behind());
         let written_us = world.now_us() + if is_writing { write_us } else { 0 };
-        let since_us = arrived_us.max(world.connections_settle_us()).max(written_us) + delay_us;
+        let since_us = arrived_us.max(world.settles_us()).max(written_us) + delay_us;
         let stalls = Stalls { delay_us, write_us, ..last.stalls };
         let cut =
             |one: NodeId, other: NodeId| !world.link(one, other).up || !world.link(other, one).up;

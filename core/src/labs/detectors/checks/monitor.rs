@@ -331,7 +331,7 @@ impl Seen {
             look.before = Some(std::mem::replace(&mut self.features, *look.features));
             self.is_timed &= !world.surroundings().rules.has(SettingsUnheard);
         }
-        if was_paused || look.before.is_some() {
+        if was_paused || look.before.is_some() || world.has_late_timers() {
             self.able_us = look.now_us;
         }
         (look.able_us, look.is_timed) = (self.able_us, self.is_timed);

@@ -109,15 +109,17 @@ impl ShopMonitor {
         let rest = all.minus(stopped);
         let has_too_many = 2 * stopped.len() >= machines.into()
             || rest.iter().any(|node| is_stopped(&node))
-            || world.flights().any(|flight| flight.held_us.is_some());
+            || world.is_held();
         let has_routes = |node: NodeId| rest.iter().all(|other| world.has_route(node, other));
         let suspended_by = match has_too_many {
+            _ if world.is_manual() => Some(Assumption::Manual),
             true => Some(Assumption::TooManyFaults),
             false => (!rest.iter().all(has_routes)).then_some(Assumption::NoRoute),
         };
         // A delayed message is a fault until it arrives.
         let delayed = world.flights().filter(|flight| flight.is_meddled_with());
-        let since_us = delayed.map(|flight| flight.due_us).fold(world.now_us(), u64::max);
+        let late_us = world.late_until_us();
+        let since_us = delayed.map(|it| it.due_us).fold(world.now_us().max(late_us), u64::max);
         (self.deadlines.stopped, self.deadlines.suspended_by) = (stopped, suspended_by);
         self.deadlines.since_us = since_us;
         if let Some(assumption) = suspended_by {

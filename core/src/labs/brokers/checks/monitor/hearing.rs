@@ -52,6 +52,10 @@ impl BrokerMonitor {
         disk.unsynced =
             disk.unsynced.filter(|(place, ..)| world.node(node).runs() && !disk.has(*place));
         let Some((_, id, since_us)) = disk.unsynced else { return };
+        if world.has_late_timers() {
+            disk.unsynced = None;
+            return;
+        }
         let writing_us = WRITING * world.max_sync_us();
         if now_us > since_us + self.features.sync.every_us() + writing_us + MILLISECOND_US {
             self.fail(None, BrokerCheck::SyncedInTime, vec![node], id, world.into());

@@ -1,0 +1,121 @@
+// Leading a run by hand, and taking moves back.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, chooseLab, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+
+const laptop = { width: 1280, height: 720, folded: true };
+const phone = { width: 390, height: 844, hasTouch: true, folded: true };
+
+const button = (page, name) => page.getByRole("button", { name });
+const handSwitch = (page) => page.getByRole("switch", { name: "By hand" });
+const headline = (page) => page.locator("#headline");
+
+// Makes taps: A delivers all, T1 times n1 out, V1 takes the first entry of n1's menu, and 1x5 drops the newest message from
+// n1 to n5. Returns the number of clicks.
+async function play(page, words) {
+  let clicks = 0;
+  const click = async (target) => {
+    await target.first().click();
+    clicks += 1;
+  };
+  for (const [kind, node, to] of words.split(" ")) {
+    const moves = await page.locator(".move-strip li, .made-taps li").count();
+    if (kind === "A") await click(page.locator(".deliver-all"));
+    else if (kind === "T") await click(button(page, `Time out: n${node}'s election timer`));
+    else if (kind === "V") {
+      await click(button(page, `n${node}: menu`));
+      await click(page.locator(".node-menu button"));
+    } else await click(button(page, new RegExp(`^Drop .* from n${kind} to n${to}`)));
+    await page.locator(".move-strip li, .made-taps li").nth(moves).waitFor({ state: "attached" });
+  }
+  return clicks;
+}
+
+for (const [name, options] of Object.entries({ laptop, phone })) {
+  test(`a duel takes 13 taps, a wrong one is undone, and its link replays it: ${name} @quick`, () =>
+    withPage(options, async (page) => {
+      await open(page);
+      await chooseLab(page, "Paxos");
+      await handSwitch(page).click();
+      assert.equal(await play(page, "V1 A V3 A T1 A T3 A T1 A A"), 13);
+      const { digest } = await state(page);
+      await shoot(page, `by-hand-duel-${name}`);
+      await assertAccessible(page);
+      await play(page, "A");
+      await button(page, "Undo").click();
+      await waitFor(page, (digest) => globalThis.lockstep.state().digest === digest, digest);
+      const link = await page.evaluate(() => globalThis.lockstep.link());
+      await page.goto("about:blank");
+      await open(page, { fragment: `#${link.split("#").at(-1)}` });
+      await page.locator(".tray .pill").first().waitFor();
+      assert.equal((await state(page)).digest, digest);
+      assert.equal(await page.locator(".move-strip li").count(), 12);
+    }));
+}
+
+test("a refusal is told with its rule, and keys lead the run", () =>
+  withPage(laptop, async (page) => {
+    await open(page);
+    await chooseLab(page, "Paxos");
+    await page.keyboard.press(":");
+    await play(page, "V1 A V3 A");
+    await button(page, /^Deliver accept .* from n1 to n2/).press("Enter");
+    await headline(page).getByText("n2 refuses X in ballot 1.1, because it has promised").waitFor();
+    assert.match(await page.locator(".rule").innerText(), /never votes/);
+    const moves = page.locator(".move-strip li");
+    for (const [key, count] of [["Space", 7], ["Control+z", 6], ["Control+z", 5], ["Control+y", 6]]) {
+      await page.keyboard.press(key);
+      await waitFor(page, (count) => document.querySelectorAll(".move-strip li").length === count, count);
+    }
+    assert.match(await moves.last().innerText(), /deliver n1→n2/);
+  }));
+
+test("figure 8 is solved in 21 taps", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#exercise=figure-8-by-hand", told: true });
+    await button(page, /without/).click();
+    assert.equal(await play(page, "T1 A A T5 V1 A A T1 V5 A A 1x5 A A A A T5 A A"), 21);
+    await shoot(page, "by-hand-figure-8");
+    await button(page, "Check my moves").click();
+    await page.getByText("The goal is met").waitFor();
+  }));
+
+test("every lab can be led by hand without the page growing", () =>
+  withPage(laptop, async (page) => {
+    await open(page);
+    await inEachLab(page, async (lab) => {
+      await handSwitch(page).click();
+      await page.locator(".tray .inbox").first().waitFor();
+      const timer = page.locator(".tray .alarm").first();
+      if (await timer.isVisible()) await timer.click();
+      await shoot(page, `by-hand-${lab}`);
+      const size = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
+      assert.deepEqual(size, [laptop.width, laptop.height], lab);
+    });
+  }));
+
+test("a move's mark is dragged, removed and brought back", () =>
+  withPage(laptop, async (page) => {
+    await open(page);
+    await chooseLab(page, "Raft");
+    await seek(page, 0.5);
+    await page.keyboard.press("1");
+    await page.keyboard.press("k");
+    const mark = page.locator(".move-marks [role=button]").first();
+    assert.equal(await mark.getAttribute("aria-label"), "crash n1 at 0.500 s");
+    const { x, y } = await mark.boundingBox();
+    await page.mouse.move(x + 10, y + 8);
+    await page.mouse.down();
+    await page.mouse.move(x + 110, y + 8, { steps: 4 });
+    await page.mouse.up();
+    await waitFor(page, () => !document.querySelector(".move-marks .open"));
+    const moved = await mark.getAttribute("aria-label");
+    assert.ok(Number(moved.split(" ")[3]) > 0.6, moved);
+    await mark.click();
+    await shoot(page, "move-mark");
+    await button(page, "Remove this move").click();
+    await page.locator(".move-marks").waitFor({ state: "detached" });
+    await button(page, "Undo").click();
+    assert.equal(await mark.getAttribute("aria-label"), moved);
+  }));

@@ -1,0 +1,98 @@
+//! What can happen next at each node: the messages that wait for it, and its timers.
+
+use lockstep_core::lab::view::{Countdown, MessageView};
+use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::network::Transport;
+use lockstep_core::sim::order::arrange;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+
+use crate::interventions::condition;
+use crate::run::Run;
+
+/// The number of rows of a folded inbox, below its head.
+pub(super) const ROWS: usize = 3;
+
+/// A running timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Alarm {
+    pub(super) node: NodeId,
+    pub(super) timer: Timer,
+    /// Whether it belongs to the second copy of a liar.
+    pub(super) is_twin: bool,
+    due_us: u64,
+}
+
+impl Alarm {
+    /// Returns the choice that fires the timer.
+    pub(super) fn choice(self) -> Choice {
+        let (node, timer) = (self.node, self.timer.number());
+        if self.is_twin { Choice::FireTwin { node, timer } } else { Choice::Fire { node, timer } }
+    }
+}
+
+/// One row of an inbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Item<'a> {
+    /// A message that can be delivered.
+    Message(&'a MessageView),
+    /// A message that waits behind another on its stream.
+    Behind(&'a MessageView),
+    Timer(Alarm),
+}
+
+/// Everything that waits at one node.
+#[derive(Debug)]
+pub(super) struct Inbox<'a> {
+    pub(super) node: NodeId,
+    pub(super) name: NodeName,
+    pub(super) is_up: bool,
+    /// The timer that matters most: one that ends a wait for others, or else the next one due.
+    pub(super) alarm: Option<Alarm>,
+    /// The messages, newest first, and then the other timers.
+    pub(super) items: Vec<Item<'a>>,
+    /// The number of items that a folded inbox shows.
+    pub(super) shown: usize,
+}
+
+/// Lists the inboxes of all servers, and of the other nodes at which something waits.
+pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
+    let (session, view) = (&run.session, &*run.scene.view);
+    let waiting = session.waiting();
+    let inbox = |(node, name): (NodeId, NodeName)| {
+        let messages = |is_behind: bool| {
+            let own = waiting.iter().rev().filter(move |it| it.id.to == node);
+            let own = own.filter(move |it| it.is_behind == is_behind);
+            own.filter_map(|it| view.messages.iter().find(|message| message.id == it.id))
+        };
+        let (is_up, is_paused) = condition(view, node);
+        let mut alarms = if is_paused { Vec::new() } else { alarms(run, node) }.into_iter();
+        let alarm = alarms.next();
+        let mut items: Vec<_> = messages(false).map(Item::Message).collect();
+        let offered = items.len();
+        items.extend(alarms.map(Item::Timer));
+        // Only the first message of a stream is offered, so none of those is folded away.
+        let has_streams = session.config().transport == Transport::Streams;
+        let shown = items.len().min(if has_streams { offered.max(ROWS) } else { ROWS });
+        items.extend(messages(true).map(Item::Behind));
+        Inbox { node, name, is_up, alarm, items, shown }
+    };
+    let names = session.names();
+    let is_listed =
+        |it: &Inbox<'_>| it.node.0 < names.servers || it.alarm.is_some() || !it.items.is_empty();
+    names.nodes().map(inbox).filter(is_listed).collect()
+}
+
+/// Lists the timers of a node, the one that matters most first.
+fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
+    let of = |is_twin| {
+        move |(timer, Countdown { due_us, .. }): (Timer, _)| Alarm { node, timer, is_twin, due_us }
+    };
+    let own = run.session.timers(node).into_iter().map(of(false));
+    let mut all: Vec<_> =
+        own.chain(run.session.twin_timers(node).into_iter().map(of(true))).collect();
+    arrange(&mut all, |it| {
+        (u64::from(it.is_twin) * 2 + u64::from(!it.timer.awaits_others()), it.due_us)
+    });
+    all
+}

@@ -1,0 +1,47 @@
+//! The texts of the tray.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::raft::participant::Timer;
+
+use crate::by_hand::inbox::Alarm;
+use crate::words::{Language, choose, say};
+
+/// Returns the text on a timer's button.
+pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
+    let (layer, timer) = alarm.timer.split();
+    let text = match timer {
+        Timer::Election | Timer::RequestTimeout | Timer::Silence => {
+            choose!(language, "Time out", "Timeout")
+        }
+        Timer::Heartbeat => "Heartbeat",
+        Timer::Retry => choose!(language, "Retry", "Coba lagi"),
+        Timer::Load => choose!(language, "Next request", "Permintaan baru"),
+        Timer::Duty => choose!(language, "Leader task", "Tugas leader"),
+        Timer::Work => choose!(language, "Go on", "Lanjut"),
+        Timer::Renewal => choose!(language, "Renew", "Perbarui"),
+        Timer::Retransmission => choose!(language, "Send again", "Kirim ulang"),
+        Timer::Probe | Timer::Lodged(_) => "Probe",
+        Timer::OtherProbe => "Lifeguard",
+    };
+    match alarm.timer.name().split_once('_').filter(|_| layer > 0) {
+        Some((layer, _)) => format!("{text} ({layer})"),
+        None if alarm.is_twin => say!(language, "{text} (copy 2)", "{text} (salinan 2)"),
+        None => text.to_owned(),
+    }
+}
+
+/// Returns the whole name of a timer's button, which begins with its text.
+pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
+    let (text, timer) = (alarm(language, it), language.timer(it.timer));
+    say!(language, "{text}: {node}'s {timer}", "{text}: {timer} {node}")
+}
+
+/// Returns the names of the buttons that deliver and drop a message that says `text`.
+pub(super) fn message_names(language: Language, text: &str, message: &MessageView) -> [String; 2] {
+    let MessageView { from, to, .. } = message;
+    [
+        say!(language, "Deliver {text} from {from} to {to}", "Antar {text} dari {from} ke {to}"),
+        say!(language, "Drop {text} from {from} to {to}", "Buang {text} dari {from} ke {to}"),
+    ]
+}
