@@ -82,8 +82,10 @@ test("the projector has the laboratory's controls and node menu in large type", 
     assert.deepEqual(await controls(page), usual);
     const size = (part) => page.locator(part).first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
     assert.ok((await size(".headline")) >= 28 && (await size(".faults > button")) >= 18 && (await size(".last-step")) >= 18);
+    await page.locator(".stage [data-node=n1]").click();
+    await nodeMenu(page).getByRole("button", { name: "Propose" }).click();
     await button(page, "One event forward").click();
-    await waitFor(page, () => globalThis.lockstep.state().steps === 1);
+    await waitFor(page, () => globalThis.lockstep.state().steps === 2);
     await assertAccessible(page);
     await page.locator(".stage [data-node=n2]").click();
     await shoot(page, "laboratory-projector");
@@ -97,7 +99,7 @@ test("on a phone, Look inside opens the details, and the logo leads home", () =>
     await open(page, { fragment: "#story=first-election&step=3", told: true });
     await page.locator(".stage [data-node=n2]").tap();
     await nodeMenu(page).waitFor();
-    await page.locator(".foot").getByRole("button", { name: "Look inside" }).tap();
+    await nodeMenu(page).getByRole("button", { name: "Look inside" }).tap();
     await page.locator(".inspect-title h3").getByText("n2").waitFor();
     assert.notEqual(await page.evaluate(() => localStorage.getItem("lockstep/view")), "laboratory");
     await page.getByRole("button", { name: "Close details" }).tap();

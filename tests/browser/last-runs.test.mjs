@@ -129,9 +129,10 @@ test("in another window the last runs are offered, the newest first", () =>
     await chooseScenario(page, "leader-crash");
     await seek(page, 0.7);
     await chooseLab(page, "Cache");
+    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await page.keyboard.press("n");
     await dialog(page).locator("button.primary").click();
-    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
+    await dialog(page).waitFor({ state: "hidden" });
     const { seed } = await state(page);
     const other = await page.context().newPage();
     await page.close();

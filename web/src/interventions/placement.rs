@@ -9,6 +9,8 @@ const GAP: f64 = 8.0;
 const STEPS: (u64, u64) = (40, 8);
 /// The weight of covering the menu's own node. A second tap there would press a button.
 const OWN_WEIGHT: f64 = 20.0;
+/// The extra cost of each size after the first.
+const LATER_SIZE_COST: f64 = 200.0;
 
 /// Returns the room in units of the drawing, which it surrounds, and the pixels per unit.
 pub(super) fn room(layout: &Layout, size_px: Option<[u32; 2]>) -> (Area, f64) {
@@ -42,12 +44,12 @@ pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64
         hidden + OWN_WEIGHT * outside + across + down
     };
     let mut best = (f64::INFINITY, room);
-    for (width, height) in sizes {
+    for (rank, (width, height)) in (0..).zip(sizes) {
         for (column, row) in (0..=STEPS.0).flat_map(|x| (0..=STEPS.1).map(move |y| (x, y))) {
             let left = room.left + (room.width - width) * real(column) / real(STEPS.0);
             let top = room.top + (room.height - height) * real(row) / real(STEPS.1);
             let area = Area::new(left, top, *width, *height);
-            let cost = cost(area);
+            let cost = cost(area) + LATER_SIZE_COST * real(rank);
             if cost < best.0 {
                 best = (cost, area);
             }

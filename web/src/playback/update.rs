@@ -163,6 +163,12 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
     if matches!(run.replay, Replay::Underway { .. }) {
         run.replay = Replay::Unclaimed;
     }
+    run.player.sought = match goal {
+        Goal::Moment(Moment { time_us, taken: u32::MAX }) => {
+            Some((time_us, run.session.revision()))
+        }
+        _ => None,
+    };
     run.session.seek(goal);
     // In a long run the last few pixels are thousands of steps. While a finger moves, they are
     // left out; once it rests, the next frame takes them.

@@ -1,5 +1,6 @@
 //! When the browser is told of the run and the view: see [`crate::saved::trail`].
 
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
 
 use crate::app::effect::Effect;
@@ -7,9 +8,10 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, say};
 use crate::find::Shown;
 use crate::geometry::Form;
+use crate::labs::first_run;
 use crate::run::Origin;
 use crate::saved::Said;
-use crate::saved::trail::{Action, Entry, Held, Opened, Place, Step, View};
+use crate::saved::trail::{Action, Entry, Held, Opened, Place, Step, View, is_only_told};
 
 /// For so long the browser is left alone when it was told where the run is, in milliseconds.
 /// Browsers take some tens of such words in a row, and then no more.
@@ -19,7 +21,17 @@ const PLAYED_REST_MS: u32 = 2_000;
 
 /// The run as it is now.
 pub(crate) fn here(model: &Model) -> Result<Place, Notice> {
-    linkable(model).map(|scenario| Place::of(&scenario, model.run.origin))
+    linkable(model).map(|scenario| place(&scenario, model.run.origin))
+}
+
+/// Returns a run as a place. A lab that was only opened is no more worth keeping than a story.
+pub(crate) fn place(scenario: &Scenario, origin: Origin) -> Place {
+    let mut place = Place::of(scenario, origin);
+    place.is_mere_story |= origin == Origin::Own
+        && scenario.choices.is_empty()
+        && scenario.exercise.is_none()
+        && is_only_told(scenario, &first_run(scenario.config.lab()).0);
+    place
 }
 
 /// The same, unless it is on its way to a moment: then it is where the browser says, or will be.

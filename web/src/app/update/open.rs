@@ -29,7 +29,6 @@ use crate::quiz::Quiz;
 use crate::run::focus::Focus;
 use crate::run::history::Watch;
 use crate::run::{Origin, Play, Player, Replay, stories};
-use crate::saved::trail::Place;
 use crate::side_by_side::SideBySide;
 use crate::story::{self, Telling};
 use crate::worker::{Answer, Errand};
@@ -210,7 +209,7 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
 /// Puts another run in the place of the one before. The scenario was checked. Whatever a feature
 /// knows of the run before is put away here.
 pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) -> Vec<Effect> {
-    trail::leave(model, Place::of(scenario, origin));
+    trail::leave(model, trail::place(scenario, origin));
     model.opening.then = None;
     // Another run does not take the place of the one that was kept under this name.
     model.saved.name.clear();

@@ -100,8 +100,10 @@ impl Run {
     /// Tells whether the run rests right after a step or a move, and not just at some time.
     #[must_use]
     pub fn rests_at_step(&self) -> bool {
-        let is_moving = self.player.playing || self.session.is_travelling();
-        !is_moving && (1..u32::MAX).contains(&self.scene.moment.taken)
+        let moment = self.scene.moment;
+        // A step may happen at the very time that was sought.
+        let is_sought = self.player.sought == Some((moment.time_us, self.session.revision()));
+        !self.is_moving() && !is_sought && (1..u32::MAX).contains(&moment.taken)
     }
 
     /// Describes the last step of the protocol, and the disk syncs that have followed it.
@@ -121,11 +123,16 @@ impl Run {
         fired
     }
 
+    /// Tells whether the run plays, or is on its way to another moment.
+    const fn is_moving(&self) -> bool {
+        self.player.playing || self.session.is_travelling()
+    }
+
     /// Returns the events since the last step that was no disk sync. A run that plays does not look
     /// back, because that could take a replay in every frame.
     fn last_events(&self) -> Cow<'_, [Event]> {
         let is_sync = |event: &Event| event.what == What::Synced;
-        let is_moving = self.player.playing || self.session.is_travelling();
+        let is_moving = self.is_moving();
         // By hand, one tap can take many steps.
         let tap = (self.scene.view.manual && !is_moving).then(|| self.session.moves());
         if let Some(tap) = tap.into_iter().flatten().rfind(|it| it.at < self.scene.moment) {

@@ -48,8 +48,10 @@ fn a_refusal_is_told_with_its_reason_and_its_rule() {
     assert_eq!(refusal.sentence, "n2 refuses X in ballot 1.1, because it has promised 2.3.");
     assert_eq!(refusal.rule, Some("An acceptor never votes in a ballot below its promise."));
 
-    seek(&mut model, 333_333);
-    assert!(!model.run.rests_at_step(), "a time between steps has the situation's sentence");
+    for time_us in [333_333, 50_000] {
+        seek(&mut model, time_us);
+        assert!(!model.run.rests_at_step(), "a time has the situation's sentence: {time_us}");
+    }
 }
 
 #[test]

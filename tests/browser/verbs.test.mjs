@@ -1,0 +1,39 @@
+// A lab's verb in the node menu, and the sentence and rule of the step that follows.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, chooseLab, open, site, withPage } from "./harness.mjs";
+
+const choose = (page, name) => page.locator(".node-menu").getByRole("button", { name }).click();
+
+for (const window of [{ width: 1280, height: 720 }, { width: 390, height: 844, hasTouch: true }]) {
+  test(`a new run says what to do, and a verb's step is told with its rule: ${window.width}`, () =>
+    withPage(window, async (page) => {
+      await open(page);
+      await chooseLab(page, "Paxos");
+      await page.locator(".invitation").getByText("choose “Propose”").waitFor();
+      await page.locator(".stage [data-node=n1]").click();
+      await page.locator(".node-menu").waitFor();
+      await assertAccessible(page, ".node-menu");
+      await choose(page, "Propose");
+      await page.locator("#headline").getByText("You asked n1 to propose X. n1 begins ballot 1.1").waitFor();
+      assert.match(await page.locator(".situation .rule").innerText(), /^Rule: A proposer begins a ballot/);
+
+      await page.keyboard.press("i");
+      await page.getByRole("tab", { name: "Rules" }).click();
+      assert.match(await page.locator(".rules .fired").innerText(), /^n1 A proposer begins a ballot/);
+      const link = await page.locator(".rules li.lit a").first().getAttribute("href");
+      const code = await page.request.get(site.url + link);
+      assert.match(await code.text(), /fn begin_ballot\(/);
+    }));
+}
+
+test("a verb's default is changed in a story", () =>
+  withPage({}, async (page) => {
+    await open(page, { fragment: "#story=first-election&step=5", told: true });
+    await page.locator(".stage [data-node=n2]").click();
+    await choose(page, "Change x = 10");
+    await page.getByLabel("Value").fill("77");
+    await page.keyboard.press("Enter");
+    await page.locator(".sentence").getByText("You asked c1 to put x 77.").waitFor();
+  }));
