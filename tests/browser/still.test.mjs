@@ -42,6 +42,7 @@ test("three commit protocols stand side by side, and are saved as SVG and PNG", 
     await choose(page, "run", /^Settings/);
     await page.getByRole("button", { name: "Protocol: Compare with both" }).click();
     await waitFor(page, () => document.querySelectorAll(".runs-beside dd").length === 9);
+    await page.waitForSelector(".runs-beside .room .stage.narrow");
     await assertAccessible(page);
     await choose(page, "run", /^Save…/);
     const texts = await savedTexts(page);

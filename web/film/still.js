@@ -14,7 +14,7 @@ const SUBJECTS = {
 };
 // Controls and marks that make sense only on the screen.
 const LEFT_OUT = `button, input, select, foreignObject, title, defs, pattern,
-  .unseen, .screen-only, .lanes .strip, .time-cursor, .tick-legend`;
+  .unseen, .screen-only, .lanes .strip, .time-cursor`;
 
 const MARGIN = 20;
 const GAP = 10;
@@ -160,6 +160,16 @@ function htmlBox(element, style) {
   return [...box, ...Object.values(sides).flatMap(line)];
 }
 
+// Draws the coloured mark that a style sheet puts before the text of a legend.
+function legendMark(element, style) {
+  const mark = getComputedStyle(element, "::before");
+  if (mark.content !== '""' || mark.position !== "static") return [];
+  const { left, top, height: around } = element.getBoundingClientRect();
+  const [width, height, padding] = [mark.width, mark.height, style.paddingLeft].map(parseFloat);
+  if (!(width > 0 && height > 0)) return [];
+  return [make("rect", { x: left + padding, y: top + (around - height) / 2, width, height, ...paint("fill", mark.backgroundColor) })];
+}
+
 function screenBox(svg) {
   if (!svg.ownerSVGElement) return svg.getBoundingClientRect();
   const [x, y, width, height] = ["x", "y", "width", "height"].map((name) => svg[name].baseVal.value);
@@ -181,7 +191,7 @@ function redraw(element, defs) {
     return [make("g", { transform: `matrix(${[a, b, c, d, e, f].map((part) => rounded(part, 10_000)).join(" ")})`, opacity }, ...drawn)];
   }
   if (!isSvg && style.visibility !== "visible") return [];
-  const drawn = isSvg ? [] : htmlBox(element, style);
+  const drawn = isSvg ? [] : [...htmlBox(element, style), ...legendMark(element, style)];
   for (const node of element.childNodes) {
     if (node.nodeType === Node.ELEMENT_NODE) drawn.push(...redraw(node, defs));
     else if (node.nodeType === Node.TEXT_NODE && !isSvg) drawn.push(...htmlText(node, style));

@@ -8,7 +8,6 @@ use lockstep_core::sim::rules::Rules;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::geometry::STAGES;
 use crate::map;
 use crate::metrics::Metrics;
 use crate::new_run::NewRun;
@@ -81,8 +80,7 @@ impl Variant {
         run.focus = Focus { line: shown.focus.line, log_table, ..Focus::default() };
         let is_moved = self.model.as_ref().is_none_or(|model| !Rc::ptr_eq(model, layout));
         if is_moved {
-            let stage = STAGES.of(run.scene.lab);
-            run.scene.layout = stage.resized(&run.session, layout, run.window.room()).into();
+            run.lay_out_like(layout);
             self.model = Some(Rc::clone(layout));
         }
         // Steps are counted differently in each run, so only the time is shared.

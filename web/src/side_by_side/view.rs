@@ -68,8 +68,9 @@ pub(crate) fn columns(
         variants.map(|it| html! { <div class="still" inert=true>{ draw(&it.run) }</div> });
     let columns = describe(state, run, page.language).into_iter();
     let columns = columns.zip([room].into_iter().chain(pictures)).enumerate();
+    // The key keeps the room's element, whose size is being watched, from becoming this one.
     html! {
-        <div class="runs-beside">
+        <div key="runs" class="runs-beside">
             { for columns.map(|(index, (texts, picture))| column(page, index, texts, picture)) }
         </div>
     }

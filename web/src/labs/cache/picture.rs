@@ -5,7 +5,7 @@ use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::scenario::{Caption, Question};
 
-use crate::geometry::{Layout, STAGES};
+use crate::geometry::Layout;
 use crate::labs::cache::geometry::CachePlaces;
 use crate::labs::cache::{Lately, lately};
 use crate::run::{Origin, Run};
@@ -38,9 +38,7 @@ pub(super) fn arrange(run: &mut Run) {
     };
     if places.picture != wanted {
         let own = Some(Own::new(CachePlaces { picture: wanted, ..places.clone() }));
-        let shown = Layout { own, ..Layout::clone(&run.scene.layout) };
-        let stage = STAGES.of(run.scene.lab);
-        run.scene.layout = stage.resized(&run.session, &shown, run.window.room()).into();
+        run.lay_out_like(&Layout { own, ..Layout::clone(&run.scene.layout) });
     }
     if wanted == Picture::States {
         follow_requests(run);

@@ -90,6 +90,7 @@ fn what_is_selected_pointed_at_or_followed_stands_out() {
 #[test]
 fn to_follow_a_transaction_is_to_look_at_its_line_and_its_messages_stand_out_on_the_timeline() {
     let mut model = upgrade(150_000);
+    model.timeline.is_unfolded = true;
     settle(&mut model);
     act(&mut model, [of_lab(Look::Line(1))]);
     let classes = |model: &Model, shade: &str| {
@@ -354,6 +355,13 @@ fn the_tour_shows_the_four_states_and_a_race_does_not() {
     let mut phone = told("tour=6c&step=4");
     act(&mut phone, [Action::Page(Page::Window(Window::Form(Form::Narrow)))]);
     assert_eq!((shown_picture(&phone), phone.run.scene.layout.bodies()), (Picture::States, 0));
+    let mut phone = told("story=cache-read-modified&step=2");
+    for (height_px, cards_and_messages) in [(250, (0, 0)), (450, (4, 2))] {
+        let window = [Window::Form(Form::Narrow), Window::Stage([390, height_px])];
+        act(&mut phone, window.map(|change| Action::Page(Page::Window(change))));
+        let scene = &phone.run.scene;
+        assert_eq!((scene.layout.bodies(), scene.view.messages.len()), cards_and_messages);
+    }
     assert_eq!(shown_picture(&told("story=cache-upgrade-race")), Picture::Cards);
     assert_eq!(shown_picture(&upgrade(1_000)), Picture::States);
 }

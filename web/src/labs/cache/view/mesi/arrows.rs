@@ -16,7 +16,10 @@ const LINE: f64 = 13.0;
 /// The most caches that a label names.
 const MAX_NAMED: usize = 2;
 
+/// The states that an arrow leads from and to.
 type Ends = (CacheState, CacheState);
+
+const DIAGONALS: [Ends; 3] = [(I, M), (M, I), (E, S)];
 
 /// The caches that take one arrow.
 struct Takers {
@@ -53,11 +56,23 @@ impl Takers {
 /// Draws all arrows. The lit ones come last, so that nothing covers their labels.
 pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusive: bool) -> Html {
     let (mut plain, mut lit) = (Vec::new(), Vec::new());
+    // A small diagram has no room for the labels of the dashed diagonals, nor for any label that is
+    // near a lit diagonal.
+    let is_diagonal_lit = DIAGONALS.iter().any(|ends| Takers::of(tokens, *ends).is_some());
+    let has_label = |ends| match ends {
+        _ if plan.is_roomy() => true,
+        (E, S) | (M, I) => false,
+        (I, _) | (S, M) => !is_diagonal_lit,
+        _ => true,
+    };
     for ends in ARROWS {
         match Takers::of(tokens, ends) {
             Some(takers) => lit.push(lit_arrow(language, plan, ends, &takers)),
             None if !has_exclusive && (ends.0 == E || ends.1 == E) => {}
-            None => plain.push(plain_arrow(language, plan, ends, has_exclusive)),
+            None => {
+                let text = has_label(ends).then(|| language.arrow_label(ends, has_exclusive));
+                plain.push(plain_arrow(plan, ends, text));
+            }
         }
     }
     let hit = |state| Some(hit(language, plan, state, &Takers::of(tokens, (state, state))?));
@@ -65,12 +80,9 @@ pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusiv
     html! { <><g>{ for plain }</g><g>{ for lit }</g></> }
 }
 
-fn plain_arrow(language: Language, plan: Plan, ends: Ends, has_exclusive: bool) -> Html {
+fn plain_arrow(plan: Plan, ends: Ends, text: Option<[&str; 2]>) -> Html {
     let is_of_other = ends.0 != I && ends.1 != M;
-    // In a small diagram, the dashed diagonals have no room for their labels.
-    let is_bare = !plan.is_roomy() && matches!(ends, (E, S) | (M, I));
-    let text = language.arrow_label(ends, has_exclusive).map(str::to_owned);
-    let label = if is_bare { Html::default() } else { label(plan, ends, text, 0.0) };
+    let label = text.map(|it| label(plan, ends, it.map(str::to_owned), 0.0)).unwrap_or_default();
     let class = classes!("mesi-arrow", is_of_other.then_some("other"));
     drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (8.0, 3.5), label)
 }
@@ -122,7 +134,7 @@ fn drawn(class: Classes, ends: Ends, points: [Point; 3], head: (f64, f64), label
 fn label(plan: Plan, ends: Ends, [first, second]: [String; 2], clearance: f64) -> Html {
     let lane = plan.arrow(ends.0, ends.1);
     let is_upright = matches!(ends, (M, S) | (S, M) | (E, I) | (I, E));
-    let is_diagonal = matches!(ends, (I, M) | (M, I) | (E, S));
+    let is_diagonal = DIAGONALS.contains(&ends);
     let lines = match second.is_empty() {
         true => vec![first],
         false if is_diagonal || plan.is_roomy() && !is_upright => vec![format!("{first} {second}")],
