@@ -35,7 +35,7 @@ async function savedTexts(page) {
 }
 
 test("three commit protocols stand side by side, and are saved as SVG and PNG", () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
+  withPage({ width: 1280, height: 720, folded: true }, async (page) => {
     await open(page);
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(BLOCKED));
     await page.waitForSelector(".stage[data-lab=commit]");

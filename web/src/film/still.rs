@@ -100,7 +100,10 @@ pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
     let option = |subject: Subject, text: &'static str| {
         let (checked, onchange) = (still.subject == subject, page.on(Action::Choose(subject)));
         html! {
-            <label class="tick"><input type="radio" name="subject" {checked} {onchange} />{ text }</label>
+            <label class="tick">
+                <input type="radio" name="subject" {checked} {onchange} />
+                { text }
+            </label>
         }
     };
     let save = |format: Format, text: &'static str| {
@@ -113,13 +116,14 @@ pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
         "SVG tetap tajam pada ukuran apa pun, dan teksnya bisa diubah. PNG bisa dibuka di semua \
          program.",
     );
+    let this_run = choose!(language, "This run only", "Hanya simulasi ini");
     let failure = choose!(language, "The picture could not be made.", "Gambar gagal dibuat.");
     html! {
         <section class="still-form">
             if let Some(comparison) = still.comparison {
                 <div class="dialog-tools">
                     { option(comparison, choose!(language, "The comparison", "Perbandingan")) }
-                    { option(Subject::Stage, choose!(language, "This run only", "Hanya simulasi ini")) }
+                    { option(Subject::Stage, this_run) }
                 </div>
             }
             <label class="title">

@@ -14,7 +14,7 @@ const TIMES: [&[Field]; 4] = [
     &[Field::DelayMin, Field::DelayMax],
 ];
 
-/// Lists groups of valid configurations. Each group differs from `config` in one and the same value.
+/// Lists groups of valid configurations. Each group differs from `config` in the same value.
 pub(super) fn offers(config: &LabConfig) -> Vec<Vec<LabConfig>> {
     let new_run = NewRun::of(config);
     let scaled = |fields: &[Field], index: usize| {

@@ -68,9 +68,10 @@ fn Diagram(props: &Props) -> Html {
     let plan = Plan { area: props.area, seats: tokens.len() };
     let said = tokens.iter().map(|token| format!("{} {}", token.name, token.state.name()));
     let said = said.collect::<Vec<_>>().join(", ");
+    let class = classes!("mesi", props.is_asked.then_some("answerable"));
     let label = format!("{} {}: {said}", page.language.line_switch(), Line(props.line));
     html! {
-        <g class={classes!("mesi", props.is_asked.then_some("answerable"))} role="img" aria-label={label}>
+        <g {class} role="img" aria-label={label}>
             <g>{ for [M, E, S, I].map(|state| state_box(props, plan, state)) }</g>
             { arrows::all(page.language, plan, tokens, props.has_exclusive) }
             { tokens::all(page, plan, tokens) }
