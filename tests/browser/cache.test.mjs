@@ -25,7 +25,8 @@ const upgrade = {
 const load = async (page, scenario = upgrade) => {
   await open(page);
   await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
-  await page.getByRole("button", { name: "Transient states" }).click();
+  await page.waitForSelector(".cache-card");
+  if (await page.locator(".mesi").count()) await page.getByRole("button", { name: /Transient states|Status peralihan/ }).click();
   await page.waitForSelector(".state-diagram");
 };
 

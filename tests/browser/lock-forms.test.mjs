@@ -81,7 +81,7 @@ test("the policy is switched from now on, and compared from the beginning on", (
     await openFile(page, QUIET);
     await seek(page, 1);
     await page.keyboard.press("e");
-    assert.equal(await page.locator(".switches li").first().locator("strong").textContent(), "Deadlock");
+    assert.equal(await page.locator(".dialog > .switches li").first().locator("strong").textContent(), "Deadlock");
     assert.equal(await page.locator(".switches").getByText("Client sessions").count(), 0, "these have sessions of their own");
     await shoot(page, "lock-settings");
     await assertAccessible(page);
@@ -92,7 +92,7 @@ test("the policy is switched from now on, and compared from the beginning on", (
     await waitFor(page, () => globalThis.lockstep.state().branch === 1);
     await seek(page, 1);
     await page.keyboard.press("e");
-    await page.locator(".switches li").first().getByText("wait-die").first().waitFor();
+    await page.locator(".dialog > .switches li").first().getByText("wait-die").first().waitFor();
   }));
 
 test("a new run of two groups is set up, with what is wrong said where it is", () =>

@@ -8,7 +8,7 @@ import { assertAccessible, choose, open, waitFor, withPage } from "./harness.mjs
 const BLOCKED = {
   lockstep: 1,
   lab: "commit",
-  config: { network: { delay: ["60ms", "60ms"] } },
+  config: { network: { delay: ["60ms", "60ms"] }, disk: { sync: ["10ms", "10ms"] } },
   choices: [{ at: "10ms", client: "c1", spread: { from: "n1", amount: 30 } }, { at: "260ms", crash: "coordinator" }],
   cursor: { at: "3s" },
 };

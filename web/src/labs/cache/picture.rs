@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::geometry::Layout;
@@ -14,6 +13,14 @@ use crate::table::Own;
 /// The number of steps before a story's step that are searched for its last operation. The whole
 /// system takes this many in about half a second.
 const STEPS_BEFORE_CAPTION: u64 = 1_500;
+
+/// The times of the first steps of the introductory stories. They are recognised by these, so that
+/// they have the same picture when they are opened from a file or a full link.
+const INTRODUCTIONS_US: [[u64; 3]; 3] = [
+    [5_000, 22_000, 41_000],  // cache-silent-upgrade
+    [25_000, 46_000, 52_000], // cache-read-modified
+    [17_000, 57_000, 75_000], // cache-bus
+];
 
 /// A picture of the cache lab. Each has the cards of the caches and of the homes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,17 +53,18 @@ pub(super) fn arrange(run: &mut Run) {
     }
 }
 
-/// Tells whether a run starts with the four states: an introductory story, a story of the whole
-/// system that asks for a copy's state, or any run of the lab that is no built-in story.
+/// Tells whether a run starts with the four states: an introduction, a user's own run, or a story of
+/// the whole system that asks for a copy's state.
 fn is_about_stable_states(run: &Run) -> bool {
-    match run.origin {
-        _ if run.scene.lab != Lab::Cache => run.captions.iter().any(asks_for_state),
-        Origin::Gallery(Story::Cache(story)) => {
-            matches!(story, CacheStory::SilentUpgrade | CacheStory::ReadModified | CacheStory::Bus)
-        }
-        Origin::Gallery(_) => false,
-        Origin::Link | Origin::File | Origin::Own => true,
+    let steps = || run.captions.iter();
+    if run.scene.lab != Lab::Cache {
+        return steps().any(asks_for_state);
     }
+    let has_step = |time_us: &u64| steps().any(|step| step.at.time_us == *time_us);
+    // The notes that a user writes on the page state no expectations, unlike a story's file.
+    let is_own =
+        !matches!(run.origin, Origin::Gallery(_)) && steps().all(|it| it.expect.is_empty());
+    is_own || INTRODUCTIONS_US.iter().any(|times_us| times_us.iter().all(has_step))
 }
 
 /// Tells whether a step asks for the state of a copy.

@@ -343,7 +343,7 @@ fn the_first_story_follows_its_line_and_a_tapped_state_answers_it() {
 }
 
 #[test]
-fn the_tour_shows_the_four_states_and_a_race_does_not() {
+fn the_tour_and_a_phone_show_the_four_states() {
     let mut model = told("tour=6c&step=4");
     assert_eq!(shown_picture(&model), Picture::States);
     assert_eq!(moving_tokens(&model), ["n1 M→S Other", "c1 I→S Read"]);
@@ -362,6 +362,17 @@ fn the_tour_shows_the_four_states_and_a_race_does_not() {
         let scene = &phone.run.scene;
         assert_eq!((scene.layout.bodies(), scene.view.messages.len()), cards_and_messages);
     }
+}
+
+#[test]
+fn only_the_introductions_and_a_users_own_runs_start_with_the_four_states() {
+    let has_states = |story: &CacheStory| {
+        let mut model = page();
+        open_file(&mut model, story.json());
+        shown_picture(&model) == Picture::States
+    };
+    let stories: Vec<_> = CacheStory::ALL.into_iter().filter(has_states).collect();
+    assert_eq!(stories, [CacheStory::SilentUpgrade, CacheStory::ReadModified, CacheStory::Bus]);
     assert_eq!(shown_picture(&told("story=cache-upgrade-race")), Picture::Cards);
     assert_eq!(shown_picture(&upgrade(1_000)), Picture::States);
 }
