@@ -97,7 +97,7 @@ mod tests {
 
     #[test]
     fn seats_stay_in_their_box_and_arrows_cross_no_box() {
-        for (width, height) in [(319.0, 215.0), (342.0, 228.0), (520.0, 310.0), (660.0, 360.0)] {
+        for (width, height) in [(319.0, 215.0), (342.0, 220.0), (520.0, 310.0), (660.0, 360.0)] {
             for seats in 2..=8 {
                 let plan = Plan { area: Area::new(0.0, 0.0, width, height), seats };
                 let (boxes, what) = ([M, E, S, I].map(|it| plan.state(it)), format!("{plan:?}"));
