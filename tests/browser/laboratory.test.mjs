@@ -113,7 +113,7 @@ for (const window of [laptop, phone]) {
   test(`every menu opens inside the window, and Escape closes only the menu: ${window.width}`, () =>
     withPage(window, async (page) => {
       await open(page);
-      await page.keyboard.press("2");
+      await page.locator(".lane-names").getByText("n2").click();
       for (const name of ["run", "more", "network", "view", "speed", "Zoom and filter"]) {
         await (name.includes(" ") ? unfold : show)(page, name);
         const { x, y, width, height } = await page.locator(".dropdown-panel").boundingBox();

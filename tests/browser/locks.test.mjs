@@ -59,7 +59,8 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     await seek(page, 0.45);
     const { cycle } = await until(page, "deadlock");
     assert.deepEqual(cycle, ["c1", "c2"]);
-    assert.match(await page.locator("#headline").innerText(), /^Deadlock: c1 → c2 → c1$/);
+    // After a step the sentence tells that step, and the line below the picture the situation.
+    assert.match(await page.locator(".last-step").innerText(), /^Deadlock: c1 → c2 → c1\. /);
     assert.equal(await page.locator(".graph .wait.lit").count(), 2);
     assert.equal(await page.locator(".locker.lit").count(), 2);
     assert.equal(await page.locator(".pill.holds.lit").count(), 2);
@@ -67,7 +68,7 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     assert.deepEqual(badges.map((text) => text.trim()), ["started 1st", "started 2nd"]);
     await shoot(page, "locks-deadlock");
     await until(page, "aborted");
-    assert.match(await page.locator("#headline").innerText(), /^Deadlock found, c2 aborted$/);
+    assert.match(await page.locator(".last-step").innerText(), /^Deadlock found, c2 aborted\. /);
     assert.equal(await client(page, "c2").locator(".victim-word").count(), 1);
     assert.equal(await page.locator(".graph .wait.lit").count(), 0);
     await seek(page, 2.5);

@@ -29,7 +29,7 @@ test("a value that a user proposes is chosen without the crashed server @quick",
     await assertAccessible(page);
     await shoot(page, "paxos-decree");
 
-    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Checks", "Notes", "Futures"]);
+    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Rules", "Checks", "Notes", "Futures"]);
     await page.getByRole("tab", { name: "Inspect" }).press("ArrowRight");
     await page.getByRole("button", { name: "n1 learns that Z is chosen" }).click();
     await page.getByRole("button", { name: "Why?" }).click();

@@ -62,7 +62,7 @@ const sizes = (page) =>
 async function openStory(page, file) {
   const text = await readFile(file, "utf8");
   await page.evaluate((text) => globalThis.lockstep.open(text), text);
-  await waitFor(page, () => !globalThis.lockstep.state().travelling);
+  await settled(page);
 }
 
 for (const [form, window] of Object.entries({ projector, phone })) {
