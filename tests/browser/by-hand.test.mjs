@@ -60,7 +60,8 @@ test("a refusal is told with its rule, and keys lead the run", () =>
     await chooseLab(page, "Paxos");
     await page.keyboard.press(":");
     await play(page, "V1 A V3 A");
-    await button(page, /^Deliver accept .* from n1 to n2/).press("Enter");
+    await button(page, "Deliver accept 1.1 X from n1 to n3").waitFor();
+    await button(page, "Deliver accept 1.1 X from n1 to n2").press("Enter");
     await headline(page).getByText("n2 refuses X in ballot 1.1, because it has promised").waitFor();
     assert.match(await page.locator(".rule").innerText(), /never votes/);
     const moves = page.locator(".move-strip li");
@@ -76,6 +77,7 @@ test("figure 8 is solved in 21 taps", () =>
     await open(page, { fragment: "#exercise=figure-8-by-hand", told: true });
     await button(page, /without/).click();
     assert.equal(await play(page, "T1 A A T5 V1 A A T1 V5 A A 1x5 A A A A T5 A A"), 21);
+    await page.getByText("n5 becomes the leader").first().waitFor();
     await shoot(page, "by-hand-figure-8");
     await button(page, "Check my moves").click();
     await page.getByText("The goal is met").waitFor();
@@ -105,6 +107,8 @@ test("a move's mark is dragged, removed and brought back", () =>
     const mark = page.locator(".move-marks [role=button]").first();
     assert.equal(await mark.getAttribute("aria-label"), "crash n1 at 0.500 s");
     const { x, y } = await mark.boundingBox();
+    const line = await page.locator(".marks line").boundingBox();
+    assert.ok(Math.abs(x - line.x) < 2, `the mark at ${x} stands on its line at ${line.x}`);
     await page.mouse.move(x + 10, y + 8);
     await page.mouse.down();
     await page.mouse.move(x + 110, y + 8, { steps: 4 });

@@ -55,6 +55,13 @@ pub(super) struct Inbox<'a> {
     pub(super) shown: usize,
 }
 
+impl Inbox<'_> {
+    /// Tells whether neither a message nor a timer waits.
+    pub(super) const fn is_idle(&self) -> bool {
+        self.alarm.is_none() && self.items.is_empty()
+    }
+}
+
 /// Lists the inboxes of all servers, and of the other nodes at which something waits.
 pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
     let (session, view) = (&run.session, &*run.scene.view);
@@ -79,7 +86,7 @@ pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
     };
     let names = session.names();
     let is_listed =
-        |it: &Inbox<'_>| it.node.0 < names.servers || it.alarm.is_some() || !it.items.is_empty();
+        |it: &Inbox<'_>| it.node.0 < names.servers || !it.is_idle();
     names.nodes().map(inbox).filter(is_listed).collect()
 }
 

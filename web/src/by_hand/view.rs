@@ -15,7 +15,8 @@ use crate::words::{choose, say};
 /// The id of the tray. It takes the focus after a tap, whose button is then gone.
 pub(crate) const TRAY: &str = "tray";
 /// A stopwatch.
-const TIMER: &str = "M12 21a7.5 7.5 0 1 0 0-15 7.5 7.5 0 0 0 0 15zM12 9.5v4l2.5 1.5M9.5 2.5h5";
+const TIMER: &str = "M7.5 1h5v1.6h-5zM10 4a7.3 7.3 0 1 1 0 14.6A7.3 7.3 0 0 1 10 4zm0 1.6\
+                     a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4zm-.8 1.6h1.6v3.7l2.4 1.5-.9 1.4-3.1-2z";
 
 /// Returns the text that a lab writes on a message, if any.
 pub(crate) type Says<'a> = &'a dyn Fn(&MessageView) -> Option<AttrValue>;
@@ -62,9 +63,17 @@ pub(crate) fn tray(
     let view = View { tray, run, page, says, may_drop };
     let label = choose!(page.language, "Waiting at each node", "Yang menunggu di tiap node");
     let inboxes = inboxes(run);
+    let hint = inboxes.iter().all(Inbox::is_idle).then(|| {
+        let text = choose!(
+            page.language,
+            "Nothing waits. Tap a node in the picture to give it something to do.",
+            "Tidak ada yang menunggu. Ketuk node di gambar untuk memberinya tugas.",
+        );
+        html! { <p key="hint">{ text }</p> }
+    });
     html! {
         <section id={TRAY} class="tray" aria-label={label} tabindex="-1">
-            { for inboxes.iter().map(|inbox| view.inbox(inbox)) }
+            { for inboxes.iter().map(|inbox| view.inbox(inbox)).chain(hint) }
         </section>
     }
 }
@@ -96,8 +105,7 @@ impl View<'_> {
         };
         let unfold = Action::Unfold((!is_unfolded).then_some(inbox.node));
         let more = say!(language, "+{hidden} at {name}", "+{hidden} di {name}");
-        let is_idle = inbox.alarm.is_none() && inbox.items.is_empty();
-        let class = classes!("inbox", is_idle.then_some("idle"), (!inbox.is_up).then_some("off"));
+        let class = classes!("inbox", (!inbox.is_up).then_some("off"));
         html! {
             <div key={name.clone()} {class} role="group" aria-label={name.clone()}>
                 <div class="inbox-head">
@@ -159,7 +167,7 @@ impl View<'_> {
                 >
                     { message_icon(message.kind, 0) }
                     <span>{ text }</span>
-                    <small>{ format!("← {}", message.from) }</small>
+                    <small data-from={message.from.to_string()} />
                 </button>
                 if self.may_drop && !is_behind {
                     <button

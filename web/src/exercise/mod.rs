@@ -288,6 +288,12 @@ impl Solving {
         self.tap_moment == Some(moment) && self.moves_left() > 0
     }
 
+    /// Returns the moment of the last tap, if `cursor` shows its result.
+    pub(crate) fn shown_tap(&self, cursor: Moment) -> Option<Moment> {
+        let tap = self.taps.last().filter(|_| self.tap_moment == Some(cursor))?;
+        Some(self.moves[tap.start].0)
+    }
+
     /// Tells whether the exercise allows the loss of a message.
     pub(crate) fn may_drop(&self) -> bool {
         self.assignment.exercise().allow.moves.iter().any(|it| it.kind == MoveKind::Lose)

@@ -16,10 +16,12 @@ use crate::ui::scale::{ems, view_box};
 use crate::words::number::{real, tenths};
 use crate::words::{choose, say};
 
-const UNDO: &str = "M9 14 4 9l5-5M4 9h10.5a5.5 5.5 0 0 1 0 11H11";
-const REDO: &str = "m15 14 5-5-5-5M20 9H9.5a5.5 5.5 0 0 0 0 11H13";
+const REDO: &str = 
+    "M12 3.5v3.2H7.8a4.9 4.9 0 0 0 0 9.8H13v-1.6H7.8a3.3 3.3 0 0 1 0-6.6H12v3.2l5.2-4z";
 /// The most moves that the strip lists.
 const MAX_LISTED: usize = 100;
+/// The number of moves from which the strip no longer explains the tray.
+const HINTED_MOVES: usize = 3;
 /// The room of a mark besides its label, in pixels.
 const PADDING_PX: f64 = 14.0;
 /// The room of the cross that removes a selected mark, in pixels.
@@ -35,7 +37,7 @@ pub(crate) fn undo(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
             aria-disabled={(!moves.can_undo(run)).to_string()}
             onclick={page.click(|| Action::Undo)}
         >
-            { icon(UNDO) }
+            { icon(paths::UNDO) }
             <span>{ choose!(page.language, "Undo", "Urungkan") }</span>
         </button>
     }
@@ -82,7 +84,7 @@ pub(crate) fn strip(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
     html! {
         <div class="move-strip">
             <ol aria-label={title(page)}>{ for listed.map(item) }</ol>
-            if made.len() < 2 {
+            if made.len() < HINTED_MOVES {
                 <p>{ choose!(
                     page.language,
                     "Tap a message to deliver it, or its × to drop it. Tap a timer to fire it.",

@@ -98,6 +98,9 @@ fn by_user(language: Language, names: Names, choice: &Choice) -> String {
         return say!(language, "You {did} {object}.", "Anda {did} {object}.");
     }
     let sentence = language.choice(names, choice);
+    if matches!(choice, Choice::Manual(_)) {
+        return sentence;
+    }
     say!(language, "Your move: {sentence}", "Langkah Anda: {sentence}")
 }
 

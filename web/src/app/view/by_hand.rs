@@ -14,7 +14,7 @@ use crate::run::embed::{Control, shows};
 pub(crate) fn tray(model: &Model, page: &Context) -> Option<Html> {
     let (run, shown) = (&model.run, model.shown());
     (run.scene.view.manual && shows(run.window.embed, Control::Act)).then(|| {
-        let says = |message: &MessageView| lab_page(model).says(&shown, message, None);
+        let says = |message: &MessageView| lab_page(model).list_text(&shown, message);
         let may_drop = model.exercise.as_ref().is_none_or(|solving| solving.may_drop());
         by_hand::view::tray(model.tray, run, &page.of(Action::ByHand), (&says, may_drop))
     })

@@ -16,7 +16,11 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
     let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
     let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
-    let step = run.last_step(page.language).map(|step| step.sentence);
+    let step = match solving.shown_tap(run.scene.moment) {
+        Some(at) => run.step_of_tap(page.language, at),
+        None => run.last_step(page.language),
+    };
+    let step = step.map(|step| step.sentence);
     let tray = by_hand::tray(model, page).filter(|_| solving.takes_taps(run.scene.moment));
     let deliver_all = crate::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
     let added = Additions {

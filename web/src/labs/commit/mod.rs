@@ -86,9 +86,8 @@ impl Drawing for Accounts {
         html! { <g class="accounts">{ for cards::all(shown, page, situation) }</g> }
     }
 
-    /// Adds what a message says to its kind, where that decides what its receiver does.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        let (language, kind) = (shown.language, Cards.label(shown, message)?);
+        Cards.label(shown, message)?;
         // Acceptors, and all nodes on a phone, stand too close for a label on each message.
         let is_narrow = shown.run.scene.layout.form == Form::Narrow;
         let is_acceptor = |name| matches!(name, NodeName::Acceptor(_));
@@ -98,6 +97,12 @@ impl Drawing for Accounts {
         {
             return None;
         }
+        self.text(shown, message)
+    }
+
+    /// Adds what a message says to its kind, where that decides what its receiver does.
+    fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        let (language, kind) = (shown.language, Cards.text(shown, message)?);
         let Some(OwnMessageView::Fields(fields)) = &message.own else { return Some(kind) };
         let text = |name| match fields.get(name) {
             Some(Value::Text(text)) => Some(text.as_str()),

@@ -60,13 +60,17 @@ pub trait Drawing: Debug + Sync {
         false
     }
 
+    /// Returns the text of a message, whether or not the picture has room for it.
+    fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        Some(shown.language.message_kind_in(shown.run.scene.lab, message.kind).into())
+    }
+
     /// Returns the label of a message in flight, if it has one.
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let all = &shown.run.scene.view.messages;
         let is_first = all.iter().find(|other| other.kind == message.kind)?.id == message.id;
-        let label = shown.language.message_kind_in(shown.run.scene.lab, message.kind);
         let is_labelled = !is_routine(message.kind) && (all.len() <= MAX_LABELLED || is_first);
-        is_labelled.then(|| label.into())
+        is_labelled.then(|| self.text(shown, message))?
     }
 
     /// Lists the icons and labels that the legend shows after the states and messages.

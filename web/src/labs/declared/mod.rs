@@ -104,6 +104,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
         self.1.label(shown, message)
     }
 
+    fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        self.1.text(shown, message)
+    }
+
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         self.1.figures(language, view)
     }

@@ -101,14 +101,11 @@ impl Drawing for PaxosDrawing {
             }
         }
         labelled.iter().take(MAX_LABELS).find(|other| other.id == message.id)?;
-        let kind = shown.language.message_kind_in(Lab::Paxos, message.kind);
-        let is_decree = run.scene.view.clients.is_empty();
-        let fields = is_decree.then(|| run.session.message_fields(message.id)).flatten();
-        let name =
-            if message.kind_name == MessageKind::Promise.row().name { "votes" } else { "value" };
-        let value =
-            fields.into_iter().flatten().find(|(field, text)| *field == name && text != "—");
-        Some(value.map_or_else(|| kind.into(), |(_, value)| format!("{kind} {value}").into()))
+        Some(message_text(shown, message, &[]))
+    }
+
+    fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        Some(message_text(shown, message, &["ballot"]))
     }
 
     fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
@@ -194,4 +191,20 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
             { two_lines(area, &title, (style, &below)) }
         </g>
     }
+}
+
+/// Returns a message's kind, the `named` fields, and the value that it carries in a single decree.
+fn message_text(shown: &Shown<'_>, message: &MessageView, named: &[&str]) -> AttrValue {
+    let is_promise = message.kind_name == MessageKind::Promise.row().name;
+    let is_decree = shown.run.scene.view.clients.is_empty();
+    let value = is_decree.then_some(if is_promise { "votes" } else { "value" });
+    let mut text = shown.language.message_kind_in(Lab::Paxos, message.kind).to_owned();
+    if is_decree || !named.is_empty() {
+        for (name, field) in shown.run.session.message_fields(message.id).into_iter().flatten() {
+            if (named.contains(&name) || value == Some(name)) && field != "—" {
+                text = format!("{text} {field}");
+            }
+        }
+    }
+    text.into()
 }

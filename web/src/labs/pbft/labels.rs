@@ -18,7 +18,7 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a Value> {
     if let Some(OwnMessageView::Fields(fields)) = &message.own { fields.get(name) } else { None }
 }
 
-/// Returns the label of a message: its kind, with its request's letter or its result.
+/// Returns the label of a message, if it is among those that the picture has room for.
 pub(super) fn label(situation: Situation<'_>, message: &MessageView) -> Option<AttrValue> {
     let is_alike = |one: &MessageView, other: &MessageView| {
         let is_same = |name| field(one, name) == field(other, name);
@@ -33,12 +33,17 @@ pub(super) fn label(situation: Situation<'_>, message: &MessageView) -> Option<A
         }
     }
     labelled.iter().take(MAX_LABELS).find(|other| other.id == message.id)?;
+    Some(text(situation, message))
+}
+
+/// Returns a message's kind, with its request's letter or its result.
+pub(super) fn text(situation: Situation<'_>, message: &MessageView) -> AttrValue {
     let kind = situation.language.message_kind_in(Lab::Pbft, message.kind);
-    Some(match (field(message, "result"), letter(situation, message)) {
+    match (field(message, "result"), letter(situation, message)) {
         (Some(Value::Text(result)), _) => format!("{kind}: {}", shortened(result, 8)).into(),
         (_, Some(letter)) => format!("{kind} {letter}").into(),
         _ => kind.into(),
-    })
+    }
 }
 
 /// Returns the letter of the request that a message names, if the picture has that request.

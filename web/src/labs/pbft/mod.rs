@@ -95,6 +95,10 @@ impl Drawing for Seats {
         labels::label(Situation::new(shown.language, &shown.run.scene.view)?, message)
     }
 
+    fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        Some(labels::text(Situation::new(shown.language, &shown.run.scene.view)?, message))
+    }
+
     fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
         let item = |(counts, label): (bool, _)| {
             let icon = html! {

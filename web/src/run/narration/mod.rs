@@ -9,6 +9,7 @@ use std::cmp::Reverse;
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
 use lockstep_core::lab::{Choice, Event, Lab, Note, What, declared};
+use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::process::NodeId;
 
 use crate::run::Run;
@@ -112,6 +113,12 @@ impl Run {
         self.narrate(language, &self.last_events())
     }
 
+    /// Describes the most telling step of the tap that was made at this moment.
+    #[must_use]
+    pub fn step_of_tap(&self, language: Language, at: Moment) -> Option<Narrated> {
+        self.narrate(language, &self.events_of_tap(at))
+    }
+
     /// Lists the rules that have fired in the last step of the protocol, each with its node.
     #[must_use]
     pub fn fired_rules(&self) -> Vec<(Rule, NodeId)> {
@@ -136,10 +143,7 @@ impl Run {
         // By hand, one tap can take many steps.
         let tap = (self.scene.view.manual && !is_moving).then(|| self.session.moves());
         if let Some(tap) = tap.into_iter().flatten().rfind(|it| it.at < self.scene.moment) {
-            let (first, last) =
-                (self.session.steps_before(self.scene.branch, tap.at), self.scene.steps());
-            let first = first.max(last.saturating_sub(MAX_STEPS_OF_TAP)) + 1;
-            return Cow::Owned(self.session.events(first, last));
+            return Cow::Owned(self.events_of_tap(tap.at));
         }
         if is_moving || !self.scene.events.first().is_some_and(is_sync) {
             return Cow::Borrowed(&self.scene.events);
@@ -148,6 +152,12 @@ impl Run {
         let mut events = self.session.events(last.saturating_sub(MAX_STEPS_BACK).max(1), last);
         let is_start = |event: &Event| event.id.ordinal() == 0 && !is_sync(event);
         Cow::Owned(events.split_off(events.iter().rposition(is_start).unwrap_or(0)))
+    }
+
+    /// Returns the events from a tap up to the cursor.
+    fn events_of_tap(&self, at: Moment) -> Vec<Event> {
+        let (before, last) = (self.session.steps_before(self.scene.branch, at), self.scene.steps());
+        self.session.events(before.max(last.saturating_sub(MAX_STEPS_OF_TAP)) + 1, last)
     }
 
     /// Describes the weightiest event. Among equals, that is the first one of the latest step.
