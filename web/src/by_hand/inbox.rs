@@ -85,8 +85,7 @@ pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
         Inbox { node, name, is_up, alarm, items, shown }
     };
     let names = session.names();
-    let is_listed =
-        |it: &Inbox<'_>| it.node.0 < names.servers || !it.is_idle();
+    let is_listed = |it: &Inbox<'_>| it.node.0 < names.servers || !it.is_idle();
     names.nodes().map(inbox).filter(is_listed).collect()
 }
 

@@ -16,7 +16,7 @@ use crate::ui::scale::{ems, view_box};
 use crate::words::number::{real, tenths};
 use crate::words::{choose, say};
 
-const REDO: &str = 
+const REDO: &str =
     "M12 3.5v3.2H7.8a4.9 4.9 0 0 0 0 9.8H13v-1.6H7.8a3.3 3.3 0 0 1 0-6.6H12v3.2l5.2-4z";
 /// The most moves that the strip lists.
 const MAX_LISTED: usize = 100;

@@ -9,8 +9,8 @@ use std::cmp::Reverse;
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
 use lockstep_core::lab::{Choice, Event, Lab, Note, What, declared};
-use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
 
 use crate::run::Run;
 use crate::words::{Language, words};
