@@ -38,7 +38,7 @@ words! {
     Scenario: "Scenario", "Skenario";
     FromLink: "From a link", "Dari tautan";
     FromFile: "From a file", "Dari berkas";
-    OwnRun: "Your own run", "Simulasi Anda sendiri";
+    OwnRun: "Your own run", "Simulasi Anda";
     NewRun: "New run", "Simulasi baru";
     ThemeLight: "Light theme", "Tema terang";
     ThemeDark: "Dark theme", "Tema gelap";
