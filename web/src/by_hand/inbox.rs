@@ -1,6 +1,6 @@
 //! What can happen next at each node: the messages that wait for it, and its timers.
 
-use lockstep_core::lab::view::{Countdown, MessageView};
+use lockstep_core::lab::view::{Countdown, MessageView, RoleView};
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::network::Transport;
@@ -12,6 +12,10 @@ use crate::run::Run;
 
 /// The number of rows of a folded inbox, below its head.
 pub(super) const ROWS: usize = 3;
+/// The same on a projector, whose large type would leave too little of the picture.
+const PROJECTOR_ROWS: usize = 2;
+/// The most nodes with which all but the clients keep an inbox, so that the inboxes stay in place.
+const FEW_NODES: u8 = 6;
 
 /// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,6 +24,8 @@ pub(super) struct Alarm {
     pub(super) timer: Timer,
     /// Whether it belongs to the second copy of a liar.
     pub(super) is_twin: bool,
+    /// Whether its node is a candidate, whose heartbeat timer repeats the vote requests.
+    pub(super) is_candidate: bool,
     due_us: u64,
 }
 
@@ -66,6 +72,7 @@ impl Inbox<'_> {
 pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
     let (session, view) = (&run.session, &*run.scene.view);
     let waiting = session.waiting();
+    let rows = if run.window.projector { PROJECTOR_ROWS } else { ROWS };
     let inbox = |(node, name): (NodeId, NodeName)| {
         let messages = |is_behind: bool| {
             let own = waiting.iter().rev().filter(move |it| it.id.to == node);
@@ -80,19 +87,31 @@ pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
         items.extend(alarms.map(Item::Timer));
         // Only the first message of a stream is offered, so none of those is folded away.
         let has_streams = session.config().transport == Transport::Streams;
-        let shown = items.len().min(if has_streams { offered.max(ROWS) } else { ROWS });
+        let shown = items.len().min(if has_streams { offered.max(rows) } else { rows });
         items.extend(messages(true).map(Item::Behind));
         Inbox { node, name, is_up, alarm, items, shown }
     };
     let names = session.names();
-    let is_listed = |it: &Inbox<'_>| it.node.0 < names.servers || !it.is_idle();
+    let is_listed = |it: &Inbox<'_>| match it.name {
+        _ if !it.is_idle() || it.node.0 < names.servers => true,
+        NodeName::Client(_) => false,
+        _ => names.count() <= FEW_NODES,
+    };
     names.nodes().map(inbox).filter(is_listed).collect()
 }
 
 /// Lists the timers of a node, the one that matters most first.
 fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
+    let role = run.scene.view.servers.iter().find(|it| it.node == node).map(|it| it.role);
+    let is_candidate = matches!(role, Some(RoleView::Candidate | RoleView::PreCandidate));
     let of = |is_twin| {
-        move |(timer, Countdown { due_us, .. }): (Timer, _)| Alarm { node, timer, is_twin, due_us }
+        move |(timer, Countdown { due_us, .. }): (Timer, _)| Alarm {
+            node,
+            timer,
+            is_twin,
+            is_candidate,
+            due_us,
+        }
     };
     let own = run.session.timers(node).into_iter().map(of(false));
     let mut all: Vec<_> =

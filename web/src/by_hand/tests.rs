@@ -49,6 +49,8 @@ fn an_inbox_shows_its_newest_messages_and_folds_the_others() {
     let term = |item: &Item<'_>| if let Item::Message(it) = item { it.term } else { None };
     assert_eq!(all[1].items.iter().filter_map(term).collect::<Vec<_>>(), [5, 4, 3, 2, 1]);
     assert_eq!(all[1].shown, ROWS);
+    let Item::Timer(repeat) = all[0].items[0] else { panic!("a candidate has a second timer") };
+    assert_eq!(super::words::alarm(crate::words::Language::English, repeat), "Ask again");
 }
 
 #[test]

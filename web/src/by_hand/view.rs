@@ -16,7 +16,8 @@ use crate::words::{choose, say};
 pub(crate) const TRAY: &str = "tray";
 /// A stopwatch.
 const TIMER: &str = "M7.5 1h5v1.6h-5zM10 4a7.3 7.3 0 1 1 0 14.6A7.3 7.3 0 0 1 10 4zm0 1.6\
-                     a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4zm-.8 1.6h1.6v3.7l2.4 1.5-.9 1.4-3.1-2z";
+                     a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4z\
+                     m-.8 1.6h1.6v3.7l2.4 1.5-.9 1.4-3.1-2z";
 
 /// Returns the text that a lab writes on a message, if any.
 pub(crate) type Says<'a> = &'a dyn Fn(&MessageView) -> Option<AttrValue>;

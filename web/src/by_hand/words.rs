@@ -14,6 +14,9 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
         Timer::Election | Timer::RequestTimeout | Timer::Silence => {
             choose!(language, "Time out", "Timeout")
         }
+        Timer::Heartbeat if alarm.is_candidate && layer == 0 => {
+            choose!(language, "Ask again", "Minta lagi")
+        }
         Timer::Heartbeat => "Heartbeat",
         Timer::Retry => choose!(language, "Retry", "Coba lagi"),
         Timer::Load => choose!(language, "Next request", "Permintaan baru"),

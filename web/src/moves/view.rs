@@ -180,6 +180,7 @@ impl Marks<'_> {
                 class={classes!("move", kind(&made[index]), is_open.then_some("open"))}
                 transform={format!("translate({} 0)", tenths(left))}
             >
+                <title>{ format!("{name}. {hint}") }</title>
                 <g
                     role="button"
                     tabindex="0"
@@ -191,7 +192,6 @@ impl Marks<'_> {
                     onpointercancel={page.on::<PointerEvent>(Action::Cancel)}
                     onkeydown={self.keys(index, to_us.is_some())}
                 >
-                    <title>{ format!("{name}. {hint}") }</title>
                     <rect y="0.5" width={tenths(whole_px)} height="18" rx="5" />
                     <text x="7" y="13.5">{ if has_label { label } else { String::new() } }</text>
                 </g>

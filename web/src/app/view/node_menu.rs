@@ -1,5 +1,6 @@
 //! Fills the menu of a node with the entries that apply on this page.
 
+use lockstep_core::lab::Choice;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -38,10 +39,16 @@ pub(crate) fn tool(model: &Model, page: &Context) -> Option<Html> {
     (model.interventions.tool != Tool::None).then(|| stage_card::actions(model, page))
 }
 
-/// Names the first verb of a run that has neither choices nor a workload.
+/// Names the first verb of a run that has neither choices nor a workload. After a request in a
+/// paused run, names Play.
 pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
     let run = &model.run;
     let is_idle = run.session.choices().is_empty() && run.session.config().load_us.is_none();
+    let is_now = run.applied().last().is_some_and(|it| it.0.time_us == run.scene.moment.time_us);
+    let is_paused = is_now && run.rests_at_step() && !run.scene.view.manual;
+    if is_paused && matches!(run.own_moves().last(), Some(Choice::Operate { .. })) {
+        return Some(say!(language, "Press Play to go on.", "Tekan Putar untuk melanjutkan."));
+    }
     if !is_idle || !shows(run.window.embed, Control::Act) {
         return None;
     }

@@ -44,7 +44,9 @@ impl Sentence {
             let remark = format!("{headline}. {}", lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
         }
-        match step.filter(|_| run.rests_at_step()) {
+        // By hand, the situation is the result of a round that has left nothing to deliver.
+        let is_settled = view.manual && view.messages.is_empty();
+        match step.filter(|step| run.rests_at_step() && !(step.is_bare && is_settled)) {
             Some(Narrated { sentence, rule, .. }) => Self {
                 headline: sentence,
                 is_failure: false,
@@ -86,15 +88,51 @@ impl Sentence {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::Lab;
-    use lockstep_core::sim::process::NodeId;
+    use lockstep_core::lab::{Choice, Lab};
+    use lockstep_core::raft::participant::Timer;
+    use lockstep_core::sim::process::{NodeId, TimerKind};
 
     use super::*;
     use crate::app::action::{Action, Open};
     use crate::app::features::interventions::verbs;
-    use crate::app::update::tests::{act, page, seek};
+    use crate::app::update::tests::{act, open_file, page, seek};
     use crate::app::view::node_menu::invitation;
+    use crate::by_hand;
+    use crate::by_hand::Action::{DeliverAll, Tap};
     use crate::interventions;
+
+    fn by_hand(file: &str, taps: &[by_hand::Action]) -> Sentence {
+        let mut model = page();
+        open_file(&mut model, file);
+        seek(&mut model, 0);
+        act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
+        act(&mut model, taps.iter().cloned().map(Action::ByHand));
+        Sentence::of(&model, Language::English)
+    }
+
+    #[test]
+    fn a_vote_that_has_split_is_called_so() {
+        let file = r#"{ "lockstep": 1, "lab": "raft", "config": { "servers": 2 } }"#;
+        let stand =
+            |node| Tap(Choice::Fire { node: NodeId(node), timer: Timer::Election.number() });
+        let Sentence { headline, remark, .. } =
+            by_hand(file, &[stand(0), stand(1), DeliverAll, DeliverAll]);
+        assert_eq!(headline, "Term 1 has no leader · 0 entries committed");
+        assert!(remark.starts_with("The vote is split"), "{remark}");
+        let open = by_hand(&file.replace('2', "3"), &[stand(0), stand(1)]).below;
+        assert!(open.ends_with("the vote may split."), "{open}");
+    }
+
+    #[test]
+    fn a_request_in_a_paused_run_asks_for_play() {
+        let (mut model, language) = (page(), Language::English);
+        act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
+        let call = verbs(&model.run, language, NodeId(0)).remove(0).call;
+        act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
+        assert!(invitation(&model, language).is_some_and(|it| it.starts_with("Press Play")));
+        seek(&mut model, 1_000_000);
+        assert_eq!(invitation(&model, language), None);
+    }
 
     #[test]
     fn a_new_run_says_what_to_do_and_then_tells_the_move_with_its_rule() {
@@ -109,9 +147,9 @@ mod tests {
         let begun = "You asked n1 to propose X. n1 begins ballot 1.1 and asks for promises.";
         assert_eq!(headline, begun);
         assert_eq!(rule, Some("A proposer begins a ballot above all that it has heard of."));
-        assert_eq!(invitation(&model, language), None);
 
         seek(&mut model, 1_000_000);
+        assert_eq!(invitation(&model, language), None);
         assert_eq!(Sentence::of(&model, language).rule, None, "the run rests at no step");
     }
 }

@@ -11,8 +11,10 @@ pub(super) const RULES: &[Entry] = &[
     heading("acceptor", "Acceptor", "Acceptor"),
     rule(
         "vote_yes",
-        "A participant puts its lock on disk before it votes yes. From then on it must obey.",
-        "Partisipan mencatat lock-nya di disk sebelum bersuara ya. Sejak itu ia wajib patuh.",
+        "A participant puts its lock on disk, votes yes, and must then obey. The payer votes \
+         first, unasked.",
+        "Partisipan mencatat lock di disk, bersuara ya, lalu wajib patuh. Pembayar bersuara \
+         lebih dulu.",
     ),
     rule(
         "vote_no",

@@ -1,7 +1,7 @@
 //! The sentences that are derived from the run: headline, explanations, money and figures.
 
 use lockstep_core::lab::declared::NodeView;
-use lockstep_core::lab::{LabView, Names};
+use lockstep_core::lab::{LabView, Names, NodeName};
 use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{DoubtView, Focus, Money, Scene};
 use lockstep_core::labs::commit::protocol::termination::Step;
@@ -68,6 +68,16 @@ impl<'a> Situation<'a> {
         self.doubts(focus).filter(move |(id, it)| self.node(*id).up && it.step != Step::Waiting)
     }
 
+    /// Tells whether only the coordinator could decide, is down, and has been missed.
+    fn is_blocked(self, focus: Focus) -> bool {
+        let in_doubt: NodeSet = self.doubts(focus).map(|it| it.0).collect();
+        let mut nodes = self.view.declared_nodes().iter();
+        self.scene.variant == Variant::TwoPhase
+            && in_doubt == focus.transaction.participants()
+            && nodes.any(|node| node.name == NodeName::Coordinator && !node.up)
+            && self.overdue(focus).next().is_some()
+    }
+
     /// Returns the protocol's name.
     pub(super) fn protocol(self) -> &'static str {
         let name = match self.scene.variant {
@@ -109,6 +119,11 @@ impl<'a> Situation<'a> {
                 language,
                 "The decision on {id} is {decision}, and has not reached {names}",
                 "Keputusan untuk {id} adalah {decision}, dan belum sampai ke {names}",
+            ),
+            (false, None) if self.is_blocked(focus) => say!(
+                language,
+                "{id} is blocked at {names} until the coordinator returns",
+                "{id} macet di {names} sampai koordinator kembali",
             ),
             (false, None) if self.overdue(focus).next().is_some() => say!(
                 language,

@@ -119,3 +119,13 @@ fn the_timeline_words_a_request() {
     let labels = Language::ALL.map(|language| language.choice_label(names, request));
     assert_eq!(labels, ["n1 pays out 30", "n1 membagikan 30"]);
 }
+
+#[test]
+fn a_transfer_is_called_blocked_only_if_no_participant_can_decide() {
+    let headline = |story| english(&at(story, 1_100)).headline();
+    let blocked = "T1 is blocked at n1, n2, n3 until the coordinator returns";
+    assert_eq!(headline("commit-blocks"), blocked);
+    for story in ["commit-ask-peer", "commit-three-phase", "commit-no-majority"] {
+        assert!(!headline(story).contains("blocked"), "{story}");
+    }
+}

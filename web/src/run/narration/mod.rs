@@ -29,6 +29,8 @@ pub struct Narrated {
     pub rule: Option<&'static str>,
     /// The node.
     pub node: NodeId,
+    /// Whether it names only an arrival or a timeout, because the protocol has noted no effect.
+    pub is_bare: bool,
 }
 
 /// A rule of any lab.
@@ -176,7 +178,12 @@ impl Run {
             _ => None,
         });
         let Some((_, event, effect)) = best.filter(|_| has_note || chosen.is_none()) else {
-            return chosen.map(|(node, sentence)| Narrated { sentence, rule: None, node });
+            return chosen.map(|(node, sentence)| Narrated {
+                sentence,
+                rule: None,
+                node,
+                is_bare: false,
+            });
         };
         let rule = if has_note {
             Rule::of(lab, event)
@@ -186,6 +193,7 @@ impl Run {
         };
         let rule = rule.filter(|rule| matches!(rule, Rule::Raft(_)) || !self.has_bug());
         Some(Narrated {
+            is_bare: !has_note,
             sentence: match chosen {
                 Some((_, chosen)) => format!("{chosen} {effect}"),
                 None => effect,
