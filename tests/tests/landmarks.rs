@@ -94,6 +94,8 @@ fn shows(scanned: &Scanned, landmark: Landmark) -> bool {
                 Choice::Restart(_)
                     | Choice::Resume(_)
                     | Choice::Fire { .. }
+                    | Choice::FireTwin { .. }
+                    | Choice::Manual(_)
                     | Choice::Heal { .. }
                     | Choice::HealAll
                     | Choice::Deliver(_)

@@ -9,7 +9,7 @@ use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::said;
-use crate::by_hand::Action::{DeliverAll, Tap};
+use crate::by_hand::Action::{DeliverAll, Switch, Tap};
 use crate::interventions::Command;
 use crate::run::{Play, Selection};
 
@@ -72,10 +72,9 @@ fn every_lab_tells_its_steps_and_never_a_disk_write() {
 #[test]
 fn a_round_of_steps_is_told_by_its_most_telling_one() {
     let mut model = page();
-    open_raft(&mut model, r#"{ "at": "0s", "manual": true }"#);
-    seek(&mut model, 0);
+    open_raft(&mut model, "");
     let timeout = Choice::Fire { node: NodeId(0), timer: Timer::Election.number() };
-    act(&mut model, [Tap(timeout), DeliverAll, DeliverAll].map(Action::ByHand));
+    act(&mut model, [Switch, Tap(timeout), DeliverAll, DeliverAll].map(Action::ByHand));
     let told = model.run.last_step(ENGLISH).expect("a round has steps").sentence;
     assert!(told.starts_with("n1 becomes the leader"), "{told}");
 }
