@@ -29,7 +29,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     }));
 }
 
-test("a token travels along its arrow, and opens its cache's menu", () =>
+test("a token travels along its arrow, and opens its cache's menu @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     const choices = [{ at: "5ms", client: "n1", read: "x" }, { at: "50ms", client: "n1", write: ["x", 1] }];
     await open(page);

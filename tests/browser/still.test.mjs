@@ -34,7 +34,7 @@ async function savedTexts(page) {
   return texts;
 }
 
-test("three commit protocols stand side by side, and are saved as SVG and PNG", () =>
+test("three commit protocols stand side by side, and are saved as SVG and PNG @quick", () =>
   withPage({ width: 1280, height: 720, folded: true }, async (page) => {
     await open(page);
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(BLOCKED));

@@ -28,7 +28,7 @@ for (const window of [{ width: 1280, height: 720 }, { width: 390, height: 844, h
     }));
 }
 
-test("a verb's default is changed in a story", () =>
+test("a verb's default is changed in a story @quick", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#story=first-election&step=5", told: true });
     await page.locator(".stage [data-node=n2]").click();
