@@ -40,6 +40,7 @@ for (const [name, options] of Object.entries({ laptop, phone })) {
       await handSwitch(page).click();
       assert.equal(await play(page, "V1 A V3 A T1 A T3 A T1 A A"), 13);
       const { digest } = await state(page);
+      await button(page, "Deliver nack 5.1 from n2 to n3").waitFor();
       await shoot(page, `by-hand-duel-${name}`);
       await assertAccessible(page);
       await play(page, "A");

@@ -41,7 +41,7 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
     const { time_us } = await state(page);
     assert.ok(time_us > 3_400_000 && time_us < 5_000_000, "while two servers are down");
-    assert.equal((await state(page)).lab, "pbft");
+    assert.match(await page.locator(".chooser > button").innerText(), /^PBFT\b/);
     await page.goBack();
     assert.equal(await slider.inputValue(), "100");
   }));

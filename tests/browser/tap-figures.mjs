@@ -40,8 +40,8 @@ async function measure(selectors) {
 for (const [name, [run, seconds]] of Object.entries(RUNS)) {
   await page.goto(url);
   await page.getByRole("switch", { name: "By hand" }).waitFor();
-  await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, seed: 3, ...run }));
-  await page.waitForFunction((lab) => globalThis.lockstep.state().lab === lab && globalThis.lockstep.state().seed === "3", run.lab);
+  await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, seed: 63, ...run }));
+  await page.waitForFunction(() => globalThis.lockstep.state().seed === "63");
   await page.evaluate((seconds) => globalThis.lockstep.seek(seconds), seconds);
   await page.waitForFunction((seconds) => globalThis.lockstep.state().time_us === seconds * 1e6, seconds);
   await page.getByRole("switch", { name: "By hand" }).click();

@@ -32,6 +32,8 @@ fn an_election_takes_three_taps_and_space_delivers_all() {
     let mut model = by_hand(Lab::Raft);
     send(&mut model, Action::DeliverAll);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::NothingWaits)));
+    act(&mut model, [crate::moves::Action::Undo, crate::moves::Action::Redo].map(Any::Moves));
+    assert_eq!(model.notice, None);
     time_out(&mut model, 1);
     send(&mut model, Action::DeliverAll);
     act(&mut model, [Any::Play(Play::Toggle)]);

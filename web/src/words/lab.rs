@@ -41,6 +41,11 @@ pub trait LabWords: Sync {
         language.lane_state(state)
     }
 
+    /// Tells whether any other trace event of the same step or tap describes it better.
+    fn is_minor(&self, _: &Own) -> bool {
+        false
+    }
+
     /// Returns the lab's own name for a timer, if it has one.
     fn timer(&self, _: Language, _: Timer) -> Option<&'static str> {
         None

@@ -30,7 +30,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
     if matches!(action, Action::Undo | Action::Redo) {
         model.interventions.node_menu = None;
-        model.notice.take_if(|it| matches!(it, Notice::Branched | Notice::Ignored(_)));
+        model.notice.take_if(|it| {
+            matches!(it, Notice::Branched | Notice::Ignored(_) | Notice::CannotDo(_))
+        });
     }
     let done = moves::update::update(&mut model.moves, &mut model.run, action);
     if let Some(telling) = model.story.as_mut().filter(|_| done.is_ok()) {

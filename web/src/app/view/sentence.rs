@@ -124,6 +124,20 @@ mod tests {
     }
 
     #[test]
+    fn a_round_of_the_cache_is_told_by_a_cache_and_not_by_the_directory() {
+        let (mut model, language) = (page(), Language::English);
+        act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
+        act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
+        for (node, rounds) in [(0, 2), (1, 3)] {
+            let call = verbs(&model.run, language, NodeId(node)).remove(0).call;
+            act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
+            act(&mut model, (0..rounds).map(|_| Action::ByHand(DeliverAll)));
+        }
+        let headline = Sentence::of(&model, language).headline;
+        assert!(headline.starts_with("n2"), "{headline}");
+    }
+
+    #[test]
     fn a_request_in_a_paused_run_asks_for_play() {
         let (mut model, language) = (page(), Language::English);
         act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);

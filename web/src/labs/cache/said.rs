@@ -5,6 +5,7 @@ use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::planted::Area;
+use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
@@ -20,6 +21,10 @@ pub(crate) struct CacheWords;
 pub(crate) static WORDS: CacheWords = CacheWords;
 
 impl LabWords for CacheWords {
+    fn is_minor(&self, note: &Own) -> bool {
+        matches!(note, Own::Cache(Note::DirectoryMoved { .. }))
+    }
+
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
         let Check::Cache(check) = check else { return [""; 2] };
         language.cache_check(check)

@@ -105,7 +105,7 @@ impl Drawing for PaxosDrawing {
     }
 
     fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        Some(message_text(shown, message, &["ballot"]))
+        Some(message_text(shown, message, &["ballot", "promised"]))
     }
 
     fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {

@@ -92,6 +92,7 @@ impl Weight {
             What::Synced | What::Persisted | What::Sent { .. } => return None,
             What::Chosen(_) | What::Noted(Note::Invoked { .. }) => return None,
             What::Noted(_) if Rule::of(lab, event).is_some_and(Rule::is_minor) => Self::MinorNote,
+            What::Noted(Note::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
             What::Noted(Note::Own(_)) if lab.has_raft() => Self::LabNote,
             What::Noted(_) => Self::Note,
             _ => Self::Cause,
