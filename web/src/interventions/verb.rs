@@ -1,6 +1,6 @@
 //! Verbs: the requests that a node's menu offers first, such as "Write here" and "Propose".
 //!
-//! A verb is one action, a [`Call`]. [`choices`] turns it into the choices of one move.
+//! A verb is one action, a [`Call`]. `choices` turns it into the choices of one move.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::machine::Ask;
