@@ -119,7 +119,26 @@ impl Session {
     /// Advances a reader up to step `last`, by at most `most` steps, and returns the events.
     #[must_use]
     pub fn read(&self, reader: &mut EventReader, last: u64, most: u64) -> Vec<Event> {
-        self.history.read(&mut reader.0, last.min(MAX_STEPS), most)
+        self.read_to(reader, Goal::Steps(last.min(MAX_STEPS)), most)
+    }
+
+    /// Advances a reader up to `goal`. A step of users' code counts as several of `most`.
+    fn read_to(&self, reader: &mut EventReader, goal: Goal, most: u64) -> Vec<Event> {
+        let (mut events, mut left) = (Vec::new(), most);
+        loop {
+            let slice = left.min(self.longest_slice());
+            let (steps, work) = (reader.steps(), reader.run().load().work);
+            let read = self.history.read_to(&mut reader.0, goal, slice);
+            if events.is_empty() {
+                events = read
+            } else {
+                events.extend(read)
+            }
+            left = left.saturating_sub(slice + reader.run().load().work - work);
+            if left == 0 || reader.steps() - steps < slice {
+                return events;
+            }
+        }
     }
 
     /// Returns the time of a reader's next step in microseconds, or `None` if there is none.
@@ -130,7 +149,7 @@ impl Session {
     /// Advances a reader up to `moment`, by at most `most` steps, and returns the events.
     #[must_use]
     pub fn read_until(&self, reader: &mut EventReader, moment: Moment, most: u64) -> Vec<Event> {
-        self.history.read_to(&mut reader.0, Goal::Moment(moment), most)
+        self.read_to(reader, Goal::Moment(moment), most)
     }
 
     /// Counts the explored steps of a branch that precede `moment`.

@@ -122,6 +122,8 @@ pub(crate) enum Fact {
     Beside,
     /// The choices of a branch that continue a move, in the form of [`Self::ByHand`].
     Joined(u16, Vec<u16>),
+    /// The user's program: the version of its sandbox, and its code.
+    Program(u8, String),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

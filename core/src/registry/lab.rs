@@ -55,6 +55,17 @@ impl Lab {
         matches!(self, Self::Raft)
     }
 
+    /// Tells whether the lab's servers run the user's program.
+    #[must_use]
+    pub const fn has_program(self) -> bool {
+        matches!(self, Self::Code)
+    }
+
+    /// Lists the labs that bring their own protocol, with stories and planted bugs.
+    pub fn with_protocol() -> impl Iterator<Item = Self> + Clone {
+        Self::ALL.into_iter().filter(|lab| !lab.has_program())
+    }
+
     /// Tells whether some of the lab's nodes write to disk.
     #[must_use]
     pub fn has_disks(self) -> bool {

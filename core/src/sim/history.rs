@@ -37,6 +37,9 @@ const MAX_KEYFRAMES: usize = 256;
 /// The maximum total number of pending messages in a branch's keyframes. A run with many messages
 /// in flight keeps fewer keyframes.
 const MAX_KEPT_MESSAGES: usize = 100_000;
+/// The maximum memory that keyframes keep alive by their [load](super::monitor::Load), in bytes.
+const MAX_KEPT_BYTES: usize = 128 << 20;
+
 /// The initial distance between keyframes, in steps.
 const FIRST_SPACING: u64 = 256;
 
@@ -525,7 +528,10 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
 
     fn keeps_too_much(&self) -> bool {
         let messages = self.keyframes.iter().map(|frame| frame.world.under_way());
-        self.keyframes.len() > MAX_KEYFRAMES || messages.sum::<usize>() > MAX_KEPT_MESSAGES
+        let load = self.keyframes.last().map(|frame| frame.load()).unwrap_or_default();
+        self.keyframes.len() > MAX_KEYFRAMES
+            || messages.sum::<usize>() > MAX_KEPT_MESSAGES
+            || load.shared_bytes + self.keyframes.len() * load.own_bytes > MAX_KEPT_BYTES
     }
 
     /// Returns the number of choices before `moment`.

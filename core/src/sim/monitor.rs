@@ -19,6 +19,17 @@ pub enum Coming<'a, P: Process> {
     Choice(&'a Choice<P::Operation>),
 }
 
+/// The costs of a run that its steps and messages do not show. Only runs of users' code have any.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Load {
+    /// The work since the start of the run, as a number of ordinary steps that take as long.
+    pub work: u64,
+    /// The memory that one more copy of the run may keep alive, in bytes.
+    pub own_bytes: usize,
+    /// The memory that all copies of all runs on this thread share, in bytes.
+    pub shared_bytes: usize,
+}
+
 /// An observer of a run of `P`.
 pub trait Monitor<P: Process>: Clone + Debug {
     /// Observes the initial world. Called once.
@@ -31,6 +42,11 @@ pub trait Monitor<P: Process>: Clone + Debug {
 
     /// Observes the world after every step.
     fn observe(&mut self, stepped: Stepped, world: &World<P>);
+
+    /// Returns the run's hidden costs. They limit slices of work and keyframes, but never a step.
+    fn load(&self, _world: &World<P>) -> Load {
+        Load::default()
+    }
 
     /// Returns the number of the node's *aspects*: states that the timeline draws in separate
     /// lanes. The number is at least one and never changes.

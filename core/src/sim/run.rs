@@ -5,7 +5,7 @@
 //! beginning and a replay from a keyframe cannot disagree.
 
 use super::choice::Choice;
-use super::monitor::{Coming, Monitor};
+use super::monitor::{Coming, Load, Monitor};
 use super::process::Process;
 use super::time::{LONGEST_RUN_US, Moment};
 use super::world::{Next, Stepped, World};
@@ -38,6 +38,12 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
     pub fn new(world: World<P>, mut monitor: M) -> Self {
         monitor.begin(&world);
         Self { world, monitor, applied: 0 }
+    }
+
+    /// Returns the run's hidden costs.
+    #[must_use]
+    pub fn load(&self) -> Load {
+        self.monitor.load(&self.world)
     }
 
     /// Returns the number of choices applied so far.

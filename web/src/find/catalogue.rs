@@ -92,7 +92,7 @@ impl Group {
     /// Lists the groups of the labs that have no shelf.
     pub(super) fn unshelved() -> impl Iterator<Item = Self> {
         let has_no_shelf = |lab: &Lab| SHELVES.iter().all(|shelf| !shelf.labs.contains(lab));
-        Lab::ALL.into_iter().filter(has_no_shelf).map(Self::Lab)
+        Lab::with_protocol().filter(has_no_shelf).map(Self::Lab)
     }
 
     /// The topic that it is; broken rules are none.

@@ -122,7 +122,7 @@ impl Parts<'_> {
             <div class="row">
                 <label for="lab">{ language.which_lab() }</label>
                 <select id="lab" name="lab" class="field" {onchange}>
-                    { for Lab::ALL.map(option) }
+                    { for Lab::with_protocol().map(option) }
                 </select>
             </div>
         }

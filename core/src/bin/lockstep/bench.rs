@@ -107,7 +107,7 @@ fn measure() -> io::Result<()> {
 
 /// Measures the steps of each declared lab, beside Raft's in the same run.
 fn declared_labs(output: &mut impl Write, of_raft: f64) -> io::Result<()> {
-    for lab in Lab::manifests().map(|manifest| manifest.lab) {
+    for lab in Lab::with_protocol().filter(|lab| lab.manifest().is_some()) {
         let work = |steps| bench::steps(lab, steps, true).digest().value();
         let with_checks = median((0..RUNS).map(|_| steps_a_second(work)).collect());
         let servers = bench::workload(lab).servers;

@@ -2,7 +2,7 @@
 
 use std::marker::PhantomData;
 
-use super::timing::{Timing, is_at_rest};
+use super::timing::{Timing, expiries_us, is_at_rest};
 use super::{Manifest, Protocol};
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Check, Kind, Now, outage};
@@ -140,6 +140,26 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub const fn fault_free_since_us(&self) -> Option<u64> {
         self.timing.fault_free_since_us
+    }
+
+    /// Tells whether a timer may have expired late, because the run was led by hand.
+    #[must_use]
+    pub fn has_late_timers(&self) -> bool {
+        self.world.has_late_timers()
+    }
+
+    /// Returns the time of the last intervention other than a request.
+    #[must_use]
+    pub const fn last_fault_us(&self) -> u64 {
+        self.timing.changed_us
+    }
+
+    /// Returns a time until which the run stays as it is, unless somebody intervenes: the next
+    /// expiry of a timer if nothing else is pending, and otherwise now.
+    #[must_use]
+    pub fn unchanged_until_us(&self) -> u64 {
+        let next_us = || expiries_us(self.world).min().unwrap_or(u64::MAX);
+        if self.world.is_idle() { next_us().max(self.now_us()) } else { self.now_us() }
     }
 
     /// Tells whether a node is up and not *stopped*. In a [replicated](Manifest::is_replicated)

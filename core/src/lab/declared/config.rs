@@ -1,6 +1,6 @@
 //! The configuration of a declared lab: one number for each row of its manifest.
 
-use super::{Manifest, Number};
+use super::{Manifest, Number, Program};
 use crate::format::{ConfigProblem, Must};
 use crate::lab::cluster::answers::OF_STORE;
 use crate::lab::machine::Ask;
@@ -24,6 +24,9 @@ pub struct Config {
     pub settings: Vec<u64>,
     /// The bugs that are planted from the start, sorted.
     pub bugs: Vec<AnyBug>,
+    /// The user's code, in a lab that [runs one](Lab::has_program). Without it, the servers do
+    /// nothing.
+    pub program: Option<Program>,
 }
 
 impl Config {
@@ -39,15 +42,23 @@ impl Config {
         self.parameter(parameter) * MILLISECOND_US
     }
 
-    /// Lists the facts that a link stores for parameters that differ from `default`.
+    /// Lists the facts that a link stores for the program, and for parameters that differ from
+    /// `default`.
     pub(crate) fn facts(&self, default: &Self) -> Vec<Fact> {
         let pairs = (0..).zip(self.parameters.iter().zip(&default.parameters));
         let changed = pairs.filter(|(_, (value, default))| value != default);
-        changed.map(|(index, (value, _))| Fact::Parameter(index, *value)).collect()
+        let program =
+            self.program.iter().map(|it| Fact::Program(it.sandbox, it.source.to_string()));
+        changed.map(|(index, (value, _))| Fact::Parameter(index, *value)).chain(program).collect()
     }
 
-    /// Applies a link's fact. Returns `false` if the lab has no such parameter.
+    /// Applies a link's fact. Returns `false` if the lab has no such parameter, or if the
+    /// program's sandbox is unknown.
     pub(crate) fn set_fact(&mut self, fact: &Fact) -> bool {
+        if let Fact::Program(sandbox, source) = fact {
+            let program = Program { sandbox: *sandbox, source: source.as_str().into() };
+            return self.program.insert(program).has_known_sandbox();
+        }
         let Fact::Parameter(index, value) = *fact else { return false };
         self.parameters.get_mut(usize::from(index)).map(|slot| *slot = value).is_some()
     }
@@ -58,6 +69,12 @@ impl LabConfig {
     #[must_use]
     pub const fn declared(&self) -> Option<&Config> {
         if let OwnConfig::Declared(config) = &self.own { Some(config) } else { None }
+    }
+
+    /// Returns the user's program, if the run has one.
+    #[must_use]
+    pub const fn program(&self) -> Option<&Program> {
+        if let Some(config) = self.declared() { config.program.as_ref() } else { None }
     }
 
     /// Tells whether the user's requests go to clients of the key-value store.
@@ -147,7 +164,7 @@ impl Setup for Manifest {
     fn usual(&self) -> LabConfig {
         let defaults = |rows: &[Number]| rows.iter().map(|row| row.default).collect();
         let (parameters, settings) = (defaults(self.parameters), defaults(self.settings));
-        let own = Config { lab: self.lab, parameters, settings, bugs: Vec::new() };
+        let own = Config { lab: self.lab, parameters, settings, bugs: Vec::new(), program: None };
         let mut config = LabConfig { own: OwnConfig::Declared(own), ..LabConfig::default() };
         (config.servers, config.clients) = (self.servers.default, self.clients.default);
         config.network.delay_min_us = self.delay_us.low;
@@ -194,9 +211,11 @@ impl Setup for Manifest {
         if own.parameters.len() != self.parameters.len()
             || own.settings.len() != self.settings.len()
             || own.bugs.iter().any(|bug| bug.lab() != self.lab)
+            || own.program.is_some() && !self.lab.has_program()
         {
             return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
         }
+        own.program.iter().try_for_each(Program::check)?;
         for (row, value) in self.parameters.iter().zip(&own.parameters) {
             row.check(*value)?;
         }

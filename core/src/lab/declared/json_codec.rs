@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 use super::config::own;
-use super::{Manifest, Number, Request};
+use super::{Manifest, Number, Program, Request};
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
@@ -41,6 +41,16 @@ impl Number {
     }
 }
 
+/// Reads `code`, a text or a list of lines, and `sandbox`.
+fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, Problem> {
+    let Some(code) = fields.get("code") else { return Ok(None) };
+    let lines = code.list().unwrap_or_else(|_| vec![code]);
+    let lines = lines.iter().map(Reader::text).collect::<Result<Vec<_>, _>>()?;
+    let mut program = Program { source: lines.join("\n").into(), ..Program::new("") };
+    fields.read("sandbox", &mut program.sandbox, Reader::few)?;
+    Ok(Some(program))
+}
+
 impl JsonCodec for Manifest {
     fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
         fields.read("servers", &mut config.servers, Reader::few)?;
@@ -54,7 +64,16 @@ impl JsonCodec for Manifest {
         let values = config.declared_mut().into_iter().flat_map(|own| &mut own.parameters);
         let mut pairs = self.parameters.iter().zip(values);
         pairs.try_for_each(|(row, value)| fields.read(row.name, value, |field| row.read(field)))?;
-        // A file that leaves the clients out gets as many as its other numbers need.
+        if let Some(own) = config.declared_mut().filter(|_| self.lab.has_program()) {
+            own.program = read_program(fields)?;
+        }
+        // A file that leaves a count out gets as many nodes as its other numbers need.
+        if let Some(bounds) = self
+            .narrowed("servers", config)
+            .filter(|_| self.lab.has_program() && !fields.has("servers"))
+        {
+            config.servers = bounds.clamp(config.servers.into()).try_into().unwrap_or(u8::MAX);
+        }
         if let Some(bounds) = self.narrowed("clients", config).filter(|_| !fields.has("clients")) {
             config.clients = bounds.clamp(config.clients.into()).try_into().unwrap_or(u8::MAX);
         }
@@ -66,6 +85,10 @@ impl JsonCodec for Manifest {
             if *value != row.default {
                 object.insert(row.name.to_owned(), row.write(*value));
             }
+        }
+        if let Some(program) = config.program() {
+            object.insert("sandbox".to_owned(), program.sandbox.into());
+            object.insert("code".to_owned(), program.source.split('\n').collect());
         }
     }
 

@@ -22,7 +22,7 @@ impl<Look> Label<Look> {
 }
 
 /// The shape of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Shape {
     /// An arrow: suits a request.
     Arrow,

@@ -328,7 +328,7 @@ pub enum TimerRole {
 
 impl TimerRole {
     /// Returns the shared timer that has this role.
-    pub(super) const fn timer(self) -> Timer {
+    pub(crate) const fn timer(self) -> Timer {
         match self {
             Self::Election => Timer::Election,
             Self::Heartbeat => Timer::Heartbeat,

@@ -19,6 +19,7 @@ mod looks;
 mod macros;
 mod manifest;
 mod monitor;
+mod program;
 mod quiz;
 mod rule;
 mod store;
@@ -34,6 +35,8 @@ pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
 pub(crate) use macros::{declare, stories};
 pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+pub(crate) use monitor::checker;
+pub use program::Program;
 pub use rule::Rule;
 pub use store::BoxedCaller;
 pub use view::{NodeView, Picture, View};
@@ -43,6 +46,7 @@ pub use super::query::{Answers, Max, Question, Subject, Topic, Values};
 pub use super::{Lab, Names};
 pub use crate::check::Assumption;
 pub use crate::sim::liar::Edit;
+pub use crate::sim::monitor::Load;
 
 use crate::raft::exchange::Exchange;
 use crate::sim::process::{NodeId, Process};
@@ -67,6 +71,11 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
 
     /// Returns the current value of a setting, numbered as in [`Process::set`].
     fn setting(&self, _setting: u16) -> Option<u64> {
+        None
+    }
+
+    /// Returns the name that the node has given a timer. By default, a timer is named by its role.
+    fn timer_name(&self, _timer: Self::Timer) -> Option<&'static str> {
         None
     }
 
@@ -156,6 +165,16 @@ pub trait Checker<P: Protocol>: Clone + 'static {
     /// framework itself watches the requests of the store's clients.
     fn waiting_since_us(&self, _check: usize, _world: &Observed<'_, P>) -> Option<u64> {
         None
+    }
+
+    /// Tells whether the check with this index applies to the run. Results list only those that do.
+    fn applies(&self, _check: usize) -> bool {
+        true
+    }
+
+    /// Returns the run's hidden costs, in a lab that [has a program](Lab::has_program).
+    fn load(&self, _world: &Observed<'_, P>) -> Load {
+        Load::default()
     }
 
     /// Returns the broken assumption of the protocol's own that explains overdue work, if any.

@@ -11,11 +11,13 @@ use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, 
 use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::progress::unserved_client;
-use crate::lab::{Choice, LabConfig, LabView, Names, Node};
+use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names, Node};
 use crate::raft::message::Message;
+use crate::raft::participant::Timer;
 use crate::registry::OwnView;
-use crate::sim::monitor::Coming;
+use crate::sim::monitor::{Coming, Load};
 use crate::sim::node_set::NodeSet;
+use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::world::{Stepped, World};
 
 /// The monitor of the lab whose protocol is `P`.
@@ -27,6 +29,11 @@ pub(super) struct Monitor<P: Protocol> {
     progress: Progress,
     /// The time after which unfinished work is overdue.
     patience_us: u64,
+}
+
+/// Returns the checker of a run, if the run's protocol is `P`.
+pub(crate) fn checker<P: Protocol>(monitor: &LabMonitor) -> Option<&P::Checker> {
+    monitor.own_as::<Monitor<P>>().map(|own| &own.checker)
 }
 
 impl<P: Protocol> Monitor<P> {
@@ -132,6 +139,20 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
 
     fn failures(&self) -> Vec<(Check, &Failure)> {
         self.findings.failures().collect()
+    }
+
+    fn applies(&self, check: Check) -> bool {
+        let index = P::MANIFEST.all_checks().position(|own| own == check);
+        index.is_none_or(|index| self.checker.applies(index))
+    }
+
+    fn load(&self, world: &World<Node>) -> Load {
+        self.checker.load(&self.observed(world))
+    }
+
+    fn timer_name(&self, world: &World<Node>, node: NodeId, timer: Timer) -> Option<&'static str> {
+        let index = P::MANIFEST.timers.iter().position(|role| role.timer() == timer)?;
+        world.node(node).process.own::<P>()?.timer_name(P::Timer::ALL[index])
     }
 
     fn is_settling(&self) -> bool {

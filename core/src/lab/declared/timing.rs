@@ -121,7 +121,7 @@ pub(super) fn is_at_rest(world: &World<Node>) -> bool {
 }
 
 /// Lists the times at which the running timers expire.
-fn expiries_us(world: &World<Node>) -> impl Iterator<Item = u64> {
+pub(super) fn expiries_us(world: &World<Node>) -> impl Iterator<Item = u64> {
     let timers = &Timer::ALL[..Timer::PLAIN];
     let of_node = move |id| {
         // A client with a caller asks again by itself: its giving up ends no fault.

@@ -21,6 +21,7 @@
 mod bias;
 mod by_hand;
 mod coverage;
+mod directed;
 mod family;
 mod fault;
 mod inject;
@@ -48,6 +49,7 @@ use crate::raft::Participant;
 use crate::registry;
 use crate::sim::run::Run;
 pub(crate) use coverage::{BRANCHES, prefixed};
+pub(crate) use directed::directed;
 pub(crate) use fault::Fault;
 pub(crate) use nemesis::{Ending, Nemesis, Purpose, Run as LabRun};
 pub(crate) use own::FaultModel;

@@ -29,6 +29,7 @@ use crate::sim::process::NodeId;
 use crate::sim::random::Probability;
 use crate::sim::run::{Goal, Run as AnyRun};
 use crate::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
+use crate::sim::world::Stepped;
 
 /// The number of choices after which the nemesis injects no more faults.
 const MAX_CHOICES: usize = 600;
@@ -200,19 +201,48 @@ impl Nemesis {
     /// Advances the run to `time_us`, with the choices that fall due. Returns `false` if the run
     /// has ended instead.
     pub(super) fn wait_until(&mut self, run: &mut Run, time_us: u64) -> bool {
+        while self.step_before(run, time_us).is_some() {}
+        !self.has_ended(run)
+    }
+
+    /// Takes the next step before `time_us`, after the choices that fall due until then. Returns
+    /// `None` if the run has ended, or has reached that time.
+    pub(crate) fn step_before(&mut self, run: &mut Run, time_us: u64) -> Option<Stepped> {
         let time_us = time_us.min(LONGEST_RUN_US);
-        loop {
+        while !self.has_ended(run) {
             let goal = Goal::Moment(Moment::before(self.due_us.min(time_us)));
-            if self.ending.has_come(run) {
-                return false;
-            } else if run.step(&self.choices, goal).is_some() {
-                continue;
+            if let Some(stepped) = run.step(&self.choices, goal) {
+                return Some(stepped);
             } else if self.due_us > time_us {
                 run.settle(goal);
-                return true;
+                break;
             }
             self.catch_up(run);
         }
+        None
+    }
+
+    /// Tells whether a failure has ended the run.
+    pub(crate) fn has_ended(&self, run: &Run) -> bool {
+        self.ending.has_come(run)
+    }
+
+    /// Makes the choices of an earlier run again, each at its moment, unless the run ends first.
+    pub(crate) fn repeat(&mut self, run: &mut Run, choices: &[Timed]) {
+        for (moment, choice) in choices {
+            let goal = Goal::Moment(*moment);
+            while !self.has_ended(run) && run.step(&self.choices, goal).is_some() {}
+            if self.has_ended(run) {
+                return;
+            }
+            self.act_at(run, *moment, choice.clone(), Purpose::Script);
+        }
+    }
+
+    /// Cancels all scheduled choices.
+    pub(crate) fn cancel_later(&mut self) {
+        self.later.clear();
+        self.due_us = u64::MAX;
     }
 
     /// Advances the run until a step leaves a node exposed, and returns that node. Gives up after
@@ -302,8 +332,7 @@ impl Nemesis {
     /// Heals all faults and continues the run, so that the checks can see whether the cluster
     /// recovers.
     fn end_faults(&mut self, run: &mut Run) {
-        self.later.clear();
-        self.due_us = u64::MAX;
+        self.cancel_later();
         let held: Vec<MessageId> = run
             .world
             .flights()

@@ -178,6 +178,28 @@ impl FaultProfile {
         profile
     }
 
+    /// Returns a profile that draws no faults by itself. Those that are injected last up to 1 s.
+    pub(crate) fn plain(config: &LabConfig) -> Self {
+        const LONGEST_US: u64 = 1_000 * MILLISECOND_US;
+        Self {
+            config: config.clone(),
+            weights: [0; Fault::MAX],
+            gap: 1,
+            steps: 0,
+            fault_free: false,
+            lasts_us: Bounds::new(LONGEST_US / 32, LONGEST_US),
+            drift_ppm: 1,
+            settable: Vec::new(),
+            own_settable: Vec::new(),
+            slowest_us: LONGEST_US,
+            loses: true,
+            rests_us: 0,
+            leaves_dead: false,
+            only_reads: false,
+            aim: Aim::default(),
+        }
+    }
+
     /// Draws a profile for the user's configuration, which it leaves unchanged.
     pub(crate) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
         let mut profile = Self::draw(rng, Demand { lab: config.lab(), wild, bug: None });

@@ -67,18 +67,21 @@ impl Trial {
     }
 
     /// Replays until `is_enough` holds, the run ends, or `most_steps` steps are taken. Returns the
-    /// run and the number of steps.
+    /// run and the number of steps. Both numbers include the [work](crate::sim::monitor::Load) of
+    /// users' code.
     fn play(
         &self,
         most_steps: u64,
         is_enough: impl Fn(&Run<Participant<Machine>, LabMonitor>) -> bool,
     ) -> (Run<Participant<Machine>, LabMonitor>, u64) {
         let mut run = self.config.begin(self.seed, false);
-        let mut steps = 0;
+        let effort = |run: &Run<_, LabMonitor>| run.world.steps() + run.load().work;
         let goal = Goal::Moment(self.end);
-        while steps < most_steps && !is_enough(&run) && run.step(&self.choices, goal).is_some() {
-            steps += 1;
-        }
+        while effort(&run) < most_steps
+            && !is_enough(&run)
+            && run.step(&self.choices, goal).is_some()
+        {}
+        let steps = effort(&run);
         (run, steps)
     }
 }

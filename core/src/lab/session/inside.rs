@@ -23,6 +23,13 @@ impl Session {
         Timer::ALL.iter().filter_map(running).collect()
     }
 
+    /// Returns the name that a node has given a timer, in a lab whose nodes name their timers.
+    #[must_use]
+    pub fn timer_name(&self, node: NodeId, timer: Timer) -> Option<&'static str> {
+        let run = self.history.run();
+        run.monitor.own()?.timer_name(&run.world, node, timer)
+    }
+
     /// Counts the operations that the clients have completed or abandoned.
     #[must_use]
     pub fn completed_operations(&self) -> u64 {

@@ -29,7 +29,7 @@ impl Family {
     /// Returns the labs of this family. The two generals, who cannot agree, follow the protocols
     /// that can.
     pub(crate) fn labs(self) -> impl Iterator<Item = Lab> {
-        let others = Lab::ALL.into_iter().filter(|lab| *lab != Lab::Generals);
+        let others = Lab::with_protocol().filter(|lab| *lab != Lab::Generals);
         others.chain([Lab::Generals]).filter(move |lab| Self::of(*lab) == self)
     }
 

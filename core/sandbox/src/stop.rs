@@ -1,0 +1,49 @@
+//! The reasons for which code in the sandbox stops.
+
+/// The end of a heap. It handles no further events.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Stop {
+    /// The reason.
+    pub cause: Cause,
+    /// The line of the user's code, counted from 1, if the engine knows it.
+    pub line: Option<u32>,
+}
+
+/// The reason for a [`Stop`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Cause {
+    /// An error that the code did not catch, as JavaScript prints it. The text is untrusted.
+    Thrown(String),
+    /// One event took more than its fuel.
+    Fuel,
+    /// Calls or values were nested too deeply.
+    Depth,
+    /// The heap is full.
+    Memory,
+    /// One event had too many effects.
+    Output,
+    /// The engine trapped for another reason.
+    Trap,
+    /// The host has no engine. This says nothing about the code.
+    NoEngine,
+}
+
+impl From<Cause> for Stop {
+    fn from(cause: Cause) -> Self {
+        Self { cause, line: None }
+    }
+}
+
+impl Stop {
+    /// Parses the prelude's description of an error: a line or 0, a space, and the error's text.
+    pub(crate) fn described(description: &str) -> Self {
+        let (line, text) = description.split_once(' ').unwrap_or(("0", description));
+        let cause = match text {
+            "InternalError: interrupted" => Cause::Fuel,
+            "InternalError: out of memory" => Cause::Memory,
+            "RangeError: Maximum call stack size exceeded" => Cause::Depth,
+            _ => Cause::Thrown(text.to_owned()),
+        };
+        Self { cause, line: line.parse().ok().filter(|line| *line > 0) }
+    }
+}

@@ -1,0 +1,36 @@
+//! Agreement and validity of one decision (Lamport, *Paxos Made Simple*, §2.1).
+
+use serde_json::Value as Json;
+
+use super::Finding;
+use crate::labs::code::node::{Call, Outcome, shortened};
+use crate::raft::store::Text;
+use crate::sim::process::NodeId;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Decision {
+    /// The values that have reached a server, as JSON. Each client has one.
+    proposed: Vec<Text>,
+    /// The first answer, and the server that gave it.
+    first: Option<(NodeId, Text)>,
+}
+
+impl Decision {
+    pub(super) fn propose(&mut self, request: &Json) {
+        let value: Text = request["value"].to_string().into();
+        if !self.proposed.contains(&value) {
+            self.proposed.push(value);
+        }
+    }
+
+    pub(super) fn observe(&mut self, client: NodeId, call: &Call) -> Option<Finding> {
+        let Outcome::Answered(server, Some(value)) = &call.outcome else { return None };
+        // Validity: only a proposed value may be chosen.
+        if !self.proposed.contains(value) {
+            return Some(Finding::NotProposed { client, value: shortened(value, 40) });
+        }
+        // Agreement: only a single value is chosen.
+        let first = self.first.get_or_insert_with(|| (*server, value.clone())).clone();
+        (first.1 != *value).then(|| Finding::TwoDecisions([first, (*server, value.clone())]))
+    }
+}

@@ -1,0 +1,296 @@
+//! What a check has found, and its sentence in English.
+//!
+//! A sentence says what happened, and never how to fix it. Values are shortened JSON, and they are
+//! untrusted.
+
+use lockstep_sandbox::Cause;
+
+use crate::lab::Names;
+use crate::labs::code::{Check, Halt, Reason};
+use crate::raft::store::Text;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+
+/// A client's request with its answer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Exchange {
+    /// The client.
+    pub client: NodeId,
+    /// The request, such as `put x "a1;"`.
+    pub request: Text,
+    /// The answer, if the request has one and has got it.
+    pub answer: Option<Text>,
+    /// The time of the reply, in microseconds, if there was one.
+    pub answered_us: Option<u64>,
+}
+
+/// The facts of a check's failure. Indexes of a log count from 1.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[expect(missing_docs, reason = "each variant's comment names its fields")]
+pub enum Finding {
+    /// The code of `node` has stopped.
+    Halted { node: NodeId, halt: Halt },
+    /// n1 has `sent` more messages to the echo server than its `requests` allow.
+    TooManyEchoes { sent: u64, requests: u64 },
+    /// n1 has answered request `id` with `token` instead of `expected`.
+    WrongToken { id: u64, token: Text, expected: Text },
+    /// n1 has not answered request `id`.
+    NoReply { id: u64 },
+    /// No order explains the `wrong` answer together with the `others`.
+    NotLinearizable { wrong: Exchange, others: Vec<Exchange> },
+    /// A `read` has returned a value that holds one `write` twice.
+    AppliedTwice { read: Exchange, write: Text },
+    /// The `client` has been told a `value` that no server had been asked for.
+    NotProposed { client: NodeId, value: Text },
+    /// Two servers, or one twice, have answered with these different values.
+    TwoDecisions([(NodeId, Text); 2]),
+    /// The `client` gets no answer, while the servers in `down` are down.
+    Unserved { client: NodeId, down: NodeSet },
+    /// The `node` has delivered a `value` that nobody has posted.
+    NeverPosted { node: NodeId, value: Text },
+    /// The `node` has delivered `value` again.
+    DeliveredTwice { node: NodeId, value: Text },
+    /// The `node` has delivered `value` without `earlier`, which `origin` had when it got `value`.
+    OutOfOrder { node: NodeId, value: Text, origin: NodeId, earlier: Text },
+    /// The `node` has not delivered its own post `value` in time.
+    OwnPostLate { node: NodeId, value: Text },
+    /// The `node` has not delivered `value`, posted at `origin` and delivered `by` these living nodes.
+    NotDelivered { node: NodeId, value: Text, origin: NodeId, by: NodeSet },
+    /// The `node` does not show `field` as the challenge asks.
+    FieldMissing { node: NodeId, field: &'static str },
+    /// The `nodes` have both been leader in `term`.
+    TwoLeaders { term: u64, nodes: [NodeId; 2] },
+    /// The `node` leads `term`, in which it has `heard` only from these other servers.
+    MinorityLeader { node: NodeId, term: u64, heard: NodeSet },
+    /// No leader lasts.
+    NoStableLeader,
+    /// The `node` shows a `commit` above the `length` of its log.
+    CommitBeyondLog { node: NodeId, commit: usize, length: usize },
+    /// Two servers, or one twice, have committed these different `entries` at `index`.
+    CommitsDiffer { index: usize, entries: [(NodeId, Text); 2] },
+    /// The `node` is the first to commit `index`, and is not the leader.
+    CommitWithoutLeader { node: NodeId, index: usize },
+    /// The `node` lacks the entry of `term` at `index`, committed `by` a server, and its log is as
+    /// up to date as those of the `voters`.
+    CommitCanBeLost { index: usize, term: u64, by: NodeId, node: NodeId, voters: NodeSet },
+    /// The `server` has answered a write `request` of `client` that no committed entry holds.
+    WriteNotCommitted { client: NodeId, server: NodeId, request: Text },
+}
+
+impl Finding {
+    /// Returns the check that it fails.
+    #[must_use]
+    pub const fn check(&self) -> Check {
+        match self {
+            Self::Halted { halt, .. } => match halt.reason {
+                Reason::Sandbox(Cause::Thrown(_) | Cause::Trap | Cause::NoEngine) => Check::NoError,
+                _ => Check::BoundedWork,
+            },
+            Self::TooManyEchoes { .. } => Check::BoundedWork,
+            Self::WrongToken { .. }
+            | Self::NotLinearizable { .. }
+            | Self::AppliedTwice { .. }
+            | Self::NotProposed { .. }
+            | Self::TwoDecisions(_) => Check::RightAnswers,
+            Self::NeverPosted { .. }
+            | Self::DeliveredTwice { .. }
+            | Self::OutOfOrder { .. }
+            | Self::OwnPostLate { .. } => Check::RightDeliveries,
+            Self::FieldMissing { .. } => Check::FieldsShown,
+            Self::TwoLeaders { .. } | Self::MinorityLeader { .. } => Check::OneLeader,
+            Self::CommitBeyondLog { .. }
+            | Self::CommitsDiffer { .. }
+            | Self::CommitWithoutLeader { .. }
+            | Self::CommitCanBeLost { .. }
+            | Self::WriteNotCommitted { .. } => Check::LogSafe,
+            Self::NoReply { .. }
+            | Self::Unserved { .. }
+            | Self::NotDelivered { .. }
+            | Self::NoStableLeader => Check::Progress,
+        }
+    }
+
+    /// Lists the nodes that it is about.
+    #[must_use]
+    pub fn nodes(&self) -> Vec<NodeId> {
+        let mut nodes = match self {
+            Self::TooManyEchoes { .. } | Self::WrongToken { .. } | Self::NoReply { .. } => {
+                vec![NodeId(0)]
+            }
+            Self::NotLinearizable { wrong: it, .. } | Self::AppliedTwice { read: it, .. } => {
+                vec![it.client]
+            }
+            Self::TwoDecisions(pair) | Self::CommitsDiffer { entries: pair, .. } => {
+                vec![pair[0].0, pair[1].0]
+            }
+            Self::TwoLeaders { nodes, .. } => nodes.to_vec(),
+            Self::CommitCanBeLost { by, node, .. } => vec![*by, *node],
+            Self::NoStableLeader => Vec::new(),
+            Self::NotProposed { client: node, .. }
+            | Self::Unserved { client: node, .. }
+            | Self::WriteNotCommitted { server: node, .. }
+            | Self::Halted { node, .. }
+            | Self::NeverPosted { node, .. }
+            | Self::DeliveredTwice { node, .. }
+            | Self::OutOfOrder { node, .. }
+            | Self::OwnPostLate { node, .. }
+            | Self::NotDelivered { node, .. }
+            | Self::FieldMissing { node, .. }
+            | Self::MinorityLeader { node, .. }
+            | Self::CommitBeyondLog { node, .. }
+            | Self::CommitWithoutLeader { node, .. } => vec![*node],
+        };
+        nodes.dedup();
+        nodes
+    }
+
+    /// Says in English what happened.
+    #[must_use]
+    pub fn sentence(&self, names: Names) -> String {
+        let name = |node: &NodeId| names.name(*node);
+        let list = |nodes: &NodeSet| joined(nodes.iter().map(|it| name(&it).to_string()).collect());
+        match self {
+            Self::Halted { node, halt } => {
+                let line = halt.line.map(|line| format!(" (line {line})")).unwrap_or_default();
+                format!("{} {}{line}.", name(node), halt.reason.predicate())
+            }
+            Self::TooManyEchoes { sent, requests } => format!(
+                "n1 sent {sent} messages to n2 for {requests} request{}: more than one every 20 ms \
+                 for each request that was still open.",
+                if *requests == 1 { "" } else { "s" }
+            ),
+            Self::WrongToken { id, token, expected } => format!(
+                "n1 answered request {id} with the token {token}, but n2's token for its text is \
+                 \"{expected}\"."
+            ),
+            Self::NoReply { id } => {
+                format!("n1 got request {id}, and had sent no reply 5 s after the last fault.")
+            }
+            Self::NotLinearizable { wrong, others } if others.is_empty() => {
+                format!("{}, which no order of the requests explains.", wrong.clause(names))
+            }
+            Self::NotLinearizable { wrong, others } => format!(
+                "{}. No order of the requests explains that, since {}.",
+                wrong.clause(names),
+                joined(others.iter().map(|other| other.clause(names)).collect())
+            ),
+            Self::AppliedTwice { read, write } => {
+                format!("{}, but \"{write}\" was written only once.", read.clause(names))
+            }
+            Self::NotProposed { client, value } => {
+                format!(
+                    "{} was told the decision {value}, which nobody had proposed.",
+                    name(client)
+                )
+            }
+            Self::TwoDecisions([(first, one), (second, other)]) => format!(
+                "{} answered that {one} was decided, and later {} answered {other}.",
+                name(first),
+                name(second)
+            ),
+            Self::Unserved { client, down } if down.is_empty() => {
+                format!("{} got no reply for 5 s, with no faults and all servers up.", name(client))
+            }
+            Self::Unserved { client, down } => format!(
+                "{} got no reply for 5 s, with no faults and only {} down.",
+                name(client),
+                list(down)
+            ),
+            Self::NeverPosted { node, value } => {
+                format!("{} delivered {value}, which nobody had posted.", name(node))
+            }
+            Self::DeliveredTwice { node, value } => {
+                format!("{} delivered {value} a second time.", name(node))
+            }
+            Self::OutOfOrder { node, value, origin, earlier } => format!(
+                "{} delivered {value} before {earlier}, but {} already had {earlier} when {value} \
+                 was posted there.",
+                name(node),
+                name(origin)
+            ),
+            Self::OwnPostLate { node, value } => {
+                format!("{} had not delivered its own post {value} after 100 ms.", name(node))
+            }
+            Self::NotDelivered { node, value, origin, by } => format!(
+                "{value} was posted at {}{}, but {} had not delivered it 5 s after the last fault.",
+                name(origin),
+                if by.is_empty() {
+                    String::new()
+                } else {
+                    format!(" and delivered by {}", list(by))
+                },
+                name(node)
+            ),
+            Self::FieldMissing { node, field } => {
+                let kind = match *field {
+                    "role" => "\"follower\", \"candidate\" or \"leader\"",
+                    "log" => "an array whose entries each have a term of 1 or more",
+                    _ => "a whole number from 0",
+                };
+                format!("{} does not show the field {field} as {kind}.", name(node))
+            }
+            Self::TwoLeaders { term, nodes: [first, second] } => format!(
+                "{} became leader in term {term}, in which {} had already been leader.",
+                name(second),
+                name(first)
+            ),
+            Self::MinorityLeader { node, term, heard } => format!(
+                "{} became leader in term {term}, in which it had heard from {}: no majority.",
+                name(node),
+                if heard.is_empty() {
+                    "nobody".to_owned()
+                } else {
+                    format!("only {}", list(heard))
+                }
+            ),
+            Self::NoStableLeader => "For 5 s without faults, no running server was leader for a \
+                                     whole second with all the others in its term."
+                .to_owned(),
+            Self::CommitBeyondLog { node, commit, length } => format!(
+                "{} shows entry {commit} as committed, but its log has length {length}.",
+                name(node)
+            ),
+            Self::CommitsDiffer { index, entries: [(first, one), (second, other)] } => format!(
+                "{} committed {one} at index {index}, and later {} committed {other} there.",
+                name(first),
+                name(second)
+            ),
+            Self::CommitWithoutLeader { node, index } => format!(
+                "{} is not the leader, but committed entry {index} before any leader had.",
+                name(node)
+            ),
+            Self::CommitCanBeLost { index, term, by, node, voters } => format!(
+                "{} committed entry {index} of term {term}. {} lacks that entry, yet its log is at \
+                 least as up to date as that of {}, so it could be elected without it.",
+                name(by),
+                name(node),
+                list(&voters.without(*node))
+            ),
+            Self::WriteNotCommitted { client, server, request } => format!(
+                "{} answered {}'s {request}, but no committed entry of any server's log holds \
+                 that value.",
+                name(server),
+                name(client)
+            ),
+        }
+    }
+}
+
+impl Exchange {
+    fn clause(&self, names: Names) -> String {
+        let (client, request) = (names.name(self.client), &self.request);
+        match (&self.answer, self.answered_us.map(|time_us| time_us / 1_000)) {
+            (Some(answer), Some(ms)) => {
+                format!("{client}'s {request} returned {answer} at {ms} ms")
+            }
+            (None, Some(ms)) => format!("{client}'s {request} was done at {ms} ms"),
+            (_, None) => format!("{client}'s {request} had no reply"),
+        }
+    }
+}
+
+/// Joins items as "a, b and c".
+fn joined(mut items: Vec<String>) -> String {
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
+}

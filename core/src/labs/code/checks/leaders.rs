@@ -1,0 +1,87 @@
+//! The checks of an election, on the fields `role` and `term`.
+
+use super::{Finding, World};
+use crate::labs::code::node::Server;
+use crate::labs::code::{State, Trigger};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedMap;
+use crate::sim::time::SECOND_US;
+
+/// The time for which a leader must last to count as stable.
+const STABLE_US: u64 = SECOND_US;
+
+#[derive(Clone, Debug)]
+pub(super) struct Leaders {
+    /// The leader of each term.
+    leaders: SharedMap<u64, NodeId>,
+    /// For each server, its term and the servers that it has heard from in that term.
+    heard: Vec<(u64, NodeSet)>,
+    /// The leader whose term all running servers have, that term, and the time since when.
+    reign: Option<(NodeId, u64, u64)>,
+    /// The time since which there has been no stable leader.
+    unstable_us: Option<u64>,
+}
+
+impl Leaders {
+    pub(super) fn new(servers: u8) -> Self {
+        let heard = vec![(0, NodeSet::EMPTY); servers.into()];
+        Self { leaders: SharedMap::default(), heard, reign: None, unstable_us: Some(0) }
+    }
+
+    pub(super) fn observe(
+        &mut self,
+        node: NodeId,
+        server: &Server,
+        all: NodeSet,
+    ) -> Option<Finding> {
+        let missing = |field| Some(Finding::FieldMissing { node, field });
+        let Some(role) = server.shown.role else { return missing("role") };
+        let Some(term) = server.shown.term else { return missing("term") };
+        let (known_term, heard) = &mut self.heard[node.index()];
+        if std::mem::replace(known_term, term) != term {
+            *heard = NodeSet::EMPTY;
+        }
+        if let Trigger::Message(Some(from), _) = server.activity.trigger {
+            *heard = heard.with(from).intersection(all);
+        }
+        if role != State::Leader {
+            return None;
+        }
+        match self.leaders.get(&term) {
+            // Election safety: at most one leader per term (Raft, figure 3).
+            Some(first) => {
+                (*first != node).then_some(Finding::TwoLeaders { term, nodes: [*first, node] })
+            }
+            // A candidate wins with the votes of a majority (Raft §5.2).
+            None => {
+                self.leaders.insert(term, node);
+                let heard = heard.without(node);
+                let is_minority = 2 * (heard.len() + 1) <= all.len();
+                is_minority.then_some(Finding::MinorityLeader { node, term, heard })
+            }
+        }
+    }
+
+    pub(super) fn observe_stability(&mut self, world: &World<'_>) {
+        let running = || {
+            let up = world.nodes().filter(|node| node.up);
+            up.filter_map(|node| Some((node.id, &node.process().server()?.shown)))
+        };
+        let leader = running().find(|(_, shown)| shown.role == Some(State::Leader));
+        let leader = leader.and_then(|(id, shown)| Some((id, shown.term?)));
+        let leader = leader.filter(|(_, term)| running().all(|(_, it)| it.term == Some(*term)));
+        self.reign = leader.map(|(id, term)| {
+            let same = self.reign.filter(|reign| (reign.0, reign.1) == (id, term));
+            same.unwrap_or((id, term, world.now_us()))
+        });
+        let until_us = world.unchanged_until_us();
+        let is_stable = self.reign.is_some_and(|(_, _, since_us)| until_us - since_us >= STABLE_US);
+        self.unstable_us = (!is_stable).then(|| self.unstable_us.unwrap_or(world.now_us()));
+    }
+
+    /// Returns the time since which there has been no stable leader, if there is none.
+    pub(super) fn instability(&self) -> Option<(u64, Finding)> {
+        self.unstable_us.map(|since_us| (since_us, Finding::NoStableLeader))
+    }
+}

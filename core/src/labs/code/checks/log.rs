@@ -1,0 +1,84 @@
+//! The checks of a replicated log, on the fields `log` and `commit`.
+
+use super::{Finding, World};
+use crate::labs::code::State;
+use crate::labs::code::node::{Call, Entry, Outcome, Shown};
+use crate::raft::store::Text;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
+use crate::sim::shared_map::SharedSet;
+
+/// The entries that any server has shown as committed.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Committed {
+    /// Each entry, with the server that showed it first.
+    entries: SharedList<(Entry, NodeId)>,
+    writes: SharedSet<Text>,
+}
+
+impl Committed {
+    pub(super) fn observe(&mut self, node: NodeId, world: &World<'_>) -> Option<Finding> {
+        let shown = &world.node(node).process().server()?.shown;
+        let missing = |field| Some(Finding::FieldMissing { node, field });
+        let Some(commit) = shown.commit.map(|commit| commit as usize) else {
+            return missing("commit");
+        };
+        if !shown.has_log || shown.log.last().is_some_and(|entry| entry.term == 0) {
+            return missing("log");
+        }
+        if commit > shown.log.len() {
+            return Some(Finding::CommitBeyondLog { node, commit, length: shown.log.len() });
+        }
+        // State machine safety: no two servers commit different entries at an index (figure 3).
+        let shared = commit.min(self.entries.len());
+        if shared > 0 && !self.is_in(shared - 1, shown) {
+            let index = (0..shared).find(|index| !self.is_in(*index, shown))?;
+            let ((first, by), own) = (self.entries.get(index)?, shown.log.get(index)?);
+            let entries = [(*by, first.text.clone()), (node, own.text.clone())];
+            return Some(Finding::CommitsDiffer { index: index + 1, entries });
+        }
+        for entry in shown.log.iter_from(shared).take(commit - shared) {
+            entry.writes.iter().for_each(|write| self.writes.insert(write.clone()));
+            self.entries.push((entry.clone(), node));
+        }
+        // The leader decides when an entry is committed (§5.3).
+        if commit > shared && shown.role != Some(State::Leader) {
+            return Some(Finding::CommitWithoutLeader { node, index: shared + 1 });
+        }
+        self.electable_without_commits(world)
+    }
+
+    /// Tells whether a server's log has the committed entries up to this index, counted from 0.
+    fn is_in(&self, index: usize, shown: &Shown) -> bool {
+        let committed = self.entries.get(index).map(|(entry, _)| entry.prefix);
+        shown.log.get(index).map(|entry| entry.prefix) == committed
+    }
+
+    /// Finds a server that lacks a committed entry, although a majority's logs are no more up to
+    /// date than its own. It could win an election, against leader completeness (§5.4.1).
+    fn electable_without_commits(&self, world: &World<'_>) -> Option<Finding> {
+        let last = self.entries.len().checked_sub(1)?;
+        let all = || world.nodes().filter_map(|it| Some((it.id, &it.process().server()?.shown)));
+        let rank = |shown: &Shown| (shown.log.last().map(|entry| entry.term), shown.log.len());
+        all().filter(|(_, shown)| !self.is_in(last, shown)).find_map(|(node, shown)| {
+            let voters = all().filter(|(_, voter)| rank(voter) <= rank(shown));
+            let voters: NodeSet = voters.map(|(id, _)| id).collect();
+            if 2 * voters.len() as usize <= all().count() {
+                return None;
+            }
+            let index = (0..=last).find(|index| !self.is_in(*index, shown))?;
+            let (entry, by) = self.entries.get(index)?;
+            let (index, term, by) = (index + 1, entry.term, *by);
+            Some(Finding::CommitCanBeLost { index, term, by, node, voters })
+        })
+    }
+
+    /// Checks that an answered write is in the committed log.
+    pub(super) fn covers(&self, client: NodeId, call: &Call) -> Option<Finding> {
+        let Outcome::Answered(server, _) = call.outcome else { return None };
+        let is_missing = !self.writes.contains(call.request.written()?);
+        let request = call.request.to_string().into();
+        is_missing.then_some(Finding::WriteNotCommitted { client, server, request })
+    }
+}

@@ -1,0 +1,309 @@
+//! The checks of a user's code.
+//!
+//! Most of them see only what the clients see, or what the code delivers. Those of the election
+//! and of the log read the fields that the code shows. Fields can lie, so they are tied to the
+//! rest: a leader must have heard from a majority, and the log must hold every answered write.
+
+mod decision;
+mod echo;
+mod finding;
+mod history;
+mod leaders;
+mod log;
+mod posts;
+
+pub use finding::{Exchange, Finding};
+
+use super::node::{Client, ECHO_SERVER, Outcome, Server};
+use super::{Challenge, Check, Node, Trigger};
+use crate::lab::declared::{Assumption, Checker, Config, Load, Names, Observed, Report};
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
+use crate::sim::time::{MILLISECOND_US, SECOND_US};
+
+/// The time within which work must get done once faults have stopped.
+pub const PROGRESS_US: u64 = 5 * SECOND_US;
+
+/// The time after the last fault in which new work still counts, before a test's run may end.
+const SETTLE_US: u64 = 300 * MILLISECOND_US;
+
+/// The longest delay of a message, and of a write, under which progress is due.
+const MAX_DELAY_US: u64 = 250 * MILLISECOND_US;
+
+/// The fuel that takes about as long as one step of a lab written in Rust.
+const FUEL_PER_STEP: u64 = 200;
+
+type World<'a> = Observed<'a, Node>;
+
+/// The record of one client.
+#[derive(Clone, Copy, Debug, Default)]
+struct Served {
+    /// The `id` of its latest request, and whether that has ended.
+    call: (u64, bool),
+    /// The time of its latest answer.
+    answered_us: u64,
+}
+
+/// The checker of the lab.
+#[derive(Clone, Debug)]
+pub struct Checks {
+    names: Names,
+    challenge: Challenge,
+    /// The number of the latest event that was checked, for each server.
+    events: Vec<u64>,
+    clients: Vec<Served>,
+    /// The servers that have been down at any time.
+    crashed: NodeSet,
+    /// Whether a server has been paused, or the run has been led by hand.
+    has_stalled: bool,
+    /// The broken assumption of the challenge, if any.
+    excuse: Option<Assumption>,
+    /// The first finding of each check that has failed, in the order in which they came.
+    findings: Vec<Finding>,
+    is_settled: bool,
+    /// The server that has answered a client last.
+    last_answerer: Option<NodeId>,
+    echo: echo::Echoes,
+    history: history::History,
+    decision: decision::Decision,
+    posts: posts::Posts,
+    leaders: leaders::Leaders,
+    log: log::Committed,
+}
+
+impl Checks {
+    pub(super) const fn names(&self) -> Names {
+        self.names
+    }
+
+    pub(super) const fn challenge(&self) -> Challenge {
+        self.challenge
+    }
+
+    pub(super) fn findings(&self) -> &[Finding] {
+        &self.findings
+    }
+
+    /// Tells whether the work from before the last fault, and from shortly after it, is done.
+    pub(super) const fn is_settled(&self) -> bool {
+        self.is_settled
+    }
+
+    pub(super) const fn last_answerer(&self) -> Option<NodeId> {
+        self.last_answerer
+    }
+
+    fn servers(&self) -> NodeSet {
+        NodeSet::first(self.names.servers)
+    }
+
+    fn report(&mut self, finding: Finding, report: &mut Report<'_>) {
+        let check = finding.check();
+        let is_excusable =
+            !matches!(finding, Finding::Halted { .. } | Finding::FieldMissing { .. });
+        let excuse = self.excuse.filter(|_| is_excusable);
+        report.fail_unless(excuse, check, finding.nodes());
+        if excuse.is_none() && self.findings.iter().all(|known| known.check() != check) {
+            self.findings.push(finding);
+        }
+    }
+
+    /// Notes the faults that the challenge does not ask the code to survive.
+    fn observe_faults(&mut self, world: &World<'_>) {
+        let up: NodeSet = self.servers().iter().filter(|id| world.node(*id).up).collect();
+        self.crashed = self.crashed.union(self.servers().minus(up));
+        self.has_stalled |= world.has_late_timers() || world.nodes().any(|node| node.paused);
+        let is_excessive = match self.challenge {
+            Challenge::Echo | Challenge::CausalOrder => !self.crashed.is_empty(),
+            Challenge::Register => !self.crashed.intersection(up).is_empty(),
+            _ => false,
+        };
+        let broken = world.disk_loss().or(is_excessive.then_some(Assumption::TooManyFaults));
+        self.excuse = self.excuse.or(broken);
+    }
+
+    /// Checks the event that a server's code has just handled.
+    fn observe_event(&mut self, id: NodeId, server: &Server, world: &World<'_>) -> Option<Finding> {
+        let (activity, now_us) = (&*server.activity, world.now_us());
+        let request = match &activity.trigger {
+            Trigger::Message(Some(from), message) if !self.servers().contains(*from) => {
+                Some(message.parsed())
+            }
+            _ => None,
+        };
+        match self.challenge {
+            Challenge::Echo => {
+                let echo_server = world.node(ECHO_SERVER).process().echo_server()?;
+                self.echo.observe(request.as_ref(), activity, echo_server, now_us)
+            }
+            Challenge::Broadcast | Challenge::CausalOrder if !self.crashed.contains(id) => {
+                let is_causal = self.challenge == Challenge::CausalOrder;
+                request.iter().for_each(|request| self.posts.post(id, request, now_us));
+                let mut values = activity.delivered.iter();
+                values.find_map(|value| self.posts.deliver(id, value, is_causal, now_us))
+            }
+            Challenge::Decision => {
+                request.iter().for_each(|request| self.decision.propose(request));
+                None
+            }
+            Challenge::Election => self.leaders.observe(id, server, self.servers()),
+            Challenge::RaftStore => {
+                let of_leaders = self.leaders.observe(id, server, self.servers());
+                of_leaders.or_else(|| self.log.observe(id, world))
+            }
+            _ => None,
+        }
+    }
+
+    /// Checks a client's request that has just begun or ended.
+    fn observe_call(&mut self, id: NodeId, client: &Client, now_us: u64) -> [Option<Finding>; 2] {
+        let served = &mut self.clients[usize::from(id.0 - self.names.servers)];
+        let call = client.call.as_ref();
+        let stage = call.map_or((0, false), |call| (call.id, call.outcome != Outcome::Open));
+        let is_new = std::mem::replace(&mut served.call, stage) != stage;
+        let Some(call) = call.filter(|_| is_new) else { return [None, None] };
+        if let Outcome::Answered(by, _) = call.outcome {
+            (served.answered_us, self.last_answerer) = (now_us, Some(by));
+        }
+        match self.challenge {
+            Challenge::ExactlyOnce | Challenge::Register => {
+                [self.history.observe(id, call, now_us), None]
+            }
+            Challenge::RaftStore => {
+                [self.history.observe(id, call, now_us), self.log.covers(id, call)]
+            }
+            Challenge::Decision => [self.decision.observe(id, call), None],
+            _ => [None, None],
+        }
+    }
+
+    /// Returns the oldest unfinished work: its start, and the finding if it stays unfinished.
+    fn oldest_work(&self, world: &World<'_>) -> Option<(u64, Finding)> {
+        match self.challenge {
+            Challenge::Blank => None,
+            Challenge::Echo => self.echo.oldest(),
+            Challenge::Broadcast | Challenge::CausalOrder => {
+                self.posts.oldest(self.servers().minus(self.crashed))
+            }
+            Challenge::Election => self.leaders.instability(),
+            _ => {
+                let clients = (self.names.servers..).map(NodeId).zip(&self.clients);
+                let up = clients.filter(|(id, _)| world.node(*id).up);
+                let (client, served) = up.min_by_key(|(_, served)| served.answered_us)?;
+                let down = self.servers().iter().filter(|id| !world.node(*id).up).collect();
+                Some((served.answered_us, Finding::Unserved { client, down }))
+            }
+        }
+    }
+
+    fn observe_progress(&mut self, world: &World<'_>, report: &mut Report<'_>) {
+        self.is_settled = false;
+        if world.fault_free_since_us().is_none() || self.obstacle(world).is_some() {
+            return;
+        }
+        let (calm_us, work) = (world.last_fault_us(), self.oldest_work(world));
+        let is_late = |(since_us, _): &(u64, _)| *since_us > calm_us + SETTLE_US;
+        if world.now_us() > calm_us + SETTLE_US && work.as_ref().is_none_or(is_late) {
+            self.is_settled = true;
+            report.reach(Check::Progress);
+        }
+        if let Some((since_us, finding)) = work
+            && world.unchanged_until_us() >= since_us.max(calm_us) + PROGRESS_US
+        {
+            self.report(finding, report);
+        }
+    }
+}
+
+impl Checker<Node> for Checks {
+    fn new(names: Names, config: &Config) -> Self {
+        Self {
+            names,
+            challenge: Challenge::in_config(config).expect("the configuration has been checked"),
+            events: vec![0; names.servers.into()],
+            clients: vec![Served::default(); names.clients.into()],
+            crashed: NodeSet::EMPTY,
+            has_stalled: false,
+            excuse: None,
+            findings: Vec::new(),
+            is_settled: false,
+            last_answerer: None,
+            echo: echo::Echoes::default(),
+            history: history::History::default(),
+            decision: decision::Decision::default(),
+            posts: posts::Posts::new(names.servers),
+            leaders: leaders::Leaders::new(names.servers),
+            log: log::Committed::default(),
+        }
+    }
+
+    fn observe(&mut self, world: &World<'_>, report: &mut Report<'_>) {
+        self.observe_faults(world);
+        for node in world.changed() {
+            let (id, process) = (node.id, node.process());
+            let mut found = [None, None];
+            if let Some(client) = process.client() {
+                found = self.observe_call(id, client, world.now_us());
+            } else if let Some(server) = process.server() {
+                let number = server.activity.number;
+                let is_new = std::mem::replace(&mut self.events[id.index()], number) != number;
+                found[0] = match &server.halt {
+                    Some(halt) => Some(Finding::Halted { node: id, halt: halt.clone() }),
+                    None if is_new => self.observe_event(id, server, world),
+                    None => None,
+                };
+            }
+            found.into_iter().flatten().for_each(|finding| self.report(finding, report));
+        }
+        match self.challenge {
+            Challenge::Election => self.leaders.observe_stability(world),
+            Challenge::CausalOrder if !self.has_stalled => {
+                self.posts
+                    .late_own_post(world.now_us())
+                    .into_iter()
+                    .for_each(|it| self.report(it, report));
+            }
+            _ => {}
+        }
+        self.observe_progress(world, report);
+    }
+
+    fn waiting_since_us(&self, _: usize, world: &World<'_>) -> Option<u64> {
+        self.oldest_work(world).map(|(since_us, _)| since_us)
+    }
+
+    fn obstacle(&self, world: &World<'_>) -> Option<Assumption> {
+        let up = self.servers().iter().filter(|id| world.node(*id).up).count();
+        let needs_majority = !matches!(self.challenge, Challenge::Blank | Challenge::Broadcast);
+        if needs_majority && 2 * up <= self.names.servers.into() {
+            Some(Assumption::TooManyFaults)
+        } else if world.max_delay_us() > MAX_DELAY_US {
+            Some(Assumption::NetworkSlow)
+        } else {
+            (world.max_write_us() > MAX_DELAY_US).then_some(Assumption::DisksSlow)
+        }
+    }
+
+    fn applies(&self, check: usize) -> bool {
+        use Challenge::{Blank, Broadcast, CausalOrder, Election, RaftStore};
+        match Check::ALL[check] {
+            Check::NoError | Check::BoundedWork => true,
+            Check::RightAnswers => {
+                !matches!(self.challenge, Blank | Broadcast | CausalOrder | Election)
+            }
+            Check::RightDeliveries => matches!(self.challenge, Broadcast | CausalOrder),
+            Check::FieldsShown | Check::OneLeader => matches!(self.challenge, Election | RaftStore),
+            Check::LogSafe => self.challenge == RaftStore,
+            Check::Progress => self.challenge != Blank,
+        }
+    }
+
+    fn load(&self, world: &World<'_>) -> Load {
+        let servers = || world.nodes().filter_map(|node| node.process().server());
+        Load {
+            work: servers().map(|server| server.budget.total_fuel).sum::<u64>() / FUEL_PER_STEP,
+            own_bytes: servers().map(|server| server.disk.bytes).sum(),
+            shared_bytes: lockstep_sandbox::kept_bytes(),
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! The lab for users' own code: the servers run a JavaScript program in a sandbox.
+//!
+//! A [`Challenge`] sets the clients' workload, the faults and the checks. [`search`] looks for a
+//! run in which the program fails. Messages, timers and fields carry the names that the program
+//! gives them, so the table lists only those of the built-in nodes.
+
+mod challenge;
+mod checks;
+mod faults;
+mod names;
+mod node;
+mod picture;
+pub mod search;
+
+pub use challenge::Challenge;
+pub use checks::{Checks, Exchange, Finding, PROGRESS_US};
+pub use names::message_kinds;
+pub use node::{
+    Activity, Change, Entry, Halt, LINE_FIELD, Limit, Line, Message, Node, Reason, Trigger,
+};
+pub use picture::{ClientPicture, Picture, ServerPicture};
+
+pub use lockstep_sandbox::Cause;
+
+use crate::lab::declared::{
+    self, Adapter, Answers, Config, Count, Fields, Lab, Label, Manifest, Metric, Names, Number,
+    Observed, Property, Protocol, RequestKind, Shape, Stories, Subject, TimerRole, Tone, Topic,
+    declare,
+};
+use crate::sim::bounds::Bounds;
+use crate::sim::process::NodeId;
+use node::{Ask, Note};
+
+declare! {
+    /// A number that is fixed for a run.
+    Parameter: Number {
+        /// The [`Challenge`]. The framework's random runs have no program, so they keep the blank.
+        Challenge = Number::one_of("challenge", &Challenge::NAMES).random(0, 0),
+        /// The longest time that a client waits before its next request.
+        Pause = Number::time_ms("client_pause", 300, 10, 1_000),
+    }
+    /// A check.
+    Check: Property {
+        /// The code throws no error, and its assertions hold.
+        NoError = Property::always("code_no_error"),
+        /// The code stays within its limits on work, memory and messages.
+        BoundedWork = Property::always("code_bounded_work"),
+        /// The clients' answers are right.
+        RightAnswers = Property::always("code_right_answers"),
+        /// Posted values are delivered once, and in the order that the challenge asks for.
+        RightDeliveries = Property::always("code_right_deliveries"),
+        /// The code shows the fields that the challenge asks for.
+        FieldsShown = Property::always("code_fields_shown"),
+        /// Each term has at most one leader, which has heard from a majority.
+        OneLeader = Property::always("code_one_leader"),
+        /// Committed entries agree, cannot be lost, and hold every answered write.
+        LogSafe = Property::always("code_log_safe"),
+        /// Once faults stop, the challenge's work gets done.
+        Progress = Property::within("code_progress"),
+    }
+    /// A timer of the kernel. A server lends them to its code's timers in this order.
+    Timer: TimerRole {
+        /// The first. It also ends a client's pause.
+        First = TimerRole::Work,
+        /// The second.
+        Second = TimerRole::Retry,
+        /// The third.
+        Third = TimerRole::Renewal,
+        /// The fourth.
+        Fourth = TimerRole::Retransmission,
+        /// The fifth.
+        Fifth = TimerRole::Silence,
+        /// The sixth.
+        Sixth = TimerRole::Probe,
+        /// The seventh. It also ends a client's wait for a reply.
+        Seventh = TimerRole::RequestTimeout,
+        /// The eighth.
+        Eighth = TimerRole::Election,
+        /// The timer that all further ones share.
+        Shared = TimerRole::Heartbeat,
+    }
+    /// A kind of message that the clients send or understand.
+    MessageKind: Label<Shape> {
+        /// A client's request.
+        Request = Label::new("request", Shape::Arrow),
+        /// The answer to it.
+        Reply = Label::new("reply", Shape::Tick),
+        /// A hint to ask another server.
+        Redirect = Label::new("redirect", Shape::Cross),
+    }
+    /// The state of a node.
+    State: Label<Tone> {
+        /// A server that shows none of the roles below, or a client between requests.
+        Running = Label::new("running", Tone::Grey),
+        /// A server that shows the role `follower`.
+        Follower = Label::new("follower", Tone::Blue),
+        /// A server that shows the role `candidate`.
+        Candidate = Label::new("candidate", Tone::Amber),
+        /// A server that shows the role `leader`.
+        Leader = Label::new("leader", Tone::Green),
+        /// A client that waits for a reply.
+        Waiting = Label::new("waiting", Tone::AmberHollow),
+        /// A server whose code has stopped at an error or a limit.
+        Stopped = Label::new("stopped", Tone::Red),
+    }
+}
+
+/// The scenario files of the lab's stories. It has none.
+pub const STORY_FILES: &[&str] = &[];
+
+/// The names of the lab's stories.
+pub const STORIES: Stories = Stories { questions: &[], bugs: &[] };
+
+/// The lab's table.
+pub static MANIFEST: Manifest = Manifest {
+    servers: Count::new(3, 1, 7),
+    clients: Count::new(0, 0, 3),
+    narrow,
+    has_disks: true,
+    delay_us: Bounds::new(5_000, 15_000),
+    parameters: Parameter::ROWS,
+    checks: Check::ROWS,
+    requests: &[
+        RequestKind { name: "request", arguments: &[Number::new("value", 7, 0, 999)] },
+        RequestKind { name: "next_request", arguments: &[] },
+    ],
+    timers: Timer::ROWS,
+    messages: MessageKind::ROWS,
+    states: State::ROWS,
+    queries: &[
+        Topic::new("state", &[Subject::Server], Answers::OneOf(State::NAMES)).optional(),
+        Topic::new("term", &[Subject::Server], Answers::Open).optional(),
+        Topic::new("commit", &[Subject::Server], Answers::Open).optional(),
+    ],
+    gauges: &[
+        (Metric::level("code_term", "The term that a server shows.").by_node(), "term"),
+        (Metric::level("code_commit", "The commit index that a server shows.").by_node(), "commit"),
+    ],
+    ..Manifest::of(Lab::Code)
+};
+
+/// The lab's runtime part.
+pub static PART: Adapter<Node> = Adapter::NEW;
+
+fn narrow(name: &str, _: Names, config: &Config) -> Option<Bounds> {
+    let challenge = Challenge::in_config(config)?;
+    match name {
+        "servers" => Some(challenge.servers()),
+        "clients" => Some(Bounds::new(challenge.clients().into(), challenge.clients().into())),
+        _ => None,
+    }
+}
+
+impl Protocol for Node {
+    const MANIFEST: &'static Manifest = &MANIFEST;
+
+    type Checker = Checks;
+
+    fn new(id: NodeId, names: Names, config: &Config) -> Self {
+        Self::create(id, names, config)
+    }
+
+    fn state(&self) -> &'static Label<Tone> {
+        self.visible_state().row()
+    }
+
+    fn fields(&self) -> Fields {
+        self.visible_fields()
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<&'static str> {
+        self.server()?.timer_name(timer)
+    }
+
+    fn message_kind(message: &Message) -> &'static Label<Shape> {
+        message.label()
+    }
+
+    fn message_fields(message: &Message) -> Fields {
+        message.fields()
+    }
+
+    fn trace_event(Note(name, fields): Note) -> (&'static str, Fields) {
+        (name, fields)
+    }
+
+    fn operation(_kind: usize, arguments: &[u64]) -> Option<Ask> {
+        Some(arguments.first().map_or(Ask::NextRequest, |value| Ask::Request(*value)))
+    }
+
+    fn facts(checks: &Checks, _: &Observed<'_, Self>) -> Fields {
+        let sentence = checks.findings().first().map(|it| it.sentence(checks.names()));
+        Fields::new().with("challenge", checks.challenge().name()).with("finding", sentence)
+    }
+
+    fn picture(checks: &Checks, world: &Observed<'_, Self>) -> Option<declared::Picture> {
+        Some(declared::Picture::new(Picture::of(checks, world)))
+    }
+}

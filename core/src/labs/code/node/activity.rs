@@ -1,0 +1,58 @@
+//! The record of what a server's code did. Checks and pictures read it; no step depends on it.
+
+use super::Message;
+use crate::raft::store::Text;
+use crate::sim::process::NodeId;
+
+/// The latest event that a server's code has handled.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Activity {
+    /// The number of events that the server has handled, over all its restarts.
+    pub number: u64,
+    /// The step of the run.
+    pub step: u64,
+    /// The event.
+    pub trigger: Trigger,
+    /// The line on which the handler begins, or on which `sleep` was called. 0 if there is none.
+    pub line: u32,
+    /// The messages that the code sent, each with its receiver.
+    pub sent: Vec<(NodeId, Message)>,
+    /// The values that the code delivered, as JSON.
+    pub delivered: Vec<Text>,
+    /// The fields that changed.
+    pub changes: Vec<Change>,
+}
+
+/// An event that makes a server's code run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Trigger {
+    /// The node starts, and its file runs from the top.
+    #[default]
+    Start,
+    /// A message arrives from a node, or with `None` from the user.
+    Message(Option<NodeId>, Message),
+    /// The timer with this name expires.
+    Timer(&'static str),
+}
+
+/// A change of a field.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Change {
+    /// The field's name.
+    pub field: &'static str,
+    /// The old value, as shortened JSON.
+    pub old: Text,
+    /// The new value.
+    pub new: Text,
+}
+
+/// A line of a server's console.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Line {
+    /// The true time, in microseconds.
+    pub time_us: u64,
+    /// The step of the run.
+    pub step: u64,
+    /// The shortened text. It is untrusted.
+    pub text: Text,
+}

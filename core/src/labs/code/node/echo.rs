@@ -1,0 +1,40 @@
+//! The built-in server of the echo challenge.
+
+use serde_json::json;
+
+use super::{Context, Message};
+use crate::lab::declared::Shape;
+use crate::sim::digest::Digest;
+use crate::sim::process::NodeId;
+
+/// A server that answers `echo` with a token, which the user's code cannot compute by itself.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::labs::code) struct EchoServer {
+    secret: Option<u64>,
+    pub(super) echoes: u64,
+}
+
+impl EchoServer {
+    pub(super) fn start(&mut self, context: &mut Context<'_>) {
+        self.secret.get_or_insert_with(|| context.random_between(0, 0, u64::MAX >> 1));
+    }
+
+    /// Returns the token for a text.
+    pub(in crate::labs::code) fn token(&self, text: &str) -> String {
+        let mut digest = Digest::new();
+        digest.word(self.secret.unwrap_or(0));
+        digest.text(text);
+        format!("t{:05x}", digest.value() >> 44)
+    }
+
+    pub(super) fn receive(&mut self, from: NodeId, message: &Message, context: &mut Context<'_>) {
+        if *message.kind != *"echo" {
+            return;
+        }
+        let echo = message.parsed();
+        let token = json!(self.token(echo["text"].as_str().unwrap_or_default()));
+        let json = format!(r#"{{"type":"echoed","id":{},"token":{token}}}"#, echo["id"]).into();
+        self.echoes += 1;
+        context.send(from, Message { kind: "echoed".into(), json, line: 0, shape: Shape::Diamond });
+    }
+}

@@ -1,0 +1,177 @@
+//! The nodes: servers that run the user's code, and the built-in clients and echo server.
+
+mod activity;
+mod budget;
+mod client;
+mod echo;
+mod effect;
+mod halt;
+mod message;
+mod server;
+mod shown;
+mod timers;
+
+pub use activity::{Activity, Change, Line, Trigger};
+pub(super) use client::{Call, Client, Outcome, Request};
+pub(super) use echo::EchoServer;
+pub use halt::{Halt, Limit, Reason};
+pub use message::{LINE_FIELD, Message};
+pub(super) use server::Server;
+pub use shown::Entry;
+pub(super) use shown::{Shown, writes_in};
+
+use super::{Challenge, Parameter, State, Timer};
+use crate::lab::declared::{Config, Fields, Names};
+use crate::raft::store::Text;
+use crate::sim::digest::{Digest, Encode};
+use crate::sim::process::{self, NodeId, Process};
+use crate::sim::shared_map::SharedMap;
+
+type Context<'a> = process::Context<'a, Node>;
+
+/// The node that is the built-in server of [`Challenge::Echo`].
+pub(super) const ECHO_SERVER: NodeId = NodeId(1);
+
+/// A server's disk. Keys and values are JSON.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disk {
+    pub(super) entries: SharedMap<Text, Text>,
+    /// The length of all keys and values together.
+    pub(super) bytes: usize,
+}
+
+/// A user's request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Ask {
+    /// A server of the blank challenge gets a `request` with this value.
+    Request(u64),
+    /// A client ends its pause.
+    NextRequest,
+}
+
+impl Encode for Ask {
+    fn encode(&self, digest: &mut Digest) {
+        digest.word(if let Self::Request(value) = self { *value } else { u64::MAX });
+    }
+}
+
+/// A trace event: its name and its contents.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note(pub(super) &'static str, pub(super) Fields);
+
+/// A node of the lab.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Node(Role);
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Role {
+    Server(Box<Server>),
+    Client(Client),
+    Echo(EchoServer),
+}
+
+impl Node {
+    pub(super) fn create(id: NodeId, names: Names, config: &Config) -> Self {
+        let challenge = Challenge::in_config(config).expect("the configuration has been checked");
+        Self(if id.0 >= names.servers {
+            Role::Client(Client::new(id, names, challenge, config.parameter_us(Parameter::Pause)))
+        } else if challenge == Challenge::Echo && id == ECHO_SERVER {
+            Role::Echo(EchoServer::default())
+        } else {
+            Role::Server(Box::new(Server::new(names, challenge, config.program.as_ref())))
+        })
+    }
+
+    /// Returns the server, if the node runs the user's code.
+    pub(super) fn server(&self) -> Option<&Server> {
+        if let Role::Server(server) = &self.0 { Some(server) } else { None }
+    }
+
+    pub(super) const fn client(&self) -> Option<&Client> {
+        if let Role::Client(client) = &self.0 { Some(client) } else { None }
+    }
+
+    pub(super) const fn echo_server(&self) -> Option<&EchoServer> {
+        if let Role::Echo(server) = &self.0 { Some(server) } else { None }
+    }
+
+    pub(super) fn visible_state(&self) -> State {
+        match &self.0 {
+            Role::Server(server) if server.halt.is_some() => State::Stopped,
+            Role::Server(server) => server.shown.role.unwrap_or(State::Running),
+            Role::Client(client) if client.is_waiting() => State::Waiting,
+            Role::Client(_) | Role::Echo(_) => State::Running,
+        }
+    }
+
+    pub(super) fn visible_fields(&self) -> Fields {
+        match &self.0 {
+            Role::Server(server) => server.shown.fields(),
+            Role::Client(client) => client.fields(),
+            Role::Echo(server) => Fields::new().with("echoes", server.echoes),
+        }
+    }
+}
+
+impl Process for Node {
+    type Message = Message;
+    type Timer = Timer;
+    type Durable = Disk;
+    type Operation = Ask;
+    type Note = Note;
+
+    fn start(&mut self, context: &mut Context<'_>) {
+        match &mut self.0 {
+            Role::Server(server) => server.start(context),
+            Role::Client(client) => client.pause(context),
+            Role::Echo(server) => server.start(context),
+        }
+    }
+
+    fn receive(&mut self, from: NodeId, message: Message, context: &mut Context<'_>) {
+        match &mut self.0 {
+            Role::Server(server) => server.receive(from, message, context),
+            Role::Client(client) => client.receive(from, &message, context),
+            Role::Echo(server) => server.receive(from, &message, context),
+        }
+    }
+
+    fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
+        match &mut self.0 {
+            Role::Server(server) => server.timeout(timer, context),
+            Role::Client(client) => client.timeout(timer, context),
+            Role::Echo(_) => {}
+        }
+    }
+
+    fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+        match (&mut self.0, ask) {
+            (Role::Server(server), Ask::Request(value)) => server.take_request(value, context),
+            (Role::Client(client), Ask::NextRequest) => client.hurry(context),
+            _ => false,
+        }
+    }
+
+    fn durable(&self) -> Disk {
+        self.server().map(|server| server.disk.clone()).unwrap_or_default()
+    }
+
+    /// The built-in nodes keep their state: they stand for the world outside the challenge.
+    fn recover(&self, disk: &Disk) -> Self {
+        let recovered = |server: &Server| Self(Role::Server(Box::new(server.recover(disk))));
+        self.server().map_or_else(|| self.clone(), recovered)
+    }
+}
+
+/// Shortens a text for display.
+pub(super) fn shortened(text: &str, max_chars: usize) -> Text {
+    match text.char_indices().nth(max_chars) {
+        Some((end, _)) => format!("{}…", &text[..end]).into(),
+        None => text.into(),
+    }
+}
+
+/// Returns the content of a JSON string, and any other JSON as it is.
+pub(super) fn unquoted(json: &str) -> String {
+    serde_json::from_str(json).unwrap_or_else(|_| json.to_owned())
+}

@@ -1,0 +1,329 @@
+//! A server that runs the user's code: it passes events to the sandbox, and performs their effects.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use lockstep_sandbox::{Cause, Heap, Stop};
+use serde_json::json;
+
+use super::budget::Budget;
+use super::effect::Effect;
+use super::timers::Timers;
+use super::{
+    Activity, Change, Context, Disk, Halt, Limit, Line, Message, Note, Reason, Shown, Trigger,
+    shortened, unquoted,
+};
+use crate::lab::declared::{Fields, Names, Program};
+use crate::labs::code::names::Palette;
+use crate::labs::code::{Challenge, MessageKind, Timer};
+use crate::raft::store::Text;
+use crate::sim::digest::Digest;
+use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedSet;
+
+/// The sender of a request in the blank challenge. A message to it is printed.
+const USER: &str = "user";
+
+const MAX_DISK_BYTES: usize = 1 << 20;
+
+/// The number of the console's latest lines, and of the latest delivered values, that are kept.
+const KEPT_LINES: usize = 100;
+
+/// The most characters of a console's line, or of a value in a trace event.
+const MAX_CHARS: usize = 400;
+
+/// A program, ready to start.
+struct Compiled {
+    program: Program,
+    heap: Result<Heap, Stop>,
+    palette: Palette,
+}
+
+thread_local! {
+    /// The program that was compiled last. A search starts it thousands of times.
+    static LATEST: RefCell<Option<Rc<Compiled>>> = const { RefCell::new(None) };
+}
+
+fn compiled(program: &Program) -> Rc<Compiled> {
+    LATEST.with_borrow_mut(|latest| {
+        let lacked_engine =
+            |it: &Compiled| matches!(&it.heap, Err(it) if it.cause == Cause::NoEngine);
+        latest.take_if(|it| it.program != *program || lacked_engine(it));
+        Rc::clone(latest.get_or_insert_with(|| {
+            let (heap, palette) = (Heap::compile(&program.source), Palette::of(&program.source));
+            Rc::new(Compiled { program: program.clone(), heap, palette })
+        }))
+    })
+}
+
+#[derive(Clone)]
+pub(in crate::labs::code) struct Server {
+    names: Names,
+    challenge: Challenge,
+    compiled: Option<Rc<Compiled>>,
+    /// The code's state. `None` while the node is down, and after a halt.
+    heap: Option<Heap>,
+    /// A digest of all events and their fuel. It stands for the heap in comparisons.
+    inputs: Digest,
+    timers: Timers,
+    /// The requests that the code has been given, in a challenge that gives each at most once.
+    given: SharedSet<(NodeId, Text)>,
+    pub(in crate::labs::code) disk: Disk,
+    pub(in crate::labs::code) budget: Budget,
+    /// The fields. A node that is down keeps its last ones, because only its code can read its disk.
+    pub(in crate::labs::code) shown: Shown,
+    pub(in crate::labs::code) halt: Option<Halt>,
+    pub(in crate::labs::code) activity: Rc<Activity>,
+    pub(in crate::labs::code) console: Rc<VecDeque<Line>>,
+    pub(in crate::labs::code) delivered: Rc<VecDeque<Text>>,
+}
+
+impl Server {
+    pub(super) fn new(names: Names, challenge: Challenge, program: Option<&Program>) -> Self {
+        Self {
+            names,
+            challenge,
+            compiled: program.map(compiled),
+            heap: None,
+            inputs: Digest::new(),
+            timers: Timers::default(),
+            given: SharedSet::default(),
+            disk: Disk::default(),
+            budget: Budget::default(),
+            shown: Shown::default(),
+            halt: None,
+            activity: Rc::default(),
+            console: Rc::default(),
+            delivered: Rc::default(),
+        }
+    }
+
+    pub(super) fn recover(&self, disk: &Disk) -> Self {
+        Self { heap: None, timers: Timers::default(), disk: disk.clone(), ..self.clone() }
+    }
+
+    pub(in crate::labs::code) fn timer_name(&self, timer: Timer) -> Option<&'static str> {
+        self.timers.name(timer)
+    }
+
+    /// Runs the code from the top.
+    pub(super) fn start(&mut self, context: &mut Context<'_>) {
+        let Some(compiled) = &self.compiled else { return };
+        (self.shown, self.halt) = (Shown::default(), None);
+        match compiled.heap.clone() {
+            Ok(heap) => self.heap = Some(heap),
+            Err(stop) => return self.stop(stop.into(), context),
+        }
+        let all = self.names.nodes().map(|(_, name)| name.to_string());
+        let mut servers: Vec<String> = all.collect();
+        let mut others = servers.split_off(self.names.servers.into());
+        others.extend((self.challenge == Challenge::Blank).then(|| USER.to_owned()));
+        let disk: Vec<_> = self.disk.entries.iter().collect();
+        let own = self.names.name(context.node());
+        let event =
+            format!(r#""start","{own}",{},{},{}"#, json!(servers), json!(others), json!(disk));
+        self.run(Trigger::Start, &event, context);
+    }
+
+    pub(super) fn receive(&mut self, from: NodeId, message: Message, context: &mut Context<'_>) {
+        if from.0 >= self.names.servers && !self.challenge.has_retries() {
+            // The network has duplicated a request that the challenge gives only once: drop it.
+            let request = (from, message.json.clone());
+            if self.given.contains(&request) {
+                return;
+            }
+            self.given.insert(request);
+        }
+        let event = format!(r#""message","{}",{}"#, self.names.name(from), message.json);
+        self.run(Trigger::Message(Some(from), message), &event, context);
+    }
+
+    /// Gives the code a user's request. Returns `false` if the challenge has none.
+    pub(super) fn take_request(&mut self, value: u64, context: &mut Context<'_>) -> bool {
+        let is_taken = self.challenge == Challenge::Blank && self.heap.is_some();
+        if is_taken {
+            let message = Message::request(context.event().step(), &format!(r#""value":{value}"#));
+            let event = format!(r#""message","{USER}",{}"#, message.json);
+            self.run(Trigger::Message(None, message), &event, context);
+        }
+        is_taken
+    }
+
+    pub(super) fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
+        let Some(timer) = self.timers.expire(timer, context) else { return };
+        context.note(|| Note("timer_expired", Fields::new().with("timer", timer.name)));
+        self.run(Trigger::Timer(timer.name), &format!(r#""timer",{}"#, timer.key), context);
+    }
+
+    /// Runs the code for one event. `event` is the part of its JSON after the time and the seed.
+    fn run(&mut self, trigger: Trigger, event: &str, context: &mut Context<'_>) {
+        let Some(heap) = self.heap.take() else { return };
+        let (number, step) = (self.activity.number + 1, context.event().step());
+        let mut activity = Activity { number, step, trigger, ..Activity::default() };
+        let seed = context.random_between(0, 1, 2_147_483_646);
+        let event = format!("[{},{seed},{event}]", context.now_us());
+        let result = self.handle(heap, &event, &mut activity, context);
+        let handler = Some(activity.line).filter(|line| *line > 0);
+        self.activity = Rc::new(activity);
+        match result {
+            Ok(heap) => self.heap = Some(heap),
+            Err(halt) => self.stop(Halt { line: halt.line.or(handler), ..halt }, context),
+        }
+    }
+
+    fn handle(
+        &mut self,
+        heap: Heap,
+        event: &str,
+        activity: &mut Activity,
+        context: &mut Context<'_>,
+    ) -> Result<Heap, Halt> {
+        let halt = |reason| Halt { reason, line: None };
+        self.budget.refill(context.true_now_us()).map_err(|limit| halt(limit.into()))?;
+        let handled = heap.handle(event);
+        self.inputs.text(event);
+        self.inputs.word(handled.fuel);
+        let is_affordable = self.budget.take_fuel(handled.fuel);
+        let effects: Option<Vec<_>> = handled.effects.lines().map(Effect::parse).collect();
+        // The console shows what the code printed before an error. Its other effects are void.
+        for effect in effects.iter().flatten() {
+            match *effect {
+                Effect::Handler { line } => activity.line = line,
+                Effect::Print { text } => self.print(&unquoted(text), context),
+                _ => {}
+            }
+        }
+        let heap = handled.heap?;
+        is_affordable.map_err(|limit| halt(limit.into()))?;
+        let effects = effects.ok_or_else(|| halt(Reason::Sandbox(Cause::Trap)))?;
+        self.write(&effects, context).map_err(|limit| halt(limit.into()))?;
+        effects.into_iter().try_for_each(|it| self.perform(it, activity, context)).map_err(halt)?;
+        Ok(heap)
+    }
+
+    /// Writes an event's saves to the disk as one write. All messages of the event wait for it.
+    fn write(&mut self, effects: &[Effect<'_>], context: &mut Context<'_>) -> Result<(), Limit> {
+        let mut has_written = false;
+        for effect in effects {
+            let Effect::Write { key, value } = *effect else { continue };
+            let old = self.disk.entries.insert(key.into(), value.into());
+            self.disk.bytes += key.len() + value.len();
+            self.disk.bytes -= old.map_or(0, |old| key.len() + old.len());
+            has_written = true;
+            context.note(|| {
+                let fields = Fields::new().with("key", &*shortened(&unquoted(key), MAX_CHARS));
+                Note("saved", fields.with("value", &*shortened(value, MAX_CHARS)))
+            });
+        }
+        if self.disk.bytes > MAX_DISK_BYTES {
+            return Err(Limit::Disk);
+        }
+        if has_written {
+            context.persist(self.disk.clone());
+        }
+        Ok(())
+    }
+
+    fn perform(
+        &mut self,
+        effect: Effect<'_>,
+        activity: &mut Activity,
+        context: &mut Context<'_>,
+    ) -> Result<(), Reason> {
+        match effect {
+            Effect::Send { to: USER, json, .. } => {
+                self.print(&format!("→ {USER}: {json}"), context)
+            }
+            Effect::Send { to, line, kind, json } => {
+                self.budget.take_message(json.len())?;
+                let to = to.parse().ok().and_then(|name| self.names.id(name));
+                let to = to.ok_or(Reason::Sandbox(Cause::Trap))?;
+                let kind: Text = unquoted(kind).into();
+                let shape = self.compiled.as_ref().map(|it| it.palette.shape(&kind));
+                let shape = shape.unwrap_or(MessageKind::Request.row().look);
+                let message = Message { kind, json: json.into(), line, shape };
+                activity.sent.push((to, message.clone()));
+                context.send(to, message);
+            }
+            Effect::StartTimer { key, delay_us, function } => {
+                self.timers.start((key, function), delay_us, context)?;
+            }
+            Effect::CancelTimer { key } => self.timers.cancel(key, context),
+            Effect::Deliver { value } => {
+                let value = shortened(value, MAX_CHARS);
+                context.note(|| Note("value_delivered", Fields::new().with("value", &*value)));
+                keep(&mut self.delivered, value.clone());
+                activity.delivered.push(value);
+            }
+            Effect::ForgetFields => self.shown.forget_fields(),
+            Effect::Field { name, value } => {
+                if let Some(change) = self.shown.set(name, value)? {
+                    context.note(|| changed(&change));
+                    activity.changes.push(change);
+                }
+            }
+            Effect::Truncate { length } => {
+                self.shown.log.truncate(length.min(self.shown.log.len()))
+            }
+            Effect::Append { term, entry } => self.shown.append(term, entry)?,
+            Effect::Handler { .. } | Effect::Print { .. } | Effect::Write { .. } => {}
+        }
+        Ok(())
+    }
+
+    fn print(&mut self, text: &str, context: &mut Context<'_>) {
+        let text = shortened(text, MAX_CHARS);
+        context.note(|| Note("printed", Fields::new().with("text", &*text)));
+        let (time_us, step) = (context.true_now_us(), context.event().step());
+        keep(&mut self.console, Line { time_us, step, text });
+    }
+
+    fn stop(&mut self, halt: Halt, context: &mut Context<'_>) {
+        self.timers = Timers::default();
+        Timer::ALL.into_iter().for_each(|timer| context.cancel_timer(timer));
+        context.note(|| {
+            let fields = Fields::new().with("reason", halt.reason.predicate());
+            Note("stopped", fields.with("line", halt.line))
+        });
+        self.halt = Some(halt);
+    }
+}
+
+fn changed(Change { field, old, new }: &Change) -> Note {
+    let fields = Fields::new().with("field", *field).with("old", &**old).with("new", &**new);
+    Note("field_changed", fields)
+}
+
+/// Appends an item, and drops the oldest beyond [`KEPT_LINES`].
+fn keep<T: Clone>(list: &mut Rc<VecDeque<T>>, item: T) {
+    let list = Rc::make_mut(list);
+    list.push_back(item);
+    if list.len() > KEPT_LINES {
+        list.pop_front();
+    }
+}
+
+impl PartialEq for Server {
+    fn eq(&self, other: &Self) -> bool {
+        (self.inputs, &self.disk, self.heap.is_some())
+            == (other.inputs, &other.disk, other.heap.is_some())
+    }
+}
+
+impl Eq for Server {}
+
+impl Hash for Server {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.inputs.hash(hasher);
+    }
+}
+
+impl fmt::Debug for Server {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut server = formatter.debug_struct("Server");
+        server.field("inputs", &self.inputs).field("halt", &self.halt).finish_non_exhaustive()
+    }
+}
