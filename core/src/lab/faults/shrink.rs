@@ -186,6 +186,9 @@ impl Shrinker {
         for place in 0..self.best.choices.len() {
             let Some((at, _)) = self.best.choices.get(place) else { return };
             let floor = at.time_us / MILLISECOND_US * MILLISECOND_US;
+            if *at == Moment::before(floor) {
+                continue;
+            }
             for rounded in [floor, floor + MILLISECOND_US, at.time_us].map(Moment::before) {
                 let mut attempt = self.best.clone();
                 attempt.choices[place].0 = rounded;

@@ -37,7 +37,9 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         let fresh = || Scout { branch, revision, run: line.nearest(|_| true).clone() };
         let mut scout = there.unwrap_or_else(fresh);
         let goal = Goal::Moment(until);
-        for _ in 0..most {
+        let effort = |run: &Run<P, M>| run.world.steps() + run.load().work;
+        let start = effort(&scout.run);
+        while effort(&scout.run) - start < most {
             if !may_go_on(&scout.run) {
                 return true;
             }

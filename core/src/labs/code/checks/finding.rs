@@ -20,6 +20,8 @@ pub struct Exchange {
     pub request: Text,
     /// The answer, if the request has one and has got it.
     pub answer: Option<Text>,
+    /// The time at which the client first sent it, in microseconds.
+    pub asked_us: u64,
     /// The time of the reply, in microseconds, if there was one.
     pub answered_us: Option<u64>,
 }
@@ -40,6 +42,8 @@ pub enum Finding {
     NotLinearizable { wrong: Exchange, others: Vec<Exchange> },
     /// A `read` has returned a value that holds one `write` twice.
     AppliedTwice { read: Exchange, write: Text },
+    /// The `wrong` answer is above the `sum` of all amounts that the clients have asked for.
+    TotalTooHigh { wrong: Exchange, sum: u64 },
     /// The `client` has been told a `value` that no server had been asked for.
     NotProposed { client: NodeId, value: Text },
     /// Two servers, or one twice, have answered with these different values.
@@ -90,6 +94,7 @@ impl Finding {
             Self::WrongToken { .. }
             | Self::NotLinearizable { .. }
             | Self::AppliedTwice { .. }
+            | Self::TotalTooHigh { .. }
             | Self::NotProposed { .. }
             | Self::TwoDecisions(_) => Check::RightAnswers,
             Self::NeverPosted { .. }
@@ -117,7 +122,9 @@ impl Finding {
             Self::TooManyEchoes { .. } | Self::WrongToken { .. } | Self::NoReply { .. } => {
                 vec![NodeId(0)]
             }
-            Self::NotLinearizable { wrong: it, .. } | Self::AppliedTwice { read: it, .. } => {
+            Self::NotLinearizable { wrong: it, .. }
+            | Self::TotalTooHigh { wrong: it, .. }
+            | Self::AppliedTwice { read: it, .. } => {
                 vec![it.client]
             }
             Self::TwoDecisions(pair) | Self::CommitsDiffer { entries: pair, .. } => {
@@ -170,12 +177,15 @@ impl Finding {
                 format!("{}, which no order of the requests explains.", wrong.clause(names))
             }
             Self::NotLinearizable { wrong, others } => format!(
-                "{}. No order of the requests explains that, since {}.",
+                "{}. No order of the requests explains that, given that {}.",
                 wrong.clause(names),
                 joined(others.iter().map(|other| other.clause(names)).collect())
             ),
             Self::AppliedTwice { read, write } => {
                 format!("{}, but \"{write}\" was written only once.", read.clause(names))
+            }
+            Self::TotalTooHigh { wrong, sum } => {
+                format!("{}, but all requests so far add up to only {sum}.", wrong.clause(names))
             }
             Self::NotProposed { client, value } => {
                 format!(
@@ -279,12 +289,13 @@ impl Finding {
 impl Exchange {
     fn clause(&self, names: Names) -> String {
         let (client, request) = (names.name(self.client), &self.request);
+        let asked = self.asked_us / 1_000;
         match (&self.answer, self.answered_us.map(|time_us| time_us / 1_000)) {
             (Some(answer), Some(ms)) => {
-                format!("{client}'s {request} returned {answer} at {ms} ms")
+                format!("{client}'s {request} ({asked}–{ms} ms) returned {answer}")
             }
-            (None, Some(ms)) => format!("{client}'s {request} was done at {ms} ms"),
-            (_, None) => format!("{client}'s {request} had no reply"),
+            (None, Some(ms)) => format!("{client}'s {request} ({asked}–{ms} ms) was done"),
+            (_, None) => format!("{client}'s {request} (from {asked} ms) had no reply"),
         }
     }
 }

@@ -12,12 +12,13 @@ use crate::check::linearizability::{Model, Operation, Verdict, judge_beginning_w
 use crate::labs::code::node::{Call, Outcome, Request, shortened, unquoted, writes_in};
 use crate::raft::store::Text;
 use crate::sim::process::NodeId;
+use crate::sim::shared_map::SharedMap;
 
 /// The checker's steps for one answer. A history that needs more is not judged.
 const BUDGET: u64 = 50_000;
 
-/// The most other requests that a finding names.
-const MAX_WITNESSES: usize = 3;
+/// The most other requests that a finding names, besides the writes that they have read.
+const MAX_WITNESSES: usize = 2;
 
 /// The sequential object. Its state is a text or a sum, and its answers are JSON.
 #[derive(Clone, Debug)]
@@ -60,6 +61,7 @@ impl Record {
             client: self.client,
             request: self.operation.action.to_string().into(),
             answer: self.operation.answer.as_deref().map(|answer| shortened(answer, 80)),
+            asked_us: self.operation.called,
             answered_us: self.operation.returned,
         }
     }
@@ -80,8 +82,9 @@ impl Window {
         write.operation.action.written().is_some_and(|value| values.any(|it| *it == **value))
     }
 
-    /// Judges the history, whose newest answer is that of the record at `index`.
-    fn judge(&self, index: usize) -> Option<Finding> {
+    /// Judges the history, whose newest answer is that of the record at `index`. A finding also
+    /// names the `writes` whose values were read.
+    fn judge(&self, index: usize, writes: &SharedMap<Text, Exchange>) -> Option<Finding> {
         // An abandoned write that nobody has read can be ordered last, so it does not matter.
         let matters = |(_, it): &(usize, &Record)| !it.is_abandoned || self.is_read(it);
         let (indexes, operations): (Vec<_>, Vec<_>) = (self.records.iter().enumerate())
@@ -102,8 +105,13 @@ impl Window {
                 (0..self.records.len()).filter(|it| *it != index && returned(it).is_some());
             others.extend(earlier.max_by_key(returned));
         }
-        let others = others.iter().rev().take(MAX_WITNESSES).rev();
-        let others = others.map(|other| self.records[*other].exchange()).collect();
+        let others = others.iter().rev().take(MAX_WITNESSES).map(|other| &self.records[*other]);
+        let answers = others.clone().chain([wrong]).filter_map(|it| it.operation.answer.as_deref());
+        let values = answers.map(|it| writes_in(it).last().unwrap_or(it.trim_matches('"')));
+        let read = values.filter_map(|value| writes.get(&value.into())).cloned();
+        let mut others: Vec<_> = others.map(Record::exchange).chain(read).collect();
+        others.sort_by_key(|other| (other.asked_us, other.client));
+        others.dedup();
         Some(Finding::NotLinearizable { wrong: wrong.exchange(), others })
     }
 
@@ -142,6 +150,10 @@ fn repeated_write(value: &str) -> Option<&str> {
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
     windows: BTreeMap<Option<Text>, Rc<Window>>,
+    /// Every write, by its value.
+    writes: SharedMap<Text, Exchange>,
+    /// The sum of all amounts that the clients have asked to add.
+    sum: u64,
     has_failed: bool,
 }
 
@@ -161,8 +173,17 @@ impl History {
             (Outcome::Answered(_, answer), Some(index)) => {
                 let operation = &mut window.records[index].operation;
                 (operation.returned, operation.answer) = (Some(now_us), answer.clone());
-                answer.as_ref()?;
-                let finding = window.judge(index);
+                let wrong = window.records[index].exchange();
+                let Some(answer) = answer else {
+                    self.writes.insert(call.request.written()?.clone(), wrong);
+                    return None;
+                };
+                let is_add = matches!(call.request, Request::Add(_));
+                let finding = if answer.parse().is_ok_and(|total: u64| is_add && total > self.sum) {
+                    Some(Finding::TotalTooHigh { wrong, sum: self.sum })
+                } else {
+                    window.judge(index, &self.writes)
+                };
                 self.has_failed = finding.is_some();
                 window.cut(index);
                 return finding;
@@ -176,7 +197,13 @@ impl History {
                 let (name, action) = (format!("{}.{}", client.0, call.id), call.request.clone());
                 let (called, returned, answer) = (now_us, None, None);
                 let operation = Operation { client: name.into(), action, called, returned, answer };
-                window.records.push(Record { client, id: call.id, is_abandoned: false, operation });
+                let record = Record { client, id: call.id, is_abandoned: false, operation };
+                if let Request::Add(amount) = call.request {
+                    self.sum += amount;
+                } else if let Some(value) = call.request.written() {
+                    self.writes.insert(value.clone(), record.exchange());
+                }
+                window.records.push(record);
             }
         }
         None

@@ -16,7 +16,7 @@ pub(in crate::labs::code) struct EchoServer {
 
 impl EchoServer {
     pub(super) fn start(&mut self, context: &mut Context<'_>) {
-        self.secret.get_or_insert_with(|| context.random_between(0, 0, u64::MAX >> 1));
+        self.secret.get_or_insert_with(|| context.random_between(0, 0, u32::MAX.into()));
     }
 
     /// Returns the token for a text.
