@@ -6,6 +6,12 @@ if [ "$TRUNK_PROFILE" = release ]; then
   node web/split.mjs
   node web/join-styles.mjs
 fi
+# `cargo xtask` has metered the JavaScript engine before it calls Trunk. Plain `trunk` has not.
+if [ -n "${LOCKSTEP_METERED_ENGINE:-}" ]; then
+  cp "$LOCKSTEP_METERED_ENGINE" "$TRUNK_STAGING_DIR/engine.wasm"
+else
+  cargo xtask engine "$TRUNK_STAGING_DIR/engine.wasm"
+fi
 node web/bundle-film.mjs
 node web/write-licenses.mjs
 node web/list-files.mjs

@@ -35,9 +35,9 @@ if (!isDevelopment) {
 }
 const names = staged();
 
-// Trunk writes a hash into the name of each file but the worker's and the camera's, which ask for one another by fixed names.
+// Trunk writes a hash into the name of each file but the worker's and the scripts that load on first use, which have fixed names.
 // They get a folder that is named by what is in them, where the page looks for them (see web/src/browser/worker.rs).
-const workerFiles = names.filter((name) => /^(lockstep-worker|worker\.js|camera\.js|still\.js|video\.js)/.test(name));
+const workerFiles = names.filter((name) => /^(lockstep-worker|(worker|camera|still|video|editor|engine)\.)/.test(name));
 const workerHash = createHash("sha256");
 for (const name of workerFiles) workerHash.update(read(name));
 const workerName = workerHash.digest("hex").slice(0, 16);
@@ -77,9 +77,13 @@ const publish = () => {
   const others = names.filter((name) => !workerFiles.includes(name) && !isForOthers(name));
   // What makes videos is as large as the worker, and seldom wanted: without a network, there are GIFs.
   const kept = workerFiles.filter((name) => name !== "video.js");
-  const files = [...others, ...kept.map((name) => `worker-${workerName}/${name}`)];
+  const isOnDemand = (name) => ["engine.wasm", "editor.js"].includes(name);
+  const inFolder = (name) => `worker-${workerName}/${name}`;
+  const files = [...others, ...kept.filter((name) => !isOnDemand(name)).map(inFolder)];
+  const onDemand = kept.filter(isOnDemand).map(inFolder);
 
-  const worker = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
+  const named = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
+  const worker = filled(named, "const ON_DEMAND = [];", `const ON_DEMAND = ${JSON.stringify(onDemand)};`);
   writeFileSync(
     join(folder, "service-worker.js"),
     filled(worker, "const FILES = [];", `const FILES = ${JSON.stringify(files)};`),

@@ -1,4 +1,4 @@
-// Keeps the page for use without a network. The build (web/list-files.mjs) fills in the two constants.
+// Keeps the page for use without a network. The build (web/list-files.mjs) fills in the three constants.
 //
 // All files of one build live in one cache. It is filled completely and with the very index.html that names them, or not at
 // all. The names hold hashes of what is in the files, so an old engine is never served with a new page, nor the other way
@@ -11,6 +11,8 @@
 // If the host is unreachable, reports an error of its own or stalls, the page comes from the cache.
 const VERSION = "";
 const FILES = [];
+// The engine and the editor for users' code. They are kept only once a page has used the engine (web/engine.js).
+const ON_DEMAND = [];
 
 const HERE = new URL("./", location).href;
 const NAME = `lockstep ${HERE} `; // Others may live on this host.
@@ -37,10 +39,24 @@ const ownPage = async () => {
   throw new Error("Another version has come meanwhile.");
 };
 
+const keepOnDemand = async () => {
+  const cache = await caches.open(CACHE);
+  for (const file of ON_DEMAND) if (!(await cache.match(HERE + file))) await cache.add(HERE + file);
+};
+
+/** Tells whether the cache of any version has the engine. */
+const hasEngine = async () => {
+  for (const name of (await caches.keys()).filter((name) => name.startsWith(NAME))) {
+    if ((await (await caches.open(name)).keys()).some(({ url }) => url.endsWith("/engine.wasm"))) return true;
+  }
+  return false;
+};
+
 const install = async () => {
   const page = await ownPage();
   const cache = await caches.open(CACHE);
   await cache.addAll(FILES.map((file) => HERE + file));
+  if (await hasEngine()) await keepOnDemand();
   await cache.put(HERE, page);
 };
 
@@ -68,10 +84,11 @@ const page = async (request) => {
   return Promise.race([complete(request).catch(() => cached), late]);
 };
 
-const file = async (request) => (await caches.match(request.url)) ?? fetch(request);
+const file = async (request) => (await caches.match(request.url, { ignoreSearch: true })) ?? fetch(request);
 
 addEventListener("install", (event) => event.waitUntil(install()));
 addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
+addEventListener("message", (event) => event.waitUntil(keepOnDemand()));
 addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);

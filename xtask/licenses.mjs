@@ -45,10 +45,12 @@ export function crates(packageName, target, features = "") {
   }));
 }
 
+// Returns the standard text of a licence, which comes with the compiler.
+const text = (id) => read(output("rustc", "--print", "sysroot"), "share/doc/rust/licenses", `${id}.txt`);
+const mit = (holders) => text("MIT").replace("<year> <copyright holders>", holders);
+
 // Lists what the compiler links into every program for `target`.
 export function runtime(target) {
-  const text = (id) => read(output("rustc", "--print", "sysroot"), "share/doc/rust/licenses", `${id}.txt`);
-  const mit = (holders) => text("MIT").replace("<year> <copyright holders>", holders);
   const library = {
     name: `Rust standard library ${output("rustc", "--version").split(" ")[1]}`,
     license: "(MIT OR Apache-2.0) AND Unicode-3.0",
@@ -64,6 +66,24 @@ export function npmPackage(folder) {
   const { name, version, license } = JSON.parse(read(folder, "package.json"));
   const source = `https://www.npmjs.com/package/${name}/v/${version}`;
   return { name: `${name} ${version}`, license, source, texts: textsOf({ name, license, folder }) };
+}
+
+// Lists the JavaScript engine's package, and what is compiled into its file. The package has only its own notice.
+export function engine() {
+  const holders = ["2017-2026 Fabrice Bellard", "2017-2024 Charlie Gordon", "2023-2026 Ben Noordhuis", "2023-2026 Saúl Ibarra Corretgé"];
+  const quickjs = {
+    name: "QuickJS-ng",
+    license: "MIT AND Unicode-3.0",
+    source: "https://github.com/quickjs-ng/quickjs",
+    texts: [mit(holders.join("\nCopyright (c) ")), text("Unicode-3.0")],
+  };
+  const libc = {
+    name: "wasi-libc",
+    license: "Apache-2.0 AND MIT",
+    source: "https://github.com/WebAssembly/wasi-libc",
+    texts: [text("Apache-2.0"), mit("2005-2020 Rich Felker, et al.")],
+  };
+  return [npmPackage(join(ROOT, "node_modules/quickjs-wasi")), quickjs, libc];
 }
 
 // Returns the notices as one text: a list of Lockstep and `components`, then each distinct licence text once.

@@ -37,6 +37,8 @@ test("the page has the notice of each package in it, and of no tool", async () =
     ["yew", "Apache License"],
     ["modern-gif", "Permission is hereby granted"],
     ["modern-palette", "Permission is hereby granted"],
+    ["quickjs-wasi", "Vercel"],
+    ["QuickJS-ng", "Fabrice Bellard"],
     ["mediabunny", "Mozilla Public License"],
   ]) {
     assert.ok(textsUnder(text, name).includes(notice), name);

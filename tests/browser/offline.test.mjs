@@ -220,12 +220,12 @@ async function withListed(index, names, use, contents = {}) {
 }
 
 test("the build lists every file by its very name", () => {
-  const fixed = ["worker.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "camera.js", "still.js"];
+  const fixed = ["worker.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "camera.js", "still.js", "engine.js"];
   // One name in 16 is shorter where a number goes without the zeros that it begins with.
   const hashed = ["start-9bfa95bfdc28417e.js", "style-73a03f804fac915.css", "lockstep-web-d35e8ab9ad28f9_bg.wasm"];
-  return withListed("", [...fixed, ...hashed, "video.js", "licenses.txt"], (listed, there) => {
+  return withListed("", [...fixed, ...hashed, "video.js", "engine.wasm", "editor.js", "licenses.txt"], (listed, there) => {
     assert.deepEqual(listed.filter((name) => !there.includes(name)), []);
-    assert.equal(listed.length, fixed.length + hashed.length, "what makes videos is left to who wants one");
+    assert.equal(listed.length, fixed.length + hashed.length, "videos, engine and editor load on demand");
     // What has no name of its own lies in a folder that is named by what is in it.
     for (const name of listed) assert.match(name, /-[0-9a-f]+[._/]/);
   });

@@ -13,6 +13,7 @@
 //! - [`tools`] installs what is missing;
 //! - [`address`] writes where Lockstep is published, wherever that has to stand;
 //! - [`development`] builds and serves the page for the edit loop;
+//! - [`engine`] writes the JavaScript engine that the page loads;
 //! - [`page`] builds `dist/`, [`size`] weighs it, [`serve`] hands it out over HTTP;
 //! - [`mod@bench`] measures, and [`against`] compares with another revision;
 //! - [`scaling`] measures how time and memory grow with the length of a run;
@@ -27,6 +28,7 @@ mod address;
 mod against;
 mod bench;
 mod development;
+mod engine;
 mod estimate;
 mod page;
 mod scaling;
@@ -64,6 +66,7 @@ cargo xtask bench --budgets                 count instructions, for the budgets 
 cargo xtask bench --scaling [--lab LAB]     measure time and memory of short and long runs
     (--program FILE: measure this `lockstep` instead of building one)
 cargo xtask size                            weigh the page in dist/ as a browser would load it
+cargo xtask engine FILE                     verify the JavaScript engine, and write it with limits
 cargo xtask address                         write into README.md and index.html where Lockstep is
                                             published, as Cargo.toml says it
 cargo xtask pictures                        retake the pictures of README.md";
@@ -136,6 +139,10 @@ fn dispatch(arguments: &[String]) -> Result<()> {
             options.finish()?;
             size::report(&page::folder()?)
         }
+        "engine" => match &options.0[..] {
+            [file] => engine::write(file.as_ref()),
+            _ => bail!("`engine` takes the name of one file"),
+        },
         "address" => {
             options.finish()?;
             address::write()

@@ -4,8 +4,9 @@
 //! are relative and all its files but index.html carry a hash of their content in their names, so
 //! the folder can be put anywhere on any static host, and cached for ever.
 
+use crate::engine;
 use crate::estimate::{self, Records};
-use crate::shell::{cargo, command, find, root, run, timed};
+use crate::shell::{cargo, command, find, root, run, target_folder, timed};
 use crate::tools::{self, WASM_TARGET};
 use anyhow::{Context, Result, bail};
 use std::fs;
@@ -93,6 +94,10 @@ pub(crate) fn trunk(subcommand: &str, variant: Variant) -> Result<Command> {
     trunk.args([subcommand, "--offline", "--skip-version-check"]).args(variant.features());
     // Trunk reads this as an option of its own, and refuses the usual value, `1`.
     trunk.env_remove("NO_COLOR");
+    // Under the page's compiler flags, Trunk's hook could not run `cargo xtask engine` itself.
+    let metered = target_folder()?.join("metered-engine.wasm");
+    engine::write(&metered)?;
+    trunk.env(engine::VARIABLE, metered);
     Ok(trunk)
 }
 

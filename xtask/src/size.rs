@@ -12,6 +12,7 @@
 //!   A shared run that tells no story adds the laboratory.
 //! - Opening a lab on the whole page: its chunk, and the code that it shares only with other labs.
 //!   The classroom, the comparison of protocols and the view of logs count in the same way.
+//! - Writing code: the JavaScript engine, the editor, and the chunks of both and of their lab.
 //!
 //! The rest loads in the background or on demand: the lazy UI chunk, the history checkers, the web
 //! worker, and the sources that the page shows.
@@ -33,6 +34,14 @@ const RUN_BUDGET_BYTES: usize = 1_088_000;
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
 const LAB_BUDGET_BYTES: usize = 150_000;
+/// The budget for all that writing code adds to the whole page, with gzip.
+const CODE_BUDGET_BYTES: usize = 700_000;
+
+/// The parts for writing code: the lab, and the page around the editor.
+const FOR_CODE: [&str; 2] = ["code", WRITE];
+
+/// The part with the page around the editor. It loads on first use, with a lab's budget.
+const WRITE: &str = "write";
 
 /// The parts of the program that everybody is sent, if not at first.
 const FOR_ALL: [&str; 5] = [VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
@@ -148,6 +157,7 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
         what: match &*lab {
             CLASSROOM => "exercises, marking and practice, on first use".to_string(),
             RECORDINGS => "the view of logs and histories, on first use".to_string(),
+            WRITE => "the page around the editor, on first use".to_string(),
             COMPARISON => "the comparison of protocols, without its labs".to_string(),
             _ => format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
         },
@@ -155,12 +165,27 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
         budget_bytes: LAB_BUDGET_BYTES,
         compression: Compression::Brotli,
     }));
+    loads.push(writing_code(weights, loader));
     loads.extend(links(weights, loader));
     loads
 }
 
-/// Lists the load of a story's link for each lab but the composed one, and the heaviest load of a
-/// shared run.
+/// Returns the load of the engine, the editor and their chunks.
+fn writing_code(weights: &[Weight], loader: &str) -> Load {
+    let chunks = labs(loader).into_iter().filter(|(part, _)| FOR_CODE.contains(&part.as_str()));
+    let is_script =
+        |name: &String| ["/engine.js", "/engine.wasm", "/editor.js"].iter().any(|it| name.ends_with(it));
+    let scripts = weights.iter().map(|weight| weight.name.clone()).filter(is_script);
+    Load {
+        what: "writing code, with engine and editor".to_string(),
+        files: chunks.flat_map(|(_, files)| files).chain(scripts).collect(),
+        budget_bytes: CODE_BUDGET_BYTES,
+        compression: Compression::Gzip,
+    }
+}
+
+/// Lists the load of a story's link for each lab but the composed one and that for code, and the
+/// heaviest load of a shared run.
 fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
     let files = files_and_users(loader);
     let load = |what: String, parts: &[&str], budget_bytes| {
@@ -174,7 +199,8 @@ fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
         Load { what, files, budget_bytes, compression: Compression::Gzip }
     };
     let mut labs = labs(loader);
-    labs.retain(|lab, _| ![CLASSROOM, COMPARISON, RECORDINGS, COMPOSED].contains(&lab.as_str()));
+    let others = [CLASSROOM, COMPARISON, RECORDINGS, COMPOSED];
+    labs.retain(|lab, _| !others.iter().chain(&FOR_CODE).any(|other| other == lab));
     let labs = || labs.keys().map(String::as_str).chain([RAFT]);
     let story =
         |lab| load(format!("a story's link with “{lab}”"), &[VIEWER, lab], STORY_BUDGET_BYTES);
@@ -302,6 +328,18 @@ mod tests {
         assert_eq!(verdict(300_000, 150_000), Ok(()));
         assert!(verdict(300_001, 1).unwrap_err().contains("visit is 300001 bytes with gzip"));
         assert!(verdict(1, 150_001).unwrap_err().contains("is 150001 bytes with Brotli"));
+    }
+
+    #[test]
+    fn engine_editor_and_their_chunks_share_a_budget() {
+        let loader = "new URL(\"./web_split_code.wasm\")\nnew URL(\"./web_split_write.wasm\")";
+        let names =
+            ["web_split_code.wasm", "web_split_write.wasm", "w/engine.wasm", "w/editor.js", "w/a.js"];
+        let verdict = |gzip_bytes| {
+            let weights = names.map(|name| Weight { gzip_bytes, ..weight(name, 1) });
+            judge(&weights, &[writing_code(&weights, loader)]).is_ok()
+        };
+        assert_eq!((verdict(175_000), verdict(175_001)), (true, false));
     }
 
     #[test]

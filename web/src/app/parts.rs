@@ -67,6 +67,8 @@ pub struct LabParts {
     pub page: &'static dyn LabPage,
     /// Its words and stories.
     pub texts: &'static LabTexts,
+    /// Fetches the engine that it needs before it is installed, if it runs users' code.
+    pub engine: Option<fn() -> Coming>,
 }
 
 /// The texts of a lab. They load with the lab, or with the lazy UI chunk if that comes first.

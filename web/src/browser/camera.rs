@@ -6,7 +6,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
 
 use crate::app::action::Action;
-use crate::browser::worker;
+use crate::browser::script;
 use crate::film;
 use crate::film::Shot;
 
@@ -53,16 +53,6 @@ async fn camera() -> Result<Function, JsValue> {
     if let Ok(camera) = there() {
         return Ok(camera);
     }
-    let document = window.document().ok_or(JsValue::NULL)?;
-    let script = document.create_element("script")?;
-    script.set_attribute("type", "module")?;
-    script.set_attribute("src", &format!("./worker-{}/camera.js", worker::build()))?;
-    let loaded = Promise::new(&mut |resolve, reject| {
-        for (event, call) in [("onload", resolve), ("onerror", reject)] {
-            let _ = Reflect::set(&script, &event.into(), &call);
-        }
-    });
-    document.head().ok_or(JsValue::NULL)?.append_child(&script)?;
-    JsFuture::from(loaded).await.inspect_err(|_| script.remove())?;
+    script::load("camera.js").await?;
     there()
 }
