@@ -173,8 +173,9 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
 /// Returns the load of the engine, the editor and their chunks.
 fn writing_code(weights: &[Weight], loader: &str) -> Load {
     let chunks = labs(loader).into_iter().filter(|(part, _)| FOR_CODE.contains(&part.as_str()));
-    let is_script =
-        |name: &String| ["/engine.js", "/engine.wasm", "/editor.js"].iter().any(|it| name.ends_with(it));
+    let is_script = |name: &String| {
+        ["/engine.js", "/engine.wasm", "/editor.js"].iter().any(|it| name.ends_with(it))
+    };
     let scripts = weights.iter().map(|weight| weight.name.clone()).filter(is_script);
     Load {
         what: "writing code, with engine and editor".to_string(),
@@ -333,8 +334,13 @@ mod tests {
     #[test]
     fn engine_editor_and_their_chunks_share_a_budget() {
         let loader = "new URL(\"./web_split_code.wasm\")\nnew URL(\"./web_split_write.wasm\")";
-        let names =
-            ["web_split_code.wasm", "web_split_write.wasm", "w/engine.wasm", "w/editor.js", "w/a.js"];
+        let names = [
+            "web_split_code.wasm",
+            "web_split_write.wasm",
+            "w/engine.wasm",
+            "w/editor.js",
+            "w/a.js",
+        ];
         let verdict = |gzip_bytes| {
             let weights = names.map(|name| Weight { gzip_bytes, ..weight(name, 1) });
             judge(&weights, &[writing_code(&weights, loader)]).is_ok()

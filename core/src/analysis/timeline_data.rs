@@ -13,7 +13,7 @@ use std::rc::Rc;
 use crate::lab::about::About;
 use crate::lab::machine::{Answer, Command, Machine};
 use crate::lab::reader::EventReader;
-use crate::lab::view::{MessageKind, OutcomeView, message_kind};
+use crate::lab::view::{MessageKind, OutcomeView, message_kind, message_kind_name};
 use crate::lab::{Event, Session, What};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::message::Message;
@@ -56,6 +56,8 @@ pub struct Arrow {
     pub id: MessageId,
     /// Its kind.
     pub kind: MessageKind,
+    /// The name of that kind in the message's lab.
+    pub kind_name: &'static str,
     /// How many entries it carries.
     pub entries: u32,
     /// Whether it is a heartbeat, or answers one and agrees.
@@ -257,6 +259,7 @@ impl TimelineData {
         self.arrows.push(Arrow {
             id,
             kind,
+            kind_name: message_kind_name(message),
             entries,
             beat,
             sent,
@@ -286,6 +289,7 @@ impl TimelineData {
             Arrow {
                 id: flight.id,
                 kind,
+                kind_name: message_kind_name(&flight.message),
                 entries: entries_of(&flight.message),
                 beat: self.is_beat(kind, sent),
                 sent,

@@ -222,7 +222,7 @@ impl Walk {
         let mut left = most;
         while left > 0 {
             let Some(roles) = &mut self.roles else {
-                left -= self.lead_up(session, left);
+                left = left.saturating_sub(self.lead_up(session, left));
                 if self.reader.has_ended() {
                     return Pace::Ended;
                 }
@@ -236,8 +236,9 @@ impl Walk {
             if self.judges_history && self.scout.is_none() {
                 self.scout = HistoryScout::after(session.config(), self.reader.run());
             }
+            let before = self.reader.effort();
             let events = session.read(&mut self.reader, step, 1);
-            left -= 1;
+            left = left.saturating_sub((self.reader.effort() - before).max(1));
             if self.reader.steps() < step || step % SLICE == 0 && self.reader.excess().is_some() {
                 return Pace::Ended;
             }
@@ -252,16 +253,16 @@ impl Walk {
         Pace::Going
     }
 
-    /// Replays in silence up to the first step that is shown. Gives how many steps that took.
+    /// Replays in silence up to the first step that is shown. Returns the work that it took.
     fn lead_up(&mut self, session: &Session, most: u64) -> u64 {
-        let before = self.reader.steps();
-        if before + 1 < self.first {
+        let before = self.reader.effort();
+        if self.reader.steps() + 1 < self.first {
             let _ = session.read(&mut self.reader, 0, most);
         }
         if self.reader.steps() + 1 >= self.first {
             self.roles = Some(Roles::of(self.reader.run()));
         }
-        self.reader.steps() - before
+        self.reader.effort() - before
     }
 
     /// A stretch was shown: backwards, the one before comes next.

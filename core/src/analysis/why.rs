@@ -123,9 +123,9 @@ impl Inquiry {
         while let Some(quest) = self.pending.last().copied() {
             let (first, last) = quest.steps();
             let reader = self.reader.get_or_insert_with(|| session.reader(self.branch, first));
-            let before = reader.steps();
+            let before = reader.effort();
             self.events.extend(session.read(reader, last, left));
-            left = left.saturating_sub(reader.steps() - before);
+            left = left.saturating_sub(reader.effort() - before);
             if reader.steps() >= last || reader.has_ended() {
                 self.pending.pop();
                 self.learn(session, quest);

@@ -181,6 +181,8 @@ pub struct Names {
     pub coordinator: bool,
     /// The number of acceptors. They follow the coordinator, and exist only if it does.
     pub acceptors: u8,
+    /// Whether the servers name their own timers, so that a timer's role says nothing.
+    pub has_named_timers: bool,
 }
 
 impl Names {
@@ -321,6 +323,7 @@ mod tests {
         ledger: false,
         coordinator: false,
         acceptors: 0,
+        has_named_timers: false,
     };
 
     #[test]

@@ -35,6 +35,12 @@ impl EventReader {
         self.0.steps()
     }
 
+    /// Returns the work up to the reader's position, in ordinary steps. A step of users' code
+    /// counts as several.
+    pub(crate) fn effort(&self) -> u64 {
+        self.steps() + self.run().load().work
+    }
+
     /// Returns the moment of the reader's position.
     #[must_use]
     pub const fn moment(&self) -> Moment {

@@ -88,6 +88,7 @@ mod tests {
         ledger: false,
         coordinator: false,
         acceptors: 0,
+        has_named_timers: false,
     };
 
     fn line(what: What) -> Option<String> {

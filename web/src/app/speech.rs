@@ -59,7 +59,11 @@ impl Told {
     fn of(scene: &Scene, names: Names, language: Language) -> Self {
         let failing = scene.checks.iter().filter_map(|report| match &report.verdict {
             Verdict::Fails(failure) => {
-                Some((report.check, language.failed(report.check, failure, names)))
+                let check = report.check;
+                let found =
+                    crate::words::words(scene.lab).finding(language, names, &scene.view, check);
+                let failed = || language.failed(check, failure, names);
+                Some((check, found.map_or_else(failed, |it| it.trim_end_matches('.').to_owned())))
             }
             _ => None,
         });

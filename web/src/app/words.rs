@@ -30,7 +30,7 @@ impl Language {
                 "Link copied: {characters} characters that replay this moment anywhere.",
                 "Tautan disalin: {characters} karakter yang memutar ulang momen ini di mana saja.",
             ),
-            Notice::Search(finding) => self.finding(lab, names, finding),
+            Notice::Search(finding) => self.search_result(lab, names, finding),
             Notice::Received(changes) => self.received(names, changes),
             Notice::Ignored(ignored) => {
                 let time = self.seconds(ignored.time_us);

@@ -26,6 +26,8 @@ pub(super) struct Alarm {
     pub(super) is_twin: bool,
     /// Whether its node is a candidate, whose heartbeat timer repeats the vote requests.
     pub(super) is_candidate: bool,
+    /// The name that its node has given it, if any.
+    pub(super) name: Option<&'static str>,
     due_us: u64,
 }
 
@@ -110,6 +112,7 @@ fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
             timer,
             is_twin,
             is_candidate,
+            name: run.session.timer_name(node, timer),
             due_us,
         }
     };
@@ -117,7 +120,8 @@ fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
     let mut all: Vec<_> =
         own.chain(run.session.twin_timers(node).into_iter().map(of(true))).collect();
     arrange(&mut all, |it| {
-        (u64::from(it.is_twin) * 2 + u64::from(!it.timer.awaits_others()), it.due_us)
+        let is_timeout = it.name.is_none() && it.timer.awaits_others();
+        (u64::from(it.is_twin) * 2 + u64::from(!is_timeout), it.due_us)
     });
     all
 }

@@ -57,7 +57,7 @@ fn an_inbox_shows_its_newest_messages_and_folds_the_others() {
 
 #[test]
 fn every_lab_offers_all_that_waits_and_can_be_led_on() {
-    for lab in Lab::ALL.into_iter().filter(|lab| *lab != Lab::Example) {
+    for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
         let mut model = by_hand(lab);
         for _ in 0..6 {
             let all = inboxes(&model.run);

@@ -189,7 +189,8 @@ impl View<'_> {
         if let Some(text) = (self.says)(message).filter(|_| message.term.is_none()) {
             return text.to_string();
         }
-        let kind = self.page.language.message_kind_in(self.run.scene.lab, message.kind);
+        let kind =
+            self.page.language.message_in(self.run.scene.lab, message.kind, message.kind_name);
         let count =
             (message.kind == MessageKind::Entries).then(|| format!("+{} ", message.entries));
         let term = message.term.map(|term| format!(" t{term}"));

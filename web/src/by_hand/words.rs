@@ -9,6 +9,9 @@ use crate::words::{Language, choose, say};
 
 /// Returns the text on a timer's button.
 pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
+    if let Some(name) = alarm.name {
+        return name.to_owned();
+    }
     let (layer, timer) = alarm.timer.split();
     let text = match timer {
         Timer::Election | Timer::RequestTimeout | Timer::Silence => {
@@ -36,7 +39,8 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
 
 /// Returns the whole name of a timer's button, which begins with its text.
 pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
-    let (text, timer) = (alarm(language, it), language.timer(it.timer));
+    let (text, timer) =
+        (alarm(language, it), it.name.map_or(language.timer(it.timer), |_| "timer"));
     say!(language, "{text}: {node}'s {timer}", "{text}: {timer} {node}")
 }
 

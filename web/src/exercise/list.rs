@@ -145,7 +145,7 @@ pub(crate) fn by_lab(
                     </b>
                 }
             </p>
-            <div>{ for Lab::ALL.map(section) }</div>
+            <div>{ for Lab::with_protocol().map(section) }</div>
         </div>
     }
 }

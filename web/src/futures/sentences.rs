@@ -213,6 +213,10 @@ impl Language {
     fn chance(self, names: Names, chance: Chance, events: &[Event]) -> String {
         let wanted = match chance {
             Chance::Message(id) => id,
+            Chance::Timer(node, _) if names.has_named_timers => {
+                let node = names.name(node);
+                return say!(self, "A timer of {node}", "Sebuah timer {node}");
+            }
             Chance::Timer(node, timer) => {
                 let (node, timer) = (names.name(node), self.timer(timer));
                 return say!(self, "{node}'s {timer}", "{timer} {node}");

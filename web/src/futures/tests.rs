@@ -178,7 +178,7 @@ fn a_search_that_was_stopped_keeps_its_count_and_goes_on_from_there() {
 
 #[test]
 fn every_usual_fear_means_something_in_its_lab() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let mut model = page();
         act(&mut model, [PageAction::Open(Open::Lab(lab))]);
         assert_eq!(fears(&model.run.session).len(), words(lab).fears().len() + 1, "{lab:?}");

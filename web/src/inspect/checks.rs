@@ -5,7 +5,6 @@ use std::rc::Rc;
 use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::linearizability::Verdict as Linearizability;
-use lockstep_core::lab::Names;
 use lockstep_core::lab::session::CheckReport;
 use lockstep_core::lab::view::OperationView;
 use yew::prelude::*;
@@ -206,9 +205,9 @@ fn linearizability_report(run: &Run, page: &Page<Action>) -> History {
 
 /// Draws each check with its meaning. Failures come first, and the others are folded away.
 pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
-    let (reports, names) = (&run.scene.checks, run.session.names());
+    let reports = &run.scene.checks;
     let report = |report: &CheckReport| {
-        let failure = failure_line(page, names, report);
+        let failure = failure_line(run, page, report);
         let missing = report.verdict.assumption().map(|assumption| {
             html! { <p class="meaning">{ page.language.assumption(assumption) }</p> }
         });
@@ -245,10 +244,12 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
     }
 }
 
-fn failure_line(page: &Page<Action>, names: Names, report: &CheckReport) -> Option<Html> {
+fn failure_line(run: &Run, page: &Page<Action>, report: &CheckReport) -> Option<Html> {
+    let names = run.session.names();
     let (check, failure) = (report.check, report.verdict.failure()?);
     let time = page.language.seconds(failure.moment.time_us);
-    let concerned = page.language.concerned(check, failure, names);
+    let found = run.finding(page.language, check);
+    let concerned = found.unwrap_or_else(|| page.language.concerned(check, failure, names));
     let shown = page.language.shown(check, failure, names);
     let shown = shown.map_or_else(String::new, |shown| format!(" · {shown}"));
     let show = run::Action::Play(Play::Seek(failure.moment.time_us));

@@ -198,7 +198,8 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
     let timer = |(timer, Countdown { set_us, due_us }): (Timer, Countdown)| {
         let left = page.language.duration(due_us.saturating_sub(now_us));
         let whole = page.language.duration(due_us.saturating_sub(set_us));
-        let own = crate::words::words(run.scene.lab).timer(page.language, timer);
+        let own = run.session.timer_name(node, timer);
+        let own = own.or_else(|| crate::words::words(run.scene.lab).timer(page.language, timer));
         // On a Raft server, the probe timer sends the timed heartbeats.
         let is_timed = timer == Timer::Probe && run.scene.lab.has_raft();
         let own = own.or_else(|| is_timed.then(|| page.language.timed_heartbeat()));
@@ -207,7 +208,7 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
         let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));
         let fire = page.language.fire();
         html! {
-            <div key={name.clone()} class="timer">
+            <div key={format!("{} timer", timer.name())} class="timer">
                 <dt>{ name.clone() }</dt>
                 <dd>{ format!("{left} / {whole}") }</dd>
                 <dd class="remark">
@@ -337,7 +338,7 @@ fn of_gone(
     fields: &[(&'static str, String)],
 ) -> Html {
     let mark = message_icon(arrow.kind, u64::from(arrow.entries));
-    let kind = page.language.message_kind_in(run.scene.lab, arrow.kind);
+    let kind = page.language.message_in(run.scene.lab, arrow.kind, arrow.kind_name);
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {
         <div class="inspect">
@@ -362,7 +363,7 @@ fn of_message(
         (_, Some(_)) => page.word(Word::WillBreak).to_owned(),
         _ => page.language.duration(message.due_us.saturating_sub(now_us)),
     };
-    let kind = page.language.message_kind_in(run.scene.lab, message.kind);
+    let kind = page.language.message_in(run.scene.lab, message.kind, message.kind_name);
     let times = [
         line(page.word(Word::Sent), format!("{} s", page.language.seconds(message.sent_us)), ""),
         line(page.word(Word::Due), due, ""),
@@ -371,7 +372,8 @@ fn of_message(
     html! {
         <div class="inspect">
             { title(page, mark, message.name.to_string(), kind) }
-            <dl class="facts three">{ for times.into_iter().chain(fields) }</dl>
+            // Two lists, because a program may name a field like one of the times.
+            <dl class="facts three"><>{ for times }</><>{ for fields }</></dl>
         </div>
     }
 }

@@ -39,7 +39,7 @@ fn assert_no_check_fails(model: &Model) {
 
 #[test]
 fn every_verb_of_every_node_takes_effect_and_its_form_sends_the_same() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let count = in_lab(lab).run.session.names().count();
         let mut total = 0;
         for node in 0..count {

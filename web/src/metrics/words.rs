@@ -114,7 +114,7 @@ mod tests {
 
     #[test]
     fn every_metric_of_every_lab_has_a_name_of_its_own_in_every_language() {
-        for lab in Lab::ALL {
+        for lab in Lab::with_protocol() {
             let survey = Survey::new(&first_story(lab).scenario().open());
             let series = survey.record().series();
             for language in Language::ALL {

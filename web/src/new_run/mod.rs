@@ -15,6 +15,7 @@ use std::fmt::Debug;
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::{Field, Like, Preset};
+use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Lab, Session, Timed};
@@ -56,6 +57,8 @@ pub struct NewRun {
     pub compares: bool,
     /// What servers begin with: only a file can say it, and it comes along.
     pub presets: Vec<(NodeId, Preset)>,
+    /// The user's code, which comes along too.
+    pub program: Option<Program>,
     /// What messages travel over.
     pub transport: Transport,
     /// What is typed for each setting that only this lab has.
@@ -115,6 +118,7 @@ impl NewRun {
             keeps: false,
             compares: false,
             presets: config.presets.clone(),
+            program: config.program().cloned(),
             transport: config.transport,
             own_settings: own.collect(),
             own_bugs: config.all_bugs().filter(|bug| !matches!(bug, AnyBug::Raft(_))).collect(),
@@ -158,7 +162,16 @@ impl NewRun {
     /// A run of the same lab as it usually is, with the same seed.
     #[must_use]
     pub fn defaults(&self) -> Self {
-        Self { seed: self.seed, compares: self.compares, ..Self::of(&form(self.lab).usual()) }
+        let usual = Self::of(&form(self.lab).usual());
+        // A program keeps the challenge and the nodes that it is written for.
+        let own = if self.program.is_some() { self.own.clone() } else { usual.own.clone() };
+        Self {
+            seed: self.seed,
+            compares: self.compares,
+            program: self.program.clone(),
+            own,
+            ..usual
+        }
     }
 
     /// Returns this form with a preset's values. Everything else stays as it was typed.
@@ -319,6 +332,9 @@ impl NewRun {
             config.presets = self.fitting_presets(config.servers);
         }
         form(lab).read(self, &mut config)?;
+        if let Some(declared) = config.declared_mut() {
+            declared.program.clone_from(&self.program);
+        }
         for (setting, _) in &self.own_settings {
             config.set(*setting, self.setting(*setting).ok()?.unsigned_abs());
         }

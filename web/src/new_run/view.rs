@@ -118,11 +118,13 @@ impl Parts<'_> {
             let text = language.lab_subject(lab);
             html! { <option key={name} value={name} {selected}>{ text }</option> }
         };
+        // The lab for users' code is offered only where there is code.
+        let own = Some(shown.config().lab()).filter(|lab| lab.has_program());
         html! {
             <div class="row">
                 <label for="lab">{ language.which_lab() }</label>
                 <select id="lab" name="lab" class="field" {onchange}>
-                    { for Lab::with_protocol().map(option) }
+                    { for Lab::with_protocol().chain(own).map(option) }
                 </select>
             </div>
         }

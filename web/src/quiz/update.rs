@@ -10,6 +10,8 @@ use crate::run::history::Judged;
 /// Carries an action out. A new search is one in this lab.
 pub(crate) fn update(quiz: &mut Option<Quiz>, lab: Lab, action: Action) -> Vec<Request> {
     match action {
+        // A user's code has no planted bug.
+        Action::Begin | Action::Drawn(_) if lab.has_program() => return Vec::new(),
         Action::Begin => return vec![Request::Draw],
         Action::Drawn(drawn) => {
             return vec![Request::Open(Box::new(Quiz::scenario(lab, drawn)))];

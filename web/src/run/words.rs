@@ -1,13 +1,31 @@
 //! What is said of the clients' history and its verdict.
 
+use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::Names;
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
 
-use crate::run::Reason;
 use crate::run::history::Judged;
-use crate::words::{Language, choose, say};
+use crate::run::{Reason, Run};
+use crate::words::{Language, choose, say, words};
+
+impl Run {
+    /// Says what a failed check has found, if the lab records that.
+    pub(crate) fn finding(&self, language: Language, check: Check) -> Option<String> {
+        words(self.scene.lab).finding(language, self.session.names(), &self.scene.view, check)
+    }
+
+    /// Describes the failure that came first, if a check has failed.
+    #[must_use]
+    pub fn first_failure(&self, language: Language) -> Option<String> {
+        let checks = &self.scene.checks;
+        let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?.step, it.check)));
+        let (_, check) = failed.min_by_key(|(step, _)| *step)?;
+        self.finding(language, check)
+            .or_else(|| language.first_failure(checks, self.session.names()))
+    }
+}
 
 impl Language {
     /// Why something cannot be done now.

@@ -395,7 +395,7 @@ impl Language {
 
     /// What a search or a breakpoint has to say.
     #[must_use]
-    pub fn finding(self, lab: Lab, names: Names, finding: &Finding) -> String {
+    pub fn search_result(self, lab: Lab, names: Names, finding: &Finding) -> String {
         match finding {
             Finding::Searching { step } => {
                 let step = grouped(*step);

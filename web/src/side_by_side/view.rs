@@ -39,7 +39,7 @@ pub(super) fn describe(state: &SideBySide, run: &Run, language: Language) -> Vec
     let rows = measured.and_then(|all| totals::differing(&all, run, language)).unwrap_or_default();
     let column = |(index, title): (usize, String)| {
         let run = all[index].0;
-        let failure = language.first_failure(&run.scene.checks, run.session.names());
+        let failure = run.first_failure(language);
         let situation = || labs::page(run.scene.layout.lab).head(language, &run.scene.view).0;
         let metric =
             |(name, values): &(String, Vec<String>)| (capitalised(name), values[index].clone());

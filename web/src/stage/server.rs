@@ -381,7 +381,7 @@ fn label(props: &Props) -> String {
 }
 
 /// The election timer round a server. Where none runs there is only the track.
-fn ring(radius: f64, share: Option<Share>) -> Html {
+pub(crate) fn ring(radius: f64, share: Option<Share>) -> Html {
     let radius = tenths(radius + RING_GAP);
     let left = share.map_or(0, |Share(share)| share);
     html! {

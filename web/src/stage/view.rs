@@ -229,7 +229,7 @@ impl Stage<'_> {
                     id={message.id}
                     name={message.name}
                     kind={message.kind}
-                    what={page.language.message_kind_in(scene.lab, message.kind)}
+                    what={page.language.message_in(scene.lab, message.kind, message.kind_name)}
                     entries={message.entries}
                     {tail}
                     doomed={message.breaks_us.is_some()}

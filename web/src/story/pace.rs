@@ -66,7 +66,10 @@ impl Pace {
         let first = session.steps() + 1;
         let mut reader = session.reader(session.current_branch(), first);
         let (mut events_us, mut beats_us, mut flights_us) = (Vec::new(), Vec::new(), Vec::new());
-        while reader.steps() < first + MAX_LOOKED_AT && !reader.has_ended() {
+        // A slice of users' code may hold a single step.
+        let mut slices = session.config().program().map_or(u64::MAX, |_| MAX_LOOKED_AT / SLICE);
+        while slices > 0 && reader.steps() < first + MAX_LOOKED_AT && !reader.has_ended() {
+            slices -= 1;
             for event in session.read(&mut reader, u64::MAX, SLICE) {
                 match worth(&event) {
                     Worth::Seeing => {

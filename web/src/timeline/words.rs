@@ -88,7 +88,7 @@ impl Language {
     /// A message of the timeline: which, when it was sent, and what became of it.
     #[must_use]
     pub fn arrow(self, session: &Session, arrow: &Arrow) -> String {
-        let what = self.message_kind_in(session.config().lab(), arrow.kind);
+        let what = self.message_in(session.config().lab(), arrow.kind, arrow.kind_name);
         let name = session.names().message(arrow.id);
         let (sent, end) = (self.seconds(arrow.sent_us), self.seconds(arrow.end_us));
         match arrow.end {

@@ -45,6 +45,10 @@ impl Language {
                 "{node} is paused, so an incoming event has to wait.",
                 "{node} sedang dijeda, jadi peristiwa yang masuk harus menunggu.",
             ),
+            // The node's own trace event follows, with the timer's name.
+            What::TimedOut(_) if names.has_named_timers => {
+                say!(self, "A timer of {node} expires.", "Sebuah timer {node} habis.")
+            }
             What::TimedOut(timer) => {
                 let timer = self.timer(*timer);
                 say!(self, "{node}'s {timer} expires.", "{timer} {node} habis.")

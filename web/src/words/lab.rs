@@ -5,7 +5,7 @@ use lockstep_core::lab::declared::Rule;
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
-use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::lab::{Lab, LabView, Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
@@ -135,6 +135,11 @@ pub trait LabWords: Sync {
 
     /// What shows a failure, where its check tells.
     fn evidence(&self, _: Language, _: Names, _: &Failure) -> Option<String> {
+        None
+    }
+
+    /// Says in whole sentences what a failed check has found, if the lab's view records that.
+    fn finding(&self, _: Language, _: Names, _: &LabView, _: Check) -> Option<String> {
         None
     }
 

@@ -3,7 +3,9 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::machine::Machine;
-use lockstep_core::lab::view::{MessageKind, OperationView, OutcomeView, RoleView, message_kind};
+use lockstep_core::lab::view::{
+    MessageKind, OperationView, OutcomeView, RoleView, message_kind, message_kind_name,
+};
 use lockstep_core::raft::message::Message;
 
 use crate::words::{Language, Word, choose, say, words};
@@ -16,11 +18,18 @@ impl Language {
         own.unwrap_or_else(|| self.message_kind(kind))
     }
 
+    /// Returns the name of a message with this kind and `kind_name`. A program's own types are not
+    /// translated, and may share a kind.
+    #[must_use]
+    pub fn message_in(self, lab: Lab, kind: MessageKind, kind_name: &'static str) -> &'static str {
+        if lab.has_program() { kind_name } else { self.message_kind_in(lab, kind) }
+    }
+
     /// Returns the name of a message's kind.
     #[must_use]
     pub fn kind_of(self, message: &Message<Machine>) -> &'static str {
         let lab = if let Message::Parcel(payload) = message { payload.lab() } else { Lab::Raft };
-        self.message_kind_in(lab, message_kind(message))
+        self.message_in(lab, message_kind(message), message_kind_name(message))
     }
 
     /// What kind a message is.

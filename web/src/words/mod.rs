@@ -17,6 +17,7 @@ pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod exams;
 pub(crate) mod file_problems;
+pub(crate) mod findings;
 pub(crate) mod fixed;
 pub(crate) mod incidents;
 pub(crate) mod lab;

@@ -173,7 +173,8 @@ impl Setup for Manifest {
     }
 
     fn names(&self, config: &LabConfig) -> Names {
-        (self.names)(counts(config), own(config))
+        let names = (self.names)(counts(config), own(config));
+        Names { has_named_timers: self.lab.has_program(), ..names }
     }
 
     fn topics(&self) -> Vec<&'static Topic> {

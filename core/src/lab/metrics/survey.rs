@@ -96,7 +96,11 @@ impl Survey {
     pub fn work(&mut self, session: &Session, most: u64) -> bool {
         let branch = self.reader.branch();
         let last = session.edge_steps(branch);
+        let enough = self.reader.effort().saturating_add(most);
         for _ in 0..most {
+            if self.reader.effort() >= enough {
+                break;
+            }
             let due_us = session.next_time_us_of(&mut self.reader);
             let Some(due_us) = due_us.filter(|_| self.reader.steps() < last) else { break };
             self.pass(due_us);

@@ -128,6 +128,7 @@ impl CacheConfig {
             ledger: false,
             coordinator: false,
             acceptors: 0,
+            has_named_timers: false,
         }
     }
 

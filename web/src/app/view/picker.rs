@@ -53,9 +53,11 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
                     <option key="other" value="" selected=true>{ page.word(other) }</option>
                 }
                 { for sections }
-                <option value="quiz" selected={quiz}>
-                    { page.language.quiz(QuizWord::Title) }
-                </option>
+                if !lab.has_program() {
+                    <option value="quiz" selected={quiz}>
+                        { page.language.quiz(QuizWord::Title) }
+                    </option>
+                }
             </select>
         </div>
     }

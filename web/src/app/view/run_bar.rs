@@ -159,7 +159,7 @@ fn checks(model: &Model, page: &Context) -> Html {
 /// Draws the menu that chooses the picture, with the legend. Paper gets the legend alone.
 fn view_menu(model: &Model, page: &Context) -> Html {
     let of_labs = page.of(Action::from);
-    let legend = lab_page(model).legend(&of_labs);
+    let legend = lab_page(model).legend(&model.run, &of_labs);
     if model.run.window.prints {
         return legend;
     }

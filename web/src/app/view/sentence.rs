@@ -40,7 +40,7 @@ impl Sentence {
         let step = run.last_step(language);
         let below = step.as_ref().map(|step| step.sentence.clone()).unwrap_or_default();
         // A failed check matters more than what is going on, and stays failed.
-        if let Some(failure) = language.first_failure(checks, names).or(harm) {
+        if let Some(failure) = run.first_failure(language).or(harm) {
             let remark = format!("{headline}. {}", lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
         }

@@ -310,7 +310,7 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
 fn messages(form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
     let chip = |message: &MessageView| {
         let choice = form.for_message(message.id, run.session.config())?;
-        let kind = page.language.message_kind_in(run.scene.lab, message.kind);
+        let kind = page.language.message_in(run.scene.lab, message.kind, message.kind_name);
         let label = format!("{} → {}: {kind}", message.from, message.to);
         let button = button(page, "button strong", &label, Action::Make(choice));
         Some(html! { <li key={message.name.to_string()}>{ button }</li> })

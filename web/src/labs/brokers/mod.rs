@@ -85,7 +85,7 @@ impl LabPage for BrokersPage {
         (language.queue_headline(view), language.queue_remark(view))
     }
 
-    fn legend(&self, page: &Page<Action>) -> Html {
+    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
         view::legend(page)
     }
 

@@ -1,10 +1,142 @@
-//! The page of the lab for users' own code.
+//! The page of the lab for users' own code: its picture, inspector and words.
+//!
+//! The names and values of a program are untrusted. They are drawn only as text, and never
+//! translated.
 
-use crate::labs::declared::dictionary::Dictionary;
+mod callout;
+mod dictionary;
+mod geometry;
+mod inspector;
+mod nodes;
+mod sentences;
+#[cfg(test)]
+mod tests;
 
-/// The lab's words.
-pub const WORDS: Dictionary = Dictionary {
-    name: ["Your code", "Kode Anda"],
-    subject: ["Your own protocol in JavaScript", "Protokol Anda sendiri dalam JavaScript"],
-    entries: &[],
-};
+use lockstep_core::lab::declared::{Label, NodeView, Shape};
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::labs::code::{Challenge, LINE_FIELD, Picture, message_kinds};
+use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+pub use crate::labs::code::dictionary::WORDS;
+pub use crate::labs::code::sentences::CodeSentences;
+
+use crate::geometry::{Layout, Room};
+use crate::labs::code::geometry::Places;
+use crate::labs::code::sentences::plain;
+use crate::labs::declared::{Cards, Drawing};
+use crate::labs::{Action, Shown};
+use crate::run::Run;
+use crate::stage::drawn::shortened;
+use crate::ui::Page;
+use crate::words::{Language, words};
+
+/// The most letters of a message's text in a list.
+const LISTED_LETTERS: usize = 48;
+
+/// The most letters of a label on the stage, by the number of messages in flight. With more
+/// messages, one of each type has a label, without fields.
+const LABEL_LETTERS: [usize; 5] = [0, 32, 26, 20, 20];
+
+/// The picture of a run of the user's code.
+#[derive(Debug)]
+pub struct CodeDrawing;
+
+/// Returns a message's type, followed by as many of its fields as fit into `room` letters.
+fn message_text(message: &MessageView, room: usize) -> AttrValue {
+    let mut text = shortened(message.kind_name, room.max(16));
+    let Some(OwnMessageView::Fields(fields)) = &message.own else { return text.into() };
+    for (name, value) in fields.iter().filter(|(name, _)| *name != LINE_FIELD) {
+        let field = format!(" {name}:{}", plain(value));
+        if text.chars().count() + field.chars().count() <= room {
+            text.push_str(&field);
+        }
+    }
+    text.into()
+}
+
+impl Drawing for CodeDrawing {
+    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        geometry::layout(session.names(), room)
+    }
+
+    fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
+        let (subject, states) = Cards.head(language, lab, view);
+        let title = |picture: &Picture| {
+            format!(
+                "{}: {}",
+                language.lab(lab),
+                words(lab).term(language, picture.challenge.name())
+            )
+        };
+        (view.picture().map_or(subject, title), states)
+    }
+
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        let scene = &shown.run.scene;
+        let places = scene.layout.own.as_ref().and_then(|own| own.get::<Places>());
+        let Some((picture, places)) = scene.view.picture::<Picture>().zip(places) else {
+            return Html::default();
+        };
+        let node = |node: &NodeView| {
+            if node.node.0 < shown.run.session.names().servers {
+                nodes::server(shown, page, (picture, places), node)
+            } else {
+                nodes::client(shown, page, node)
+            }
+        };
+        html! {
+            <>
+                <g>{ for scene.view.declared_nodes().iter().map(node) }</g>
+                if let Some(latest) = picture.latest() {
+                    { callout::callout(shown, places.callout, latest) }
+                }
+            </>
+        }
+    }
+
+    fn text(&self, _: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        Some(message_text(message, LISTED_LETTERS))
+    }
+
+    fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
+        let all = &shown.run.scene.view.messages;
+        if let Some(room) = LABEL_LETTERS.get(all.len()) {
+            return Some(message_text(message, *room));
+        }
+        // Types that share a shape share a label, so that a flood of types has few.
+        let first = all.iter().find(|other| other.kind == message.kind)?;
+        (first.id == message.id).then(|| message_text(message, 0))
+    }
+
+    fn message_kinds(&self, run: &Run) -> Vec<&'static Label<Shape>> {
+        run.session.config().program().map(|it| message_kinds(&it.source)).unwrap_or_default()
+    }
+
+    fn fields(&self, shown: &Shown<'_>, node: &NodeView) -> Vec<(&'static str, String)> {
+        let picture = shown.run.scene.view.picture::<Picture>();
+        if picture.is_some_and(|it| it.servers.iter().any(|server| server.node == node.node)) {
+            return node.fields.iter().map(|(name, value)| (name, plain(value))).collect();
+        }
+        let label = |(name, value)| (words(Lab::Code).term(shown.language, name), value);
+        node.fields.texts(shown.run.session.names()).into_iter().map(label).collect()
+    }
+
+    fn details(&self, shown: &Shown<'_>, _: &Page<Action>, node: NodeId) -> Html {
+        let mut servers =
+            shown.run.scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.servers);
+        let details =
+            |server| inspector::details(shown.language, shown.run.session.names(), server);
+        servers.find(|server| server.node == node).map(details).unwrap_or_default()
+    }
+
+    /// Only the blank challenge takes the user's `request`. In the others, clients ask.
+    fn offers(&self, run: &Run, request: &str) -> bool {
+        match request {
+            "request" => Challenge::of(run.session.config()) == Some(Challenge::Blank),
+            _ => run.session.names().clients > 0,
+        }
+    }
+}

@@ -137,6 +137,7 @@ pub(super) fn inspector(
     shown: &Shown<'_>,
     page: &Page<Action>,
     node: &NodeView,
+    fields: Vec<(&'static str, String)>,
     details: Html,
 ) -> Html {
     let (look, label) = state(page.language, shown.run.scene.lab, node);
@@ -146,7 +147,7 @@ pub(super) fn inspector(
     html! {
         <div class="inspect">
             { inspect::title(page, state_icon(look), node.name.to_string(), label) }
-            <dl class="facts words">{ for fields(shown, node).into_iter().map(fact) }</dl>
+            <dl class="facts words">{ for fields.into_iter().map(fact) }</dl>
             { details }
             { timers(shown.run, page, node.node) }
         </div>

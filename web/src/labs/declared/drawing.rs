@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 
-use lockstep_core::lab::declared::Value;
+use lockstep_core::lab::declared::{Label, NodeView, Shape, Value};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::sim::process::NodeId;
@@ -78,9 +78,20 @@ pub trait Drawing: Debug + Sync {
         Vec::new()
     }
 
+    /// Lists the kinds of message that this run has besides those of the lab's table. The legend
+    /// shows their names as they are.
+    fn message_kinds(&self, _: &Run) -> Vec<&'static Label<Shape>> {
+        Vec::new()
+    }
+
     /// Explains the letters and numbers in the picture of a story.
     fn signs(&self, _: Language) -> &'static str {
         ""
+    }
+
+    /// Lists the label and the value of each of a node's fields, for the inspector.
+    fn fields(&self, shown: &Shown<'_>, node: &NodeView) -> Vec<(&'static str, String)> {
+        cards::fields(shown, node)
     }
 
     /// Draws the part of the inspector that follows a node's fields.
@@ -88,9 +99,14 @@ pub trait Drawing: Debug + Sync {
         Html::default()
     }
 
+    /// Tells whether the user can make the kind of request with this name in a run.
+    fn offers(&self, _: &Run, _request: &str) -> bool {
+        true
+    }
+
     /// Lists the verbs of a running node's menu. By default, each kind of request is one.
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
-        request::verbs(run, language, node)
+        request::verbs(run, language, node, &request::kinds(run, self))
     }
 
     /// Lists the latest key moments up to this view, oldest first. The timeline marks them.

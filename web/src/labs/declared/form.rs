@@ -178,6 +178,8 @@ impl LabForm for DeclaredUi {
         let Some(declared) = config.declared() else { return Vec::new() };
         let group = |(index, (row, now)): (usize, (&Number, &u64))| {
             let values = match row.options {
+                // A program is written for one challenge.
+                [_, ..] if self.lab.has_program() => Vec::new(),
                 _ if row.is_time => lab::shorter_and_longer(*now).to_vec(),
                 [] if row.bounds != Bounds::SWITCH => Vec::new(),
                 _ => (row.bounds.low..=row.bounds.high).collect(),

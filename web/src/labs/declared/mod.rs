@@ -14,7 +14,7 @@ pub(crate) mod shapes;
 mod tests;
 mod words;
 
-use lockstep_core::lab::declared::{Manifest, Shape};
+use lockstep_core::lab::declared::{Label, Manifest, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::sim::process::NodeId;
@@ -26,7 +26,7 @@ pub use crate::labs::declared::dictionary::Dictionary;
 pub(crate) use crate::labs::declared::drawing::fact_figures;
 pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
-pub use crate::labs::declared::words::DeclaredUi;
+pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 
 use crate::branches::figures::Figure;
 use crate::geometry::{LabStage, Lane, Layout, Room};
@@ -37,6 +37,7 @@ use crate::run::{Reason, Run};
 use crate::table::Own;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
+use crate::ui::icons::message_icon;
 use crate::ui::kinds::Group;
 use crate::words::Language;
 
@@ -75,8 +76,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
         self.1.head(language, self.0, view)
     }
 
-    fn legend(&self, page: &Page<Action>) -> Html {
-        cards::legend(page, manifest(self.0), self.1.legend(page.language))
+    fn legend(&self, run: &Run, page: &Page<Action>) -> Html {
+        let kind = |it: &Label<Shape>| (message_icon(it.look.kind(), 0), it.name);
+        let kinds = self.1.message_kinds(run).into_iter().map(kind);
+        cards::legend(page, manifest(self.0), kinds.chain(self.1.legend(page.language)).collect())
     }
 
     fn signs(&self, language: Language) -> &'static str {
@@ -130,14 +133,15 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
         let view = shown.run.scene.view.declared_nodes().iter().find(|view| view.node == node)?;
-        Some(cards::inspector(shown, page, view, self.1.details(shown, page, node)))
+        let (fields, details) = (self.1.fields(shown, view), self.1.details(shown, page, node));
+        Some(cards::inspector(shown, page, view, fields, details))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
         match command {
             Command::TimeOut => Some(fire_next_timer(run)),
             Command::Operate if !run.session.config().asks_store() => {
-                Some(request::begin(run, manifest(self.0)))
+                Some(request::begin(run, &request::kinds(run, &self.1)))
             }
             _ => None,
         }
@@ -148,7 +152,8 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
     }
 
     fn tool(&self, shown: &Shown<'_>, page: &Page<Action>, form: &Own) -> Html {
-        form.get().map(|form| request::bar(shown, page, form)).unwrap_or_default()
+        let kinds = request::kinds(shown.run, &self.1);
+        form.get().map(|form| request::bar(shown, page, form, &kinds)).unwrap_or_default()
     }
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {

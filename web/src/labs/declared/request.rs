@@ -1,6 +1,6 @@
 //! The bar in which a user composes a request to a node of a declared lab.
 
-use lockstep_core::lab::declared::{Manifest, Number, Request, RequestKind};
+use lockstep_core::lab::declared::{Number, Request, RequestKind};
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab, Names};
 use lockstep_core::sim::process::NodeId;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::interventions::{Deed, Tool, Verb, asking, numbers, selected_node};
 use crate::labs::declared::form::{blank, parse};
-use crate::labs::declared::manifest;
+use crate::labs::declared::{Drawing, manifest};
 use crate::labs::{Action, Shown};
 use crate::run::{Reason, Run};
 use crate::ui::Page;
@@ -70,11 +70,20 @@ fn receivers(names: Names) -> impl Iterator<Item = NodeId> {
     (if names.clients == 0 { 0 } else { names.servers }..names.servers + names.clients).map(NodeId)
 }
 
+/// A kind of request, with its index.
+type Kind = (u8, &'static RequestKind);
+
+/// Lists the kinds of request that the user can make in a run.
+pub(super) fn kinds(run: &Run, drawing: &(impl Drawing + ?Sized)) -> Vec<Kind> {
+    let all = (0..).zip(manifest(run.scene.lab).requests);
+    all.filter(|(_, row)| drawing.offers(run, row.name)).collect()
+}
+
 /// Lists a verb for each kind of request, with its defaults, if the node takes requests.
-pub(super) fn verbs(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+pub(super) fn verbs(run: &Run, language: Language, node: NodeId, kinds: &[Kind]) -> Vec<Verb> {
     let lab = run.scene.lab;
     let is_receiver = receivers(run.session.names()).any(|receiver| receiver == node);
-    let kinds = (0..).zip(manifest(lab).requests).filter(|_| is_receiver);
+    let kinds = kinds.iter().copied().filter(|_| is_receiver);
     let verb = |(kind, row): (u8, &RequestKind)| {
         let label = capitalised(words(lab).term(language, row.name));
         RequestForm::new(lab, node, kind).into_verb(&label)
@@ -83,23 +92,26 @@ pub(super) fn verbs(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
 }
 
 /// Opens the bar for the selected node, or else for the first receiver that is up.
-pub(super) fn begin(run: &Run, manifest: &Manifest) -> Result<Deed, Reason> {
-    if manifest.requests.is_empty() {
-        return Err(Reason::NoClients);
-    }
+pub(super) fn begin(run: &Run, kinds: &[Kind]) -> Result<Deed, Reason> {
+    let (kind, _) = *kinds.first().ok_or(Reason::NoClients)?;
     let (names, nodes) = (run.session.names(), run.scene.view.declared_nodes());
     let is_up = |node: &NodeId| nodes[node.index()].up;
     let selected = selected_node(run).ok().filter(|node| receivers(names).any(|it| it == *node));
     let node = selected.or_else(|| receivers(names).find(is_up)).filter(is_up);
-    Ok(Deed::Ask(RequestForm::new(manifest.lab, node.ok_or(Reason::IsDown)?, 0).into_tool()))
+    Ok(Deed::Ask(RequestForm::new(run.scene.lab, node.ok_or(Reason::IsDown)?, kind).into_tool()))
 }
 
 /// Draws the bar.
-pub(super) fn bar(shown: &Shown<'_>, page: &Page<Action>, form: &RequestForm) -> Html {
+pub(super) fn bar(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    form: &RequestForm,
+    kinds: &[Kind],
+) -> Html {
     let (language, names, lab) = (page.language, shown.run.session.names(), form.lab);
     let nodes = receivers(names).map(|node| (node.0, names.name(node).to_string()));
-    let kinds = manifest(lab).requests.iter().map(|row| words(lab).term(language, row.name));
-    let kinds = (0..).zip(kinds.map(str::to_owned));
+    let kinds =
+        kinds.iter().map(|(kind, row)| (*kind, words(lab).term(language, row.name).to_owned()));
     let set_node = changed(page, form, |form, node| form.node = NodeId(node));
     let set_kind =
         changed(page, form, |form, kind| *form = RequestForm::new(form.lab, form.node, kind));

@@ -1,12 +1,14 @@
 //! Builds a declared lab's labels and sentences from its dictionary.
 
+use std::fmt::Debug;
+
 use lockstep_core::check::{Check, LaneState};
-use lockstep_core::lab::declared::{Number, Rule};
+use lockstep_core::lab::declared::{Number, Rule, TraceEvent};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 use lockstep_core::lab::view::MessageKind;
-use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::lab::{Lab, LabView, Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::bounds::Bounds;
@@ -24,6 +26,26 @@ pub struct DeclaredUi {
     pub lab: Lab,
     /// Its words.
     pub dictionary: Dictionary,
+    /// The sentences that it builds itself, if any.
+    pub sentences: Option<&'static dyn Sentences>,
+}
+
+/// The sentences of a lab for which a dictionary's placeholders are not enough.
+pub trait Sentences: Debug + Sync {
+    /// Describes a trace event. Returns `None` to leave it to the dictionary.
+    fn event(&self, language: Language, node: NodeName, event: &TraceEvent) -> Option<String>;
+
+    /// See [`LabWords::is_minor`].
+    fn is_minor(&self, event: &TraceEvent) -> bool;
+
+    /// See [`LabWords::finding`].
+    fn finding(
+        &self,
+        language: Language,
+        names: Names,
+        view: &LabView,
+        check: Check,
+    ) -> Option<String>;
 }
 
 impl DeclaredUi {
@@ -109,6 +131,20 @@ impl LabWords for DeclaredUi {
         label.map_or_else(|| language.lane_state(state), |label| self.term(language, label.name))
     }
 
+    fn is_minor(&self, note: &Own) -> bool {
+        matches!((self.sentences, note), (Some(own), Own::Declared(event)) if own.is_minor(event))
+    }
+
+    fn finding(
+        &self,
+        language: Language,
+        names: Names,
+        view: &LabView,
+        check: Check,
+    ) -> Option<String> {
+        self.sentences?.finding(language, names, view, check)
+    }
+
     fn timer(&self, language: Language, timer: Timer) -> Option<&'static str> {
         let [label, ..] = self.dictionary.find(language, &format!("{} timer", timer.name()))?;
         Some(label)
@@ -178,6 +214,9 @@ impl LabWords for DeclaredUi {
 
     fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {
         let Own::Declared(event) = note else { return String::new() };
+        if let Some(own) = self.sentences.and_then(|own| own.event(language, node, event)) {
+            return own;
+        }
         let (node, texts) = (node.to_string(), event.fields.texts(names));
         let fields = texts.iter().map(|(name, value)| (*name, self.translated(language, value)));
         let values: Vec<_> = fields.clone().chain([("node", node.as_str())]).collect();

@@ -80,7 +80,7 @@ impl LabPage for DetectorsPage {
         update::deal(run, update::Regard::By(subject::sole(&run.captions, step)));
     }
 
-    fn legend(&self, page: &Page<Action>) -> Html {
+    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
         view::legend(page)
     }
 

@@ -96,7 +96,7 @@ impl LabPage for GeneralsPage {
         (headline.to_owned(), remark.to_owned())
     }
 
-    fn legend(&self, page: &Page<Action>) -> Html {
+    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
         use LaneState::{Attacking, Down, StayingBack, Waiting};
         let item = |state| {
             let word = page.language.lane_state(state);

@@ -78,7 +78,7 @@ impl LabPage for LocksPage {
         (language.lock_headline(view), language.lock_remark(view))
     }
 
-    fn legend(&self, page: &Page<Action>) -> Html {
+    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
         view::legend(page)
     }
 

@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn every_lab_is_listed_once_and_opens_one_of_its_own_stories() {
         let listed: Vec<Lab> = Family::ALL.into_iter().flat_map(Family::labs).collect();
-        for lab in Lab::ALL {
+        for lab in Lab::with_protocol() {
             assert_eq!(listed.iter().filter(|other| **other == lab).count(), 1, "{lab:?}");
             assert_eq!(opening(lab).scenario().config.lab(), lab);
         }

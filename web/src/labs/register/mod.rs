@@ -17,7 +17,7 @@ use crate::labs::PAGES;
 use crate::labs::brokers::update::Deal;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::form::AccessForm;
-use crate::labs::declared::RequestForm;
+use crate::labs::declared::{RequestForm, Sentences};
 use crate::labs::detectors::update::Regard;
 use crate::labs::locks::update::Ordered;
 use crate::labs::sweep::SweepAction;
@@ -76,6 +76,12 @@ macro_rules! page_of {
             $crate::labs::commit::Accounts,
         )
     };
+    (Code) => {
+        $crate::labs::declared::DeclaredPage(
+            ::lockstep_core::lab::Lab::Code,
+            $crate::labs::code::CodeDrawing,
+        )
+    };
     ($lab:ident) => {
         $crate::labs::declared::DeclaredPage(
             ::lockstep_core::lab::Lab::$lab,
@@ -100,6 +106,7 @@ macro_rules! tables {
                 crate::labs::declared::DeclaredUi {
                     lab: super::Lab::$lab,
                     dictionary: crate::labs::$declared::WORDS,
+                    sentences: super::sentences(super::Lab::$lab),
                 };)*
         }
 
@@ -129,6 +136,14 @@ macro_rules! tables {
 }
 
 lockstep_core::each_lab!(tables);
+
+/// Returns the sentences that a declared lab builds without its dictionary, if it has any.
+const fn sentences(lab: Lab) -> Option<&'static dyn Sentences> {
+    match lab {
+        Lab::Code => Some(&crate::labs::code::CodeSentences),
+        _ => None,
+    }
+}
 
 /// Returns the index of a declared lab among the declared labs.
 const fn declared_index(lab: Lab) -> usize {

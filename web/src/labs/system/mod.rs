@@ -105,7 +105,7 @@ impl LabPage for SystemPage {
     }
 
     /// The cards say it in words.
-    fn legend(&self, _: &Page<Action>) -> Html {
+    fn legend(&self, _: &Run, _: &Page<Action>) -> Html {
         Html::default()
     }
 

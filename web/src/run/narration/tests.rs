@@ -56,7 +56,7 @@ fn a_refusal_is_told_with_its_reason_and_its_rule() {
 
 #[test]
 fn every_lab_tells_its_steps_and_never_a_disk_write() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let mut scenario = crate::labs::first_story(lab).scenario();
         (scenario.captions, scenario.cursor) = (Vec::new(), None);
         let mut model = page();

@@ -1,0 +1,75 @@
+//! The callout about the server whose code has run last: what has changed, and what is on its disk.
+
+use lockstep_core::labs::code::{Change, ServerPicture};
+use yew::prelude::*;
+
+use crate::geometry::{Area, Point};
+use crate::labs::Shown;
+use crate::labs::code::geometry::{CALLOUT_LINES, LINE};
+use crate::labs::code::sentences::trigger;
+use crate::labs::declared::shapes::rounded;
+use crate::stage::drawn::{fitted, letters, shortened};
+use crate::words::number::real;
+use crate::words::{Language, choose};
+
+/// The distance from the callout's edge to its text.
+const INSET: f64 = 9.0;
+
+/// Lists the lines below the title, each with its class. A line has `room` letters.
+pub(super) fn lines(
+    language: Language,
+    server: &ServerPicture,
+    room: usize,
+) -> Vec<(&'static str, String)> {
+    let most = usize::from(CALLOUT_LINES) - 1;
+    if let Some(halt) = &server.halt {
+        return wrapped(&language.halt(halt), room, most).map(|line| ("halt", line)).collect();
+    }
+    let bare = |json: &str| json.trim_matches('"').to_owned();
+    let change = |Change { field, old, new }: &Change| {
+        ("change", format!("{field} {} → {}", shortened(&bare(old), room / 3), bare(new)))
+    };
+    let mut lines: Vec<_> = server.activity.changes.iter().take(most - 1).map(change).collect();
+    // Short values first: a saved log would hide them.
+    let (short, long): (Vec<_>, Vec<_>) = server.disk.iter().partition(|(_, it)| it.len() <= 12);
+    let saved = short.into_iter().chain(long).map(|(key, value)| format!("{key} {}", bare(value)));
+    let saved = saved.collect::<Vec<_>>().join(", ");
+    let saved = if saved.is_empty() { choose!(language, "nothing", "kosong") } else { &saved };
+    let disk = format!("{} {saved}", choose!(language, "on disk:", "di disk:"));
+    lines.extend(wrapped(&disk, room, (most - lines.len()).min(2)).map(|line| ("disk", line)));
+    lines
+}
+
+/// Breaks a text into at most `most` lines of `room` letters. The last line takes the rest.
+fn wrapped(text: &str, room: usize, most: usize) -> impl Iterator<Item = String> + use<> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        let is_last = lines.len() == most;
+        match lines.last_mut() {
+            Some(line) if is_last || line.chars().count() + word.chars().count() < room => {
+                line.extend([" ", word]);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines.into_iter()
+}
+
+pub(super) fn callout(shown: &Shown<'_>, area: Area, server: &ServerPicture) -> Html {
+    let (language, names) = (shown.language, shown.run.session.names());
+    let width = area.width - 2.0 * INSET;
+    let event = trigger(language, names, &server.activity.trigger);
+    let mut all = vec![("title", format!("{}: {event}", names.name(server.node)))];
+    all.extend(lines(language, server, letters(width)));
+    let height = LINE * real(all.len() as u64) + 10.0;
+    let line = |(index, (class, text)): (u64, &(&'static str, String))| {
+        let at = Point::new(area.left + INSET, area.top + LINE * real(index) + 17.0);
+        html! { <g key={index}>{ fitted(class, at, text, width) }</g> }
+    };
+    html! {
+        <g class="code-callout">
+            { rounded("plate", Area { height, ..area }, 9.0) }
+            <g>{ for (0..).zip(&all).map(line) }</g>
+        </g>
+    }
+}

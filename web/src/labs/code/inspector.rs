@@ -1,0 +1,55 @@
+//! The part of the inspector that follows a server's fields: its stop, log, deliveries and disk.
+
+use lockstep_core::lab::Names;
+use lockstep_core::labs::code::{Entry, ServerPicture};
+use yew::prelude::*;
+
+use crate::words::{Language, choose, say};
+
+/// Draws a list of pairs under a title, or nothing if there are none.
+fn section(title: String, rows: Vec<(String, String)>) -> Html {
+    let row = |(index, (name, value)): (usize, (String, String))| {
+        html! { <div key={index}><dt>{ name }</dt><dd>{ value }</dd></div> }
+    };
+    html! {
+        if !rows.is_empty() {
+            <h3 class="section">{ title }</h3>
+            <dl class="code-rows">{ for rows.into_iter().enumerate().map(row) }</dl>
+        }
+    }
+}
+
+pub(super) fn details(language: Language, names: Names, server: &ServerPicture) -> Html {
+    let entry = |(index, entry): &(usize, Entry)| {
+        (
+            format!("{index}{}", if *index <= server.commit { " ✓" } else { "" }),
+            entry.text.to_string(),
+        )
+    };
+    let log = choose!(language, "End of the log (✓ committed)", "Akhir log (✓ sudah di-commit)");
+    let values: Vec<&str> = server.delivered.iter().map(|value| &**value).collect();
+    let latest = choose!(language, "latest", "terakhir").to_owned();
+    let delivered = (!values.is_empty()).then(|| (latest, values.join(" ")));
+    let (listed, all) = (server.disk.len(), server.disk_keys);
+    let disk = if listed < all {
+        say!(language, "On disk ({listed} of {all} keys)", "Di disk ({listed} dari {all} key)")
+    } else {
+        choose!(language, "On disk", "Di disk").to_owned()
+    };
+    let saved = server.disk.iter().map(|(key, value)| (key.to_string(), value.to_string()));
+    html! {
+        <div class="code-details">
+            if let Some(halt) = &server.halt {
+                <p class="failure">
+                    { format!("{} {}.", names.name(server.node), language.halt(halt)) }
+                </p>
+            }
+            { section(log.to_owned(), server.log.iter().map(entry).collect()) }
+            { section(
+                choose!(language, "Delivered", "Diserahkan").to_owned(),
+                delivered.into_iter().collect(),
+            ) }
+            { section(disk, saved.collect()) }
+        </div>
+    }
+}

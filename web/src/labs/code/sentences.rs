@@ -1,0 +1,102 @@
+//! The sentences that quote a user's names and values, which stay as the code has them.
+
+use lockstep_core::check::Check;
+use lockstep_core::lab::declared::{TraceEvent, Value};
+use lockstep_core::lab::{LabView, Names, NodeName};
+use lockstep_core::labs::code::{Picture, Trigger};
+
+use crate::labs::declared::Sentences;
+use crate::words::{Language, choose, say};
+
+/// The sentences of the lab.
+#[derive(Debug)]
+pub struct CodeSentences;
+
+/// Formats a value as JavaScript does, but a text without its quotes.
+pub(super) fn plain(value: &Value) -> String {
+    match value {
+        Value::Flag(flag) => flag.to_string(),
+        _ => value.text(Names::default()).unwrap_or_else(|| "null".to_owned()),
+    }
+}
+
+/// Names the event that a server has handled.
+pub(super) fn trigger(language: Language, names: Names, trigger: &Trigger) -> String {
+    match trigger {
+        Trigger::Start => choose!(language, "start", "mulai").to_owned(),
+        Trigger::Timer(name) => format!("timer {name}"),
+        Trigger::Message(from, message) => {
+            let from = from.map_or_else(|| "user".to_owned(), |it| names.name(it).to_string());
+            let kind = message.label().name;
+            say!(language, "{kind} from {from}", "{kind} dari {from}")
+        }
+    }
+}
+
+impl Sentences for CodeSentences {
+    fn event(&self, language: Language, node: NodeName, event: &TraceEvent) -> Option<String> {
+        let field = |name| event.fields.get(name).map(plain).unwrap_or_default();
+        let (value, request) = (field("value"), field("request"));
+        Some(match event.name {
+            "timer_expired" => {
+                let timer = field("timer");
+                say!(language, "{node}'s timer “{timer}” expires.", "Timer “{timer}” {node} habis.")
+            }
+            "field_changed" => {
+                let [name, old, new] = ["field", "old", "new"].map(field);
+                say!(
+                    language,
+                    "{node} changes {name} from {old} to {new}.",
+                    "{node} mengubah {name} dari {old} menjadi {new}.",
+                )
+            }
+            "saved" => {
+                let key = field("key");
+                say!(language, "{node} saves {key}: {value}.", "{node} menyimpan {key}: {value}.")
+            }
+            "printed" => {
+                let text = field("text");
+                say!(language, "{node} prints “{text}”.", "{node} mencetak “{text}”.")
+            }
+            "value_delivered" => {
+                say!(language, "{node} delivers {value}.", "{node} menyerahkan {value}.")
+            }
+            "stopped" => {
+                let stop = language.stop(&field("reason"), field("line").parse().ok());
+                format!("{node} {stop}.")
+            }
+            "client_asks" => {
+                say!(language, "{node} asks: {request}.", "{node} meminta: {request}.")
+            }
+            "client_answered" => {
+                let answer = field("answer");
+                say!(
+                    language,
+                    "{node} gets the answer to {request}: {answer}.",
+                    "{node} mendapat jawaban untuk {request}: {answer}.",
+                )
+            }
+            "client_gives_up" => say!(
+                language,
+                "{node} stops waiting for an answer to {request}.",
+                "{node} berhenti menunggu jawaban untuk {request}.",
+            ),
+            _ => return None,
+        })
+    }
+
+    fn is_minor(&self, event: &TraceEvent) -> bool {
+        matches!(event.name, "timer_expired" | "printed" | "saved")
+    }
+
+    fn finding(
+        &self,
+        language: Language,
+        names: Names,
+        view: &LabView,
+        check: Check,
+    ) -> Option<String> {
+        let mut findings = view.picture::<Picture>()?.findings.iter();
+        Some(language.finding(findings.find(|it| it.check().name() == check.name())?, names))
+    }
+}
