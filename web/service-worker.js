@@ -41,7 +41,8 @@ const ownPage = async () => {
 
 const keepOnDemand = async () => {
   const cache = await caches.open(CACHE);
-  for (const file of ON_DEMAND) if (!(await cache.match(HERE + file))) await cache.add(HERE + file);
+  const found = await Promise.all(ON_DEMAND.map((file) => cache.match(HERE + file)));
+  await cache.addAll(ON_DEMAND.filter((_, index) => !found[index]).map((file) => HERE + file));
 };
 
 /** Tells whether the cache of any version has the engine. */

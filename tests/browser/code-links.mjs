@@ -19,7 +19,7 @@ export async function runOf(code) {
   const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
   try {
     const file = join(folder, "code.json");
-    await writeFile(file, JSON.stringify({ lockstep: 1, lab: "code", seed: 5, config: { code }, until: "300 ms" }));
+    await writeFile(file, JSON.stringify({ lockstep: 1, lab: "code", seed: 5, config: { code }, until: "300ms" }));
     const [link, result] = await Promise.all([commandLine("link", file), commandLine("run", file)]);
     return { link: link.slice(link.indexOf("#") + 1), ...JSON.parse(result) };
   } finally {

@@ -6,6 +6,7 @@ import { copyFile, mkdtemp, readFile as read, readdir, rm, writeFile } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { GOSSIP, runOf } from "./code-links.mjs";
 import { open, site, started, waitFor, withPage } from "./harness.mjs";
 import { assertNoComplaints, build, builds, withHost } from "./host.mjs";
 
@@ -46,6 +47,24 @@ for (const [where, url] of Object.entries({ "a host's root": site.url, "a folder
       await page.context().setOffline(false);
     }));
 }
+
+test("the JavaScript engine is kept only once it has been used, and then works without a network", () =>
+  withPage({}, async (page) => {
+    const hasEngine = async () => {
+      const requests = await (await caches.open((await caches.keys())[0])).keys();
+      return requests.some(({ url }) => url.endsWith("/engine.wasm"));
+    };
+    const { link } = await runOf(GOSSIP);
+    await open(page);
+    await kept(page);
+    assert.equal(await page.evaluate(hasEngine), false);
+    await page.evaluate((link) => globalThis.lockstep.open(link), link);
+    await waitUntil(page, hasEngine);
+    await page.context().setOffline(true);
+    await page.goto(`${site.url}?offline#${link}`);
+    await page.locator(".coded").first().waitFor();
+    await page.context().setOffline(false);
+  }));
 
 // As hosts do that count visits or speed pages up: what they add differs each time.
 let visits = 0;
