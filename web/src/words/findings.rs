@@ -49,6 +49,7 @@ impl Language {
             Finding::TooManyEchoes { .. } => ["too many messages", "terlalu banyak pesan"],
             Finding::WrongToken { .. }
             | Finding::NotLinearizable { .. }
+            | Finding::TotalTooHigh { .. }
             | Finding::NotProposed { .. } => ["a wrong answer", "jawaban yang salah"],
             Finding::NoReply { .. } | Finding::Unserved { .. } => {
                 ["a request without a reply", "permintaan tanpa balasan"]
@@ -135,11 +136,17 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
         }
         Finding::NotLinearizable { wrong, others } => {
             let others: Vec<_> = others.iter().map(|other| clause(other, names)).collect();
-            let because = if others.is_empty() { "" } else { ", karena " };
+            let because = if others.is_empty() { "" } else { ", mengingat " };
             format!(
                 "{}. Tidak ada urutan permintaan yang menjelaskannya{because}{}.",
                 clause(wrong, names),
                 language.listed(&others)
+            )
+        }
+        Finding::TotalTooHigh { wrong, sum } => {
+            format!(
+                "{}, padahal jumlah semua permintaan sejauh ini hanya {sum}.",
+                clause(wrong, names)
             )
         }
         Finding::AppliedTwice { read, write } => {
@@ -241,10 +248,11 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
 
 fn clause(exchange: &Exchange, names: Names) -> String {
     let asked = format!("{} dari {}", exchange.request, names.name(exchange.client));
+    let from = exchange.asked_us / 1_000;
     match (&exchange.answer, exchange.answered_us.map(|time_us| time_us / 1_000)) {
-        (Some(answer), Some(ms)) => format!("{asked} menghasilkan {answer} pada {ms} ms"),
-        (None, Some(ms)) => format!("{asked} selesai pada {ms} ms"),
-        (_, None) => format!("{asked} tidak dibalas"),
+        (Some(answer), Some(ms)) => format!("{asked} ({from}–{ms} ms) menghasilkan {answer}"),
+        (None, Some(ms)) => format!("{asked} ({from}–{ms} ms) selesai"),
+        (_, None) => format!("{asked} (sejak {from} ms) tidak dibalas"),
     }
 }
 
