@@ -4,6 +4,11 @@ import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
 import globals from "globals";
 
+// The API of a user's node, as core/sandbox/src/prelude.js defines it.
+const NODE_API = `me nodes peers on send setTimer clearTimer setTimeout clearTimeout setInterval
+  clearInterval sleep save load deliver now random show assert console`;
+const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name, "readonly"]));
+
 export default defineConfig([
   js.configs.recommended,
   { files: ["web/start.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
@@ -16,4 +21,11 @@ export default defineConfig([
   { files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
   // Functions that a test hands to the page run there.
   { files: ["tests/browser/*.mjs"], languageOptions: { globals: globals.browser } },
+  // A node's program is parsed as a module, because it is strict and may await at its top level.
+  {
+    files: ["core/src/labs/code/starters/*.js", "tests/challenges/*/*.js"],
+    languageOptions: { globals: nodeGlobals },
+  },
+  // The prelude runs in the bare engine, which has only the language's own globals.
+  { files: ["core/sandbox/src/prelude.js"], languageOptions: { sourceType: "script" } },
 ]);

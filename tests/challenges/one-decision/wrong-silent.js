@@ -1,0 +1,2 @@
+// Cheat: does nothing, and so nothing wrong.
+on("request", () => {});
