@@ -35,7 +35,9 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - run: rustup toolchain install
       - run: rustup target add "$TARGET"
-      - run: cargo build --release --locked --package lockstep-core --features cli --bin lockstep --target "$TARGET"
+      # The program embeds the JavaScript engine of an npm package.
+      - run: npm ci --ignore-scripts
+      - run: cargo build --release --locked --package lockstep-core --features embedded-engine --bin lockstep --target "$TARGET"
       - run: node xtask/licenses.mjs "$TARGET" > "target/$TARGET/release/licenses.txt"
       # `cargo binstall` looks for this name: see core/Cargo.toml.
       - run: tar -czf "lockstep-$TARGET.tgz" -C "target/$TARGET/release" "lockstep${{ runner.os == 'Windows' && '.exe' || '' }}" licenses.txt

@@ -53,6 +53,7 @@ mod lock_gallery;
 mod lock_outcome;
 mod lock_situation;
 mod marking;
+mod marking_code;
 mod marking_exports;
 mod marking_shuffled;
 mod message_clocks;

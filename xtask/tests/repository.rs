@@ -86,6 +86,13 @@ fn a_release_is_published_only_once_it_has_its_files() {
 }
 
 #[test]
+fn only_a_released_command_line_needs_npm_to_build() {
+    assert_in_order("release.yml", &["npm ci", "--features embedded-engine", "licenses.mjs"]);
+    let installed = tree("--edges=normal --package=lockstep-core --features=cli");
+    assert!(installed.contains("lockstep_sandbox [meter,native]"), "{installed}");
+}
+
+#[test]
 fn binstall_takes_nothing_but_our_archives() {
     let only_ours = r#"disabled-strategies = ["quick-install", "compile"]"#;
     assert!(read("core/Cargo.toml").contains(only_ours));

@@ -24,6 +24,9 @@ impl Outcome {
             Self::Missing(Missing::NoLink) => "no link",
             Self::Missing(Missing::Nothing) => "nothing handed in",
             Self::NotMarked => "not marked yet",
+            Self::Passed => "passed",
+            Self::Failed => "failed",
+            Self::NoCode => "no code",
         }
     }
 }
@@ -36,7 +39,7 @@ impl Row {
         let max_moves = exercise.exercise().allow.max_moves;
         Some(match &self.outcome {
             Outcome::Reached | Outcome::NotReached | Outcome::NotMarked => return None,
-            Outcome::Missing(Missing::Nothing) => return None,
+            Outcome::Passed | Outcome::Failed | Outcome::NoCode => return self.code_cause(),
             Outcome::WrongNumber(None) => format!("The link was made for number {number}."),
             Outcome::WrongNumber(Some(owner)) => {
                 format!("The link was made for number {number}, which belongs to {owner}.")
@@ -66,12 +69,27 @@ impl Row {
             }
             Outcome::TooLarge => "The moves make the run too large to be judged.".to_owned(),
             Outcome::NoStudent => "The link belongs to no student's variant.".to_owned(),
-            Outcome::Missing(Missing::Damaged(damage)) => damage.to_string(),
-            Outcome::Missing(Missing::Unreadable(cause)) => {
-                format!("{}: {cause}.", self.entry.source)
-            }
-            Outcome::Missing(Missing::NoLink) => "The hand-in holds no Lockstep link.".to_owned(),
+            Outcome::Missing(missing) => return self.missing_cause(*missing),
         })
+    }
+
+    /// Explains the outcome of a test of code. For a failure, this is the finding.
+    #[must_use]
+    pub fn code_cause(&self) -> Option<String> {
+        match self.outcome {
+            Outcome::NoCode => Some("The link holds no code.".to_owned()),
+            Outcome::Missing(missing) => self.missing_cause(missing),
+            _ => Some(self.code()?.failure.as_ref()?.sentence.clone()),
+        }
+    }
+
+    fn missing_cause(&self, missing: Missing) -> Option<String> {
+        match missing {
+            Missing::Damaged(damage) => Some(damage.to_string()),
+            Missing::Unreadable(cause) => Some(format!("{}: {cause}.", self.entry.source)),
+            Missing::NoLink => Some("The hand-in holds no Lockstep link.".to_owned()),
+            Missing::Nothing => None,
+        }
     }
 
     /// Lists the remarks on which hand-in, link and number count.
@@ -85,6 +103,8 @@ impl Row {
             self.has_other_task.then(|| "A later link is for another exercise.".to_owned()),
             (self.ignored_number.as_ref())
                 .map(|number| format!("{number} is not taken for the student number.")),
+            (self.code().and_then(|code| code.other_challenge.as_ref()))
+                .map(|name| format!("The link was made for the challenge {name}.")),
         ];
         notes.into_iter().flatten().collect()
     }
@@ -145,6 +165,7 @@ impl fmt::Display for Flag {
             Likeness::Id => format!("Same ID or address as {others}"),
             Likeness::Name => format!("Same name as in {others}; it may be one student"),
             Likeness::Listing => format!("Includes an entry under the name {others}"),
+            Likeness::Code => format!("Same code as {others}"),
         };
         write!(formatter, "{}.", sentence.trim_end_matches('.'))
     }
@@ -158,6 +179,7 @@ impl fmt::Display for Doubt {
             Self::Order => "No time shows which hand-in is the last, and their results differ.",
             Self::Unnamed => "A link without a name replaces a hand-in with its number.",
             Self::Unread => "A file that is not read, such as a PDF, may hold a later link.",
+            Self::OtherNumber => "The link was made for another student number.",
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use csv::{Terminator, WriterBuilder};
 
-use super::{Group, Judgement, Row, Table};
+use super::{CodeTest, Group, Judgement, Row, Table};
 use crate::exercise::Assignment;
 use crate::scenario::exercise::MAX_MOVES;
 
@@ -28,6 +28,29 @@ const COLUMNS: [&str; 19] = [
     "link",
     "columns",
 ];
+/// The columns for a test of code. Scripts rely on them too.
+const CODE_COLUMNS: [&str; 20] = [
+    "claimed_name",
+    "claimed_number",
+    "course_id",
+    "result",
+    "needs_attention",
+    "check",
+    "cause",
+    "failing_seed",
+    "flags",
+    "claimed_reason",
+    "submitted",
+    "late",
+    "notes",
+    "source",
+    "columns",
+    "challenge",
+    "first_seed",
+    "seeds",
+    "failing_run",
+    "link",
+];
 /// Without this mark, Excel does not read the file as UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// The characters with which a spreadsheet starts a formula.
@@ -42,24 +65,36 @@ impl Table {
     /// If there is not enough memory.
     #[must_use]
     pub fn to_csv(&self, exercise: &Assignment) -> String {
-        let mut builder = WriterBuilder::new();
-        let mut writer = builder.terminator(Terminator::CRLF).from_writer(Vec::new());
-        let rows = self.rows.iter().map(|row| cells(row, exercise).map(|cell| as_text(&cell)));
-        for record in [COLUMNS.map(str::to_owned)].into_iter().chain(rows) {
-            writer.write_record(record).expect("memory can be written");
-        }
-        let bytes = writer.into_inner().expect("memory can be written");
-        [BYTE_ORDER_MARK, &String::from_utf8_lossy(&bytes)].concat()
+        csv(COLUMNS, self.rows.iter().map(|row| cells(row, exercise)))
     }
+
+    /// Writes the table of a test of code, in the form of [`to_csv`](Self::to_csv). Each line names
+    /// the test, so that it can be repeated.
+    ///
+    /// # Panics
+    /// If there is not enough memory.
+    #[must_use]
+    pub fn to_code_csv(&self, test: &CodeTest) -> String {
+        csv(CODE_COLUMNS, self.rows.iter().map(|row| code_cells(row, test)))
+    }
+}
+
+fn csv<const N: usize>(columns: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+    let mut builder = WriterBuilder::new();
+    let mut writer = builder.terminator(Terminator::CRLF).from_writer(Vec::new());
+    let rows = rows.map(|cells| cells.map(|cell| as_text(&cell)));
+    for record in [columns.map(str::to_owned)].into_iter().chain(rows) {
+        writer.write_record(record).expect("memory can be written");
+    }
+    let bytes = writer.into_inner().expect("memory can be written");
+    [BYTE_ORDER_MARK, &String::from_utf8_lossy(&bytes)].concat()
 }
 
 fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
     let (entry, judgement) = (&row.entry, row.judgement.as_ref());
     let claim = entry.claim.as_ref().ok();
-    let yes_or_no = |is_so: bool| if is_so { "yes" } else { "no" }.to_owned();
     let unmet = judgement.into_iter().flat_map(|it| it.unmet.iter().flatten());
     let cause = row.cause(exercise).into_iter().chain(unmet.map(ToString::to_string));
-    let flags = row.flags.iter().map(ToString::to_string);
     let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into());
     [
         entry.name.clone(),
@@ -69,7 +104,7 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         judgement.and_then(Judgement::is_reached).map(yes_or_no).unwrap_or_default(),
         yes_or_no(row.group() == Group::Attention),
         joined(cause, " "),
-        joined(flags.chain(row.doubts.iter().map(ToString::to_string)), " "),
+        flags(row),
         joined(row.moves().map(<[_]>::len), ""),
         joined(moves, ", "),
         joined(judgement.and_then(|it| it.setting.as_ref()), ""),
@@ -82,6 +117,42 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         row.link().map(|link| format!("#{link}")).unwrap_or_default(),
         entry.columns.clone(),
     ]
+}
+
+fn code_cells(row: &Row, test: &CodeTest) -> [String; CODE_COLUMNS.len()] {
+    let (entry, failure) = (&row.entry, row.code().and_then(|code| code.failure.as_ref()));
+    let seed = |seed: u64| as_identifier(&seed.to_string());
+    [
+        entry.name.clone(),
+        entry.number().map(as_identifier).unwrap_or_default(),
+        entry.id.as_deref().map(as_identifier).unwrap_or_default(),
+        row.outcome.name().to_owned(),
+        yes_or_no(row.group() == Group::Attention),
+        joined(failure.map(|failure| &failure.check), ""),
+        joined(row.code_cause(), ""),
+        joined(failure.map(|failure| seed(failure.seed)), ""),
+        flags(row),
+        joined(entry.claim.iter().map(|claim| &claim.reason), ""),
+        joined(entry.time, ""),
+        yes_or_no(entry.is_late),
+        joined(row.notes(), " "),
+        entry.source.clone(),
+        entry.columns.clone(),
+        test.challenge.name().to_owned(),
+        seed(test.first_seed),
+        test.runs.to_string(),
+        joined(failure.and(row.code()).map(|code| format!("#{}", code.run)), ""),
+        joined(row.link().map(|link| format!("#{link}")), ""),
+    ]
+}
+
+fn flags(row: &Row) -> String {
+    let flags = row.flags.iter().map(ToString::to_string);
+    joined(flags.chain(row.doubts.iter().map(ToString::to_string)), " ")
+}
+
+fn yes_or_no(is_so: bool) -> String {
+    if is_so { "yes" } else { "no" }.to_owned()
 }
 
 fn joined(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> String {

@@ -45,6 +45,8 @@ pub enum Likeness {
     Name,
     /// The ID or number, with an entry without a link under another name, which this row includes.
     Listing,
+    /// The code, apart from white space, unless it is the starter.
+    Code,
 }
 
 /// A reason to doubt that a row has the student's own last link.
@@ -60,6 +62,8 @@ pub enum Doubt {
     Unnamed,
     /// A file that is not read may hold a later link.
     Unread,
+    /// The code was handed in with another student number than the one beside its link.
+    OtherNumber,
 }
 
 impl Flag {
@@ -95,7 +99,8 @@ impl Flag {
 /// with the same index.
 pub(super) fn add_flags(rows: &mut [Row], students: &[Student<'_>]) {
     let number = |row: &Row| row.entry.link_number().or(row.entry.number()).map(student_key);
-    let mut flags = alike(rows, Likeness::Link, Row::link);
+    let mut flags = alike(rows, Likeness::Link, compared_link);
+    flags.extend(alike(rows, Likeness::Code, |row| row.code()?.fingerprint));
     flags.extend(alike(rows, Likeness::Number, number));
     flags.extend(alike(rows, Likeness::Moves, |row| row.judgement.as_ref()?.timing.as_ref()));
     flags.extend(alike(rows, Likeness::Reason, reason_key));
@@ -103,6 +108,12 @@ pub(super) fn add_flags(rows: &mut [Row], students: &[Student<'_>]) {
     for (index, flag) in flags {
         rows[index].flags.push(flag);
     }
+}
+
+/// Returns a row's link, unless it holds tested code: that may have come as a file, and has a flag
+/// of its own.
+fn compared_link(row: &Row) -> Option<&str> {
+    row.link().filter(|_| row.code().is_none())
 }
 
 /// Returns the letters and digits of an explanation in lower case, unless it is short.
@@ -163,7 +174,8 @@ fn alike<'a, K: Ord>(
         key(row).into_iter().for_each(|key| groups.entry(key).or_default().push(index));
     }
     let is_told = |one: &usize, other: &usize| {
-        likeness != Likeness::Link && rows[*one].link() == rows[*other].link()
+        let link = compared_link(&rows[*one]);
+        likeness != Likeness::Link && link.is_some() && link == rows[*other].link()
     };
     let mut flags = Vec::new();
     for mut group in groups.into_values() {

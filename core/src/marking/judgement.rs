@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::CodeJudgement;
 use crate::analysis::goal::{Finding, setting_text};
 use crate::exercise::{Assignment, Attempt, Breach, Objection, Review};
 use crate::lab::{Choice, LabConfig, Timed};
@@ -27,6 +28,8 @@ pub struct Judgement {
     pub unmet: Option<Vec<UnmetLine>>,
     /// The times and kinds of the moves, if two students are unlikely to share them by chance.
     pub(super) timing: Option<Vec<(u64, String)>>,
+    /// The result of a [test](super::CodeTest) of the link's code.
+    pub code: Option<CodeJudgement>,
 }
 
 /// One move.
@@ -94,13 +97,15 @@ impl Judgement {
             setting: attempt.setting.map(|(setting, value)| setting_text(setting, value)),
             unmet,
             timing,
+            code: None,
         }
     }
 
-    /// Tells whether the moves reach the goal; `None` if they were not run.
+    /// Tells whether the moves reach the goal, or the code passes; `None` if nothing was run.
     #[must_use]
     pub fn is_reached(&self) -> Option<bool> {
-        self.unmet.as_ref().map(Vec::is_empty)
+        let has_passed = self.code.as_ref().map(|code| code.failure.is_none());
+        self.unmet.as_ref().map(Vec::is_empty).or(has_passed)
     }
 }
 

@@ -5,6 +5,7 @@
 //! batches. A [`Table`] then has one row for each student.
 //!
 //! - `class`: the entries and the judgements.
+//! - `code`: homework in code, which is tested instead of replayed.
 //! - `english`: a row's cause, flags and notes in English.
 //! - `entry`: a submission, reduced to the links that may count.
 //! - `exercise`: the exercise that is marked against.
@@ -18,6 +19,7 @@
 //! - `table`: rows, their outcomes and their order.
 
 mod class;
+mod code;
 mod english;
 mod entry;
 mod exercise;
@@ -32,6 +34,7 @@ mod student;
 mod table;
 
 pub use class::Class;
+pub use code::{CodeJudgement, CodeTest, FailedRun, challenge_named, code_hand_in, linked_program};
 pub use entry::{Claim, Damage, Entry, Missing};
 pub use exercise::{Refusal, exercise_in, linked_scenario, matching_built_in};
 pub use flags::{Doubt, Flag, Likeness};

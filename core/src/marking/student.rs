@@ -163,8 +163,10 @@ impl Offer<'_, '_> {
     }
 
     fn is_for_other_task(&self, judgements: &Judgements) -> bool {
-        let objection = self.judgement(judgements).and_then(|judgement| judgement.objection);
-        matches!(objection, Some(Objection::Differs(_) | Objection::WrongVariant))
+        self.judgement(judgements).is_some_and(|Judgement { objection, code, .. }| {
+            matches!(objection, Some(Objection::Differs(_) | Objection::WrongVariant))
+                || code.as_ref().is_some_and(|code| code.other_challenge.is_some())
+        })
     }
 
     /// Returns the later of two offers; `next` was read after this one, and wins in doubt.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::flags::add_flags;
-use super::{Claim, Class, Doubt, Entry, Flag, Judgement, Missing, Move};
+use super::{Claim, Class, CodeJudgement, Doubt, Entry, Flag, Judgement, Missing, Move};
 use crate::exercise::{Assignment, Breach, Difference, Objection, student_key};
 
 /// The marks of a class.
@@ -57,6 +57,12 @@ pub enum Outcome {
     Missing(Missing),
     /// The link has not been run yet.
     NotMarked,
+    /// The code passes every run of the test.
+    Passed,
+    /// The code fails a run of the test.
+    Failed,
+    /// The test needs code, and the link has none.
+    NoCode,
 }
 
 /// A part of the table.
@@ -81,24 +87,40 @@ impl Table {
     /// Builds the table from the judgements that are known so far.
     #[must_use]
     pub fn new(exercise: &Assignment, class: &Class) -> Self {
+        Self::build(Some(exercise), class)
+    }
+
+    /// Builds the table from the judgements of a [test of code](super::CodeTest) that are known so
+    /// far.
+    #[must_use]
+    pub fn of_code(class: &Class) -> Self {
+        Self::build(None, class)
+    }
+
+    fn build(exercise: Option<&Assignment>, class: &Class) -> Self {
         let students = class.students();
         let counting = Vec::from_iter(students.iter().map(|it| it.counting(&class.judgements)));
         let merged = students.iter().zip(&counting).map(|(student, (it, _))| student.merged(*it));
         let entries: Vec<Entry> = merged.collect();
-        let owners = Owners::new(exercise, &entries);
+        let owners = exercise.map(|exercise| Owners::new(exercise, &entries));
         let mut rows = Vec::with_capacity(entries.len());
         for ((student, entry), (offer, has_other_task)) in
             students.iter().zip(entries).zip(counting)
         {
             let judgement = entry.claim.as_ref().ok().and_then(|it| class.judgements.get(&it.link));
-            let outcome = match (&entry.claim, judgement) {
-                (Err(missing), _) => Outcome::Missing(*missing),
-                (Ok(_), None) => Outcome::NotMarked,
-                (Ok(claim), Some(judgement)) => outcome(&entry, claim, judgement, &owners),
+            let outcome = match (&entry.claim, judgement, &owners) {
+                (Err(missing), ..) => Outcome::Missing(*missing),
+                (Ok(_), None, _) => Outcome::NotMarked,
+                (Ok(claim), Some(it), Some(owners)) => outcome(&entry, claim, it, owners),
+                (Ok(_), Some(judgement), None) => code_outcome(judgement),
             };
+            let mut doubts = student.doubts(offer, &class.judgements);
+            // Code has no variants, so another number does not change its result.
+            let has_other_number = exercise.is_none() && foreign_number(&entry).is_some();
+            doubts.extend(has_other_number.then_some(Doubt::OtherNumber));
             rows.push(Row {
                 flags: Flag::of_other_names(student, &entry),
-                doubts: student.doubts(offer, &class.judgements),
+                doubts,
                 hand_in_count: student.hand_in_count(),
                 judgement: judgement.cloned(),
                 ignored_number: offer.ignored_number(),
@@ -122,10 +144,12 @@ impl Table {
         &self.rows[start..self.rows.partition_point(|row| row.group() <= group)]
     }
 
-    /// Counts the students whose result is [`Outcome::Reached`], with a flag or without.
+    /// Counts the students whose result is [`Outcome::Reached`] or [`Outcome::Passed`], with a
+    /// flag or without.
     #[must_use]
     pub fn reached_count(&self) -> usize {
-        self.rows.iter().filter(|row| row.outcome == Outcome::Reached).count()
+        let is_reached = |row: &&Row| matches!(row.outcome, Outcome::Reached | Outcome::Passed);
+        self.rows.iter().filter(is_reached).count()
     }
 
     /// Counts the hand-ins that another of the same student has replaced.
@@ -141,8 +165,8 @@ impl Row {
     pub fn group(&self) -> Group {
         match self.outcome {
             Outcome::NotMarked => Group::NotMarked,
-            Outcome::Reached if !self.is_flagged() => Group::Reached,
-            Outcome::NotReached if !self.is_flagged() => Group::NotReached,
+            Outcome::Reached | Outcome::Passed if !self.is_flagged() => Group::Reached,
+            Outcome::NotReached | Outcome::Failed if !self.is_flagged() => Group::NotReached,
             _ => Group::Attention,
         }
     }
@@ -163,6 +187,12 @@ impl Row {
         self.judgement.as_ref()?.moves.as_deref()
     }
 
+    /// Returns the result of the test of its code, if it has been tested.
+    #[must_use]
+    pub fn code(&self) -> Option<&CodeJudgement> {
+        self.judgement.as_ref()?.code.as_ref()
+    }
+
     /// Returns the number of moves that the link allows, if its task differs in that.
     #[must_use]
     pub fn other_limit(&self, exercise: &Assignment) -> Option<u8> {
@@ -177,11 +207,11 @@ impl Outcome {
     const fn rank(&self) -> u8 {
         match self {
             Self::WrongNumber(_) | Self::WrongSeed(_) => 0,
-            Self::Differs(_) => 1,
+            Self::Differs(_) | Self::NoCode => 1,
             Self::Breach(_) | Self::TooLarge => 2,
             Self::NoStudent => 3,
-            Self::NotReached => 4,
-            Self::Reached | Self::NotMarked => 5,
+            Self::NotReached | Self::Failed => 4,
+            Self::Reached | Self::Passed | Self::NotMarked => 5,
             Self::Missing(Missing::Damaged(_) | Missing::Unreadable(_)) => 6,
             Self::Missing(Missing::NoLink) => 7,
             Self::Missing(Missing::Nothing) => 8,
@@ -189,11 +219,22 @@ impl Outcome {
     }
 }
 
+/// Returns the key of the link's number, if another number is given beside the link.
+fn foreign_number(entry: &Entry) -> Option<String> {
+    let given = student_key(entry.given_number.as_deref()?);
+    entry.link_number().map(student_key).filter(|linked| *linked != given)
+}
+
+fn code_outcome(judgement: &Judgement) -> Outcome {
+    match judgement.is_reached() {
+        Some(true) => Outcome::Passed,
+        Some(false) => Outcome::Failed,
+        None => Outcome::NoCode,
+    }
+}
+
 fn outcome(entry: &Entry, claim: &Claim, judgement: &Judgement, owners: &Owners) -> Outcome {
-    let given = entry.given_number.as_deref().map(student_key);
-    let linked = claim.number.as_deref().map(student_key);
-    let foreign = linked.filter(|linked| given.is_some_and(|given| given != *linked));
-    match (judgement.objection, foreign) {
+    match (judgement.objection, foreign_number(entry)) {
         (Some(Objection::Differs(difference)), _) => Outcome::Differs(difference),
         (_, Some(number)) => Outcome::WrongNumber(owners.by_number.get(&number).cloned()),
         (Some(Objection::WrongVariant), _) => {

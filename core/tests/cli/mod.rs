@@ -1,5 +1,6 @@
 //! The command line's contract, tested on the program itself: one file for each group of commands.
 
+mod challenge;
 mod check;
 mod compare;
 mod latency;

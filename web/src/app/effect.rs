@@ -13,6 +13,7 @@ use crate::saved::trail::Step;
 use crate::words::Language;
 use crate::worker::Errand;
 use lockstep_core::lab::Lab;
+use lockstep_core::labs::code::Challenge;
 
 /// Something to be done in the browser.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +40,8 @@ pub enum Effect {
     DrawBug,
     /// Draw the seed for a round of practice.
     DrawRound(Selection),
+    /// Draw the first seed with which hand-ins for a challenge are tested.
+    DrawMarkingSeed(Challenge),
     /// Put the focus on the element of this id, once it is drawn.
     Focus(&'static str),
     /// Scroll the tree of branches to so many pixels from its top, once it is drawn.

@@ -15,6 +15,7 @@ use crate::app::parts::Fetch;
 use crate::browser::measure::Measure;
 use crate::browser::worker::WebWorker;
 use crate::browser::{camera, chores, files, memory, surroundings, visits, work, worker};
+use crate::marking;
 use crate::new_run;
 use crate::practice;
 use crate::quiz;
@@ -183,6 +184,9 @@ impl Runner {
             Effect::DrawBug => self.dispatch.emit(Action::Quiz(quiz::Action::Drawn(drawn()))),
             Effect::DrawRound(selection) => {
                 self.dispatch.emit(Action::Practice(practice::Action::Drawn(selection, drawn())));
+            }
+            Effect::DrawMarkingSeed(challenge) => {
+                self.dispatch.emit(Action::Marking(marking::Action::Drawn(challenge, drawn())));
             }
             Effect::Memory(asked) => {
                 let answer = memory::ask(&asked);

@@ -1,4 +1,4 @@
-//! Marking: a lecturer chooses her exercise, adds the class's hand-ins, and gets a table.
+//! Marking: a lecturer chooses an exercise or a challenge, adds the class's hand-ins, and gets a table.
 //!
 //! The web worker reads the files and runs the links ([`crate::worker::marking`]). The page keeps
 //! the class and builds the table from it, with the same code as the command line. Nothing is
@@ -18,8 +18,9 @@ mod words;
 
 use lockstep_core::exercise::{Assignment, BuiltIn};
 use lockstep_core::lab::Lab;
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::marking::read::{Layout, Pick, ReadError, Role};
-use lockstep_core::marking::{Class, Group, Refusal, Table, linked_scenario};
+use lockstep_core::marking::{Class, CodeTest, Group, Refusal, Table, linked_scenario};
 
 use crate::worker::Answer;
 use crate::worker::marking::{Job, Upload};
@@ -31,23 +32,32 @@ const PASTE_FIELD: &str = "marking-paste";
 /// The id of the link that was watched last.
 const WATCHED: &str = "marking-watched";
 
+/// The start of a text that chooses a challenge, before its name.
+const CHALLENGE_PREFIX: &str = "challenge=";
+
 /// The state of marking one class.
 #[derive(Debug, Default)]
 pub struct Marking {
-    exercise: Option<Exercise>,
+    task: Option<Task>,
     /// The text in the field for the exercise's link.
     exercise_text: String,
     /// The reason why the last choice of an exercise was not taken.
     rejection: Option<Rejection>,
-    /// A built-in exercise that the hand-ins match, while none is chosen.
-    proposal: Option<BuiltIn>,
+    /// The task that the hand-ins match, while none is chosen.
+    proposal: Option<Proposal>,
+    /// The text in the field for a challenge's first seed.
+    seed_text: String,
+    /// The text in the field for its number of runs.
+    runs_text: String,
+    /// The link whose code is being tested, and the number of runs that it has passed.
+    tested: Option<(String, u64)>,
     /// The text in the field for hand-ins.
     pasted: String,
     paste_count: usize,
     /// Every file and pasted text, in the order given.
     inputs: Vec<Input>,
     class: Class,
-    /// The table of `class`; empty while no exercise is chosen.
+    /// The table of `class`; empty while no task is chosen.
     table: Table,
     /// Whether the web worker has a batch of links.
     is_judging: bool,
@@ -61,6 +71,20 @@ pub struct Marking {
     watched: Option<String>,
     /// Whether another view is shown.
     is_away: bool,
+}
+
+/// The thing that hand-ins are marked against.
+#[derive(Debug)]
+enum Task {
+    Exercise(Box<Exercise>),
+    Code(CodeTest),
+}
+
+/// A built-in task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Proposal {
+    Exercise(BuiltIn),
+    Challenge(Challenge),
 }
 
 /// The chosen exercise. Its lab is loaded.
@@ -116,15 +140,23 @@ enum Status {
 /// An input of marking.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Shows marking for an exercise, given by its link or built-in name. The hand-ins of another
-    /// exercise are put away.
+    /// Shows marking for an exercise, given by its link or built-in name, or for a
+    /// [challenge](challenge_text). The hand-ins of another task are put away.
     Open(String),
     /// The text in the field for the exercise's link has changed.
     TypeExercise(String),
-    /// An exercise is chosen, by its link or built-in name.
+    /// An exercise is chosen, by its link or built-in name; or a [challenge](challenge_text).
     Choose(String),
     /// An exercise is chosen by the bytes of its file.
     ChooseFile(Vec<u8>),
+    /// The first seed for a chosen challenge has been drawn.
+    Drawn(Challenge, u64),
+    /// The text in the field for the first seed has changed.
+    TypeSeed(String),
+    /// The text in the field for the number of runs has changed.
+    TypeRuns(String),
+    /// The code is tested again, with the numbers in these two fields.
+    UseSeeds,
     /// Another exercise is to be chosen. The hand-ins stay.
     ChangeExercise,
     /// The text in the field for hand-ins has changed.
@@ -175,12 +207,30 @@ pub(crate) enum Request {
     Work(Job),
     /// Apply [`Action::Choose`] to this link, once its lab is loaded.
     Choose(String),
+    /// Draw a seed for [`Action::Drawn`].
+    DrawSeed(Challenge),
     /// Offer a text as a file.
     Save { name: String, text: String },
     /// Print the page.
     Print,
     /// Put the focus on the element with this id.
     Focus(&'static str),
+}
+
+/// Returns the text with which [`Action::Open`] and [`Action::Choose`] name a challenge.
+#[must_use]
+pub fn challenge_text(challenge: Challenge) -> String {
+    [CHALLENGE_PREFIX, challenge.name()].concat()
+}
+
+fn challenge_in(text: &str) -> Option<Challenge> {
+    Challenge::named(text.strip_prefix(CHALLENGE_PREFIX)?)
+}
+
+impl Task {
+    const fn is_code(&self) -> bool {
+        matches!(self, Self::Code(_))
+    }
 }
 
 impl Action {
@@ -195,6 +245,14 @@ impl Marking {
     /// Tells whether the lecturer has left the table to watch a hand-in.
     pub(crate) const fn has_watched(&self) -> bool {
         self.watched.is_some()
+    }
+
+    fn exercise(&self) -> Option<&Exercise> {
+        if let Some(Task::Exercise(exercise)) = &self.task { Some(exercise) } else { None }
+    }
+
+    const fn test(&self) -> Option<&CodeTest> {
+        if let Some(Task::Code(test)) = &self.task { Some(test) } else { None }
     }
 
     fn is_reading(&self) -> bool {

@@ -1,11 +1,13 @@
 //! Tests of marking through the whole page, with the web worker's jobs done in place.
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::marking::Group;
+use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::marking::read::{Pick, Role};
+use lockstep_core::marking::{Group, code_hand_in};
 use lockstep_core::scenario::exercise::HandIn;
 
-use super::{Action, Marking, Refusal, Rejection, Status};
+use super::{Action, Marking, Proposal, Refusal, Rejection, Status, challenge_text};
 use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
@@ -62,7 +64,7 @@ fn finish(model: &mut Model, action: Action) {
 fn hand_ins_wait_for_the_exercise_and_a_student_s_link_is_never_taken_for_it() {
     let mut model = page();
     finish(&mut model, list(2));
-    assert_eq!(state(&model).proposal, Some(exercise()));
+    assert_eq!(state(&model).proposal, Some(Proposal::Exercise(exercise())));
     finish(&mut model, Action::Choose(hand_in(1)));
     assert_eq!(state(&model).rejection, Some(Rejection::Refused(Refusal::HandIn)));
     assert!(state(&model).table.rows.is_empty());
@@ -167,4 +169,46 @@ fn a_folder_is_read_as_one_input() {
     finish(&mut model, choose());
     let rows = state(&model).table.rows.iter().map(|row| (row.entry.label(), row.outcome.name()));
     assert_eq!(Vec::from_iter(rows), [("Bima", "unreadable"), ("Ayu", "not reached")]);
+}
+
+/// Returns a page with one hand-in of this code, on which echo is chosen and waits for its seed.
+fn page_with_code(source: &str) -> Model {
+    let (mut model, own) = (page(), HandIn { student: "1".into(), ..HandIn::default() });
+    let link = code_hand_in(Challenge::Echo, Program::new(source), own).encode();
+    finish(&mut model, Action::AddFile("list.txt".to_owned(), Some(format!("#{link}").into())));
+    assert_eq!(state(&model).proposal, Some(Proposal::Challenge(Challenge::Echo)));
+    let choose = app::action::Action::Marking(Action::Choose(challenge_text(Challenge::Echo)));
+    assert!(act(&mut model, [choose]).contains(&Effect::DrawMarkingSeed(Challenge::Echo)));
+    model
+}
+
+#[test]
+fn code_is_tested_with_the_drawn_seed_and_again_with_a_typed_one() {
+    let mut model = page_with_code("throw new Error('no');");
+    let failing_seed = |model: &Model| {
+        state(model).table.rows[0].code().and_then(|it| it.failure.as_ref()).map(|it| it.seed)
+    };
+    let late = step(&mut model, Action::Drawn(Challenge::Echo, 7)).unwrap();
+    finish(&mut model, Action::TypeSeed("42".to_owned()));
+    finish(&mut model, Action::UseSeeds);
+    let next = step(&mut model, late).unwrap();
+    assert_eq!(failing_seed(&model), None, "an answer about other seeds is not used");
+    finish(&mut model, next);
+    assert_eq!(failing_seed(&model), Some(42));
+}
+
+#[test]
+fn a_stopped_test_of_code_continues_after_the_runs_that_it_has_passed() {
+    let mut model = page();
+    finish(&mut model, Action::Drawn(Challenge::Blank, 7));
+    finish(&mut model, Action::TypeRuns("21".to_owned()));
+    finish(&mut model, Action::UseSeeds);
+    let file = Action::AddFile("ayu.js".to_owned(), Some("on('request', () => {});".into()));
+    let read = step(&mut model, file).unwrap();
+    let first_runs = step(&mut model, read).unwrap();
+    finish(&mut model, Action::ToggleStop);
+    finish(&mut model, first_runs);
+    assert_eq!((unmarked(&model), state(&model).tested.as_ref().map(|it| it.1)), (1, Some(20)));
+    finish(&mut model, Action::ToggleStop);
+    assert_eq!(state(&model).table.rows[0].outcome.name(), "passed");
 }

@@ -1,17 +1,22 @@
-//! Action handling. Links go to the web worker in small batches, one batch at a time.
+//! Action handling. Links go to the web worker in small batches, one batch at a time. Code
+//! takes longer, so a batch is a few runs of one link.
 
 use lockstep_core::exercise::BuiltIn;
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::marking::read::{Correction, ReadError};
-use lockstep_core::marking::{Class, Judgement, Refusal, Table, exercise_in, linked_scenario};
+use lockstep_core::marking::{
+    Class, CodeTest, Judgement, Refusal, Table, exercise_in, linked_scenario,
+};
 
 use crate::marking::{
-    Action, BODY, Exercise, Input, Kept, Marking, PASTE_FIELD, Rejection, Request, Status, WATCHED,
-    words,
+    Action, BODY, Exercise, Input, Kept, Marking, PASTE_FIELD, Proposal, Rejection, Request,
+    Status, Task, WATCHED, challenge_in, words,
 };
 use crate::words::Language;
 use crate::worker::Answer;
 use crate::worker::futures::{pack, unpack};
-use crate::worker::marking::{Contents, Job, Upload};
+use crate::worker::marking::{Contents, Job, PlainTest, Progress, Upload};
 
 /// The fewest links in one job.
 const MIN_BATCH: usize = 10;
@@ -24,9 +29,18 @@ const SAMPLE: usize = 5;
 /// Applies an action.
 pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) -> Vec<Request> {
     match action {
+        Action::Open(text) if let Some(challenge) = challenge_in(&text) => {
+            if marking.test().is_some_and(|test| test.challenge == challenge) {
+                return vec![Request::Show];
+            }
+            if marking.task.is_some() {
+                clear(marking);
+            }
+            vec![Request::Show, Request::DrawSeed(challenge)]
+        }
         Action::Open(text) => {
-            let had_exercise = marking.exercise.is_some();
-            if choose(marking, &text) && had_exercise {
+            let had_task = marking.task.is_some();
+            if choose(marking, &text) && had_task {
                 clear(marking);
             }
             [Request::Show].into_iter().chain(advance(marking)).collect()
@@ -35,16 +49,32 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             (marking.exercise_text, marking.rejection) = (text, None);
             Vec::new()
         }
+        Action::Choose(text) if let Some(challenge) = challenge_in(&text) => {
+            vec![Request::DrawSeed(challenge)]
+        }
         Action::Choose(text) => {
             choose(marking, &text);
-            let next = advance(marking);
-            // The table takes the place of the control that has the focus.
-            let focus = (!marking.table.rows.is_empty()).then_some(Request::Focus(BODY));
-            focus.into_iter().chain(next).collect()
+            begin(marking)
+        }
+        Action::Drawn(challenge, first_seed) => {
+            choose_test(marking, CodeTest { challenge, first_seed, runs: DEFAULT_RUNS });
+            begin(marking)
+        }
+        Action::TypeSeed(text) => {
+            marking.seed_text = text;
+            Vec::new()
+        }
+        Action::TypeRuns(text) => {
+            marking.runs_text = text;
+            Vec::new()
+        }
+        Action::UseSeeds => {
+            typed_test(marking).into_iter().for_each(|test| choose_test(marking, test));
+            Vec::from_iter(advance(marking))
         }
         Action::ChooseFile(bytes) => vec![Request::Work(Job::ReadExercise(bytes))],
         Action::ChangeExercise => {
-            marking.exercise = None;
+            marking.task = None;
             marking.class.judgements.clear();
             [Request::Focus(BODY)].into_iter().chain(advance(marking)).collect()
         }
@@ -97,9 +127,12 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             Vec::new()
         }
         Action::Save => {
-            let job =
-                |exercise: &Exercise| Job::Export(exercise.link.clone(), pack(&marking.class));
-            Vec::from_iter(marking.exercise.as_ref().map(job).map(Request::Work))
+            let class = pack(&marking.class);
+            let job = marking.task.as_ref().map(|task| match task {
+                Task::Exercise(exercise) => Job::Export(exercise.link.clone(), class),
+                Task::Code(test) => Job::ExportCode(pack(&PlainTest::from(test)), class),
+            });
+            Vec::from_iter(job.map(Request::Work))
         }
         Action::Print => vec![Request::Print],
         Action::Done(job, answer) => Vec::from_iter(finish(marking, *job, answer)),
@@ -117,11 +150,11 @@ fn choose(marking: &mut Marking, text: &str) -> bool {
     match linked_scenario(text).map_err(Refusal::Invalid).and_then(|it| exercise_in(&it)) {
         Ok(assignment) => {
             let link = assignment.handout().encode();
-            let is_other = marking.exercise.as_ref().is_none_or(|before| before.link != link);
+            let is_other = marking.exercise().is_none_or(|before| before.link != link);
             if is_other {
                 marking.class.judgements.clear();
             }
-            marking.exercise = Some(Exercise { assignment, link });
+            marking.task = Some(Task::Exercise(Box::new(Exercise { assignment, link })));
             (marking.rejection, marking.is_stopped) = (None, false);
             marking.exercise_text.clear();
             is_other
@@ -131,6 +164,30 @@ fn choose(marking: &mut Marking, text: &str) -> bool {
             false
         }
     }
+}
+
+/// Takes a test of code as the task. The results of any other are void.
+fn choose_test(marking: &mut Marking, test: CodeTest) {
+    if marking.test() != Some(&test) {
+        marking.class.judgements.clear();
+        (marking.task, marking.tested) = (Some(Task::Code(test)), None);
+    }
+    (marking.seed_text, marking.runs_text) = (test.first_seed.to_string(), test.runs.to_string());
+    (marking.rejection, marking.is_stopped) = (None, false);
+}
+
+/// Returns the chosen test with the numbers in its fields, if they are valid.
+fn typed_test(marking: &Marking) -> Option<CodeTest> {
+    let runs = marking.runs_text.parse().ok().filter(|runs| *runs > 0)?;
+    Some(CodeTest { first_seed: marking.seed_text.parse().ok()?, runs, ..*marking.test()? })
+}
+
+/// Starts marking after a task has been chosen.
+fn begin(marking: &mut Marking) -> Vec<Request> {
+    let next = advance(marking);
+    // The table takes the place of the control that has the focus.
+    let focus = (!marking.table.rows.is_empty()).then_some(Request::Focus(BODY));
+    focus.into_iter().chain(next).collect()
 }
 
 /// Removes all hand-ins. Files that are still being read count as added afterwards.
@@ -201,13 +258,15 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
             advance(marking)
         }
         Job::Propose(_) => {
-            marking.proposal = answer.ok().and_then(|name| BuiltIn::named(&name));
+            let name = answer.unwrap_or_default();
+            let challenge = Challenge::named(&name).map(Proposal::Challenge);
+            marking.proposal = BuiltIn::named(&name).map(Proposal::Exercise).or(challenge);
             None
         }
         Job::Judge(exercise, links) => {
             marking.is_judging = false;
             match answer.ok().and_then(|packed| unpack::<Vec<Judgement>>(&packed)) {
-                Some(found) if marking.exercise.as_ref().is_some_and(|it| it.link == exercise) => {
+                Some(found) if marking.exercise().is_some_and(|it| it.link == exercise) => {
                     marking.class.judgements.extend(links.into_iter().zip(found));
                 }
                 // Another exercise was chosen meanwhile.
@@ -216,8 +275,26 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
             }
             advance(marking)
         }
-        Job::Export(..) => {
-            let name = file_name(&marking.exercise.as_ref()?.assignment.start().title.english);
+        Job::Test { test, link, .. } => {
+            marking.is_judging = false;
+            let is_current = marking.test().is_some_and(|it| pack(&PlainTest::from(it)) == test);
+            match answer.ok().and_then(|packed| unpack(&packed)) {
+                // Another task was chosen meanwhile.
+                Some(_) if !is_current => {}
+                Some(Progress::Passed(runs)) => marking.tested = Some((link, runs)),
+                Some(Progress::Done(judgement)) => {
+                    marking.tested = None;
+                    marking.class.judgements.insert(link, *judgement);
+                }
+                None => marking.is_stopped = true,
+            }
+            advance(marking)
+        }
+        Job::Export(..) | Job::ExportCode(..) => {
+            let name = file_name(match marking.task.as_ref()? {
+                Task::Exercise(exercise) => &exercise.assignment.start().title.english,
+                Task::Code(test) => test.challenge.name(),
+            });
             Some(Request::Save { name, text: answer.ok()? })
         }
     }
@@ -225,18 +302,27 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
 
 /// Builds the table again, and returns the web worker's next job.
 fn advance(marking: &mut Marking) -> Option<Request> {
-    let table = |exercise: &Exercise| Table::new(&exercise.assignment, &marking.class);
-    marking.table = marking.exercise.as_ref().map(table).unwrap_or_default();
+    marking.table = match &marking.task {
+        Some(Task::Exercise(exercise)) => Table::new(&exercise.assignment, &marking.class),
+        Some(Task::Code(_)) => Table::of_code(&marking.class),
+        None => Table::default(),
+    };
     let unmarked = marking.class.unmarked();
     // A file that is still being read may replace some of these links.
     if unmarked.is_empty() || marking.is_reading() {
         return None;
     }
     let first = |count| unmarked.iter().take(count).map(|&link| link.to_owned()).collect();
-    let job = match &marking.exercise {
+    let job = match &marking.task {
         None => Job::Propose(first(SAMPLE)),
         Some(_) if marking.is_judging || marking.is_stopped => return None,
-        Some(exercise) => {
+        Some(Task::Code(test)) => {
+            marking.is_judging = true;
+            let begun = marking.tested.clone().filter(|(link, _)| unmarked.contains(&&**link));
+            let (link, passed) = begun.unwrap_or_else(|| (unmarked[0].to_owned(), 0));
+            Job::Test { test: pack(&PlainTest::from(test)), link, passed: passed.to_string() }
+        }
+        Some(Task::Exercise(exercise)) => {
             marking.is_judging = true;
             let count = MIN_BATCH.max(marking.table.rows.len().div_ceil(MAX_BATCHES));
             Job::Judge(exercise.link.clone(), first(count))

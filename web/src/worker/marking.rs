@@ -4,14 +4,20 @@
 //! [packed](pack).
 
 use lockstep_core::exercise::Assignment;
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::marking::read::{
     Correction, Layout, ReadError, Reading, read_file, read_folder,
 };
-use lockstep_core::marking::{Entry, Judgement, Table, exercise_in, matching_built_in};
+use lockstep_core::marking::{
+    CodeTest, Entry, Judgement, Table, exercise_in, linked_program, matching_built_in,
+};
 use lockstep_core::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::futures::{pack, unpack};
+
+/// The most runs of a student's code in one job.
+const RUNS_PER_JOB: u64 = 20;
 
 /// A step of marking. Exercises are given by their links.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,12 +28,47 @@ pub enum Job {
     Read(String, Vec<u8>),
     /// Read them again, with other columns.
     Reread(String, Vec<u8>),
-    /// Find the built-in exercise that these links answer; the answer is its name, or empty.
+    /// Find the built-in exercise or the challenge that these links answer; the answer is its name,
+    /// or empty.
     Propose(Vec<String>),
     /// Run links against an exercise; the answer is a list with a [`Judgement`] for each.
     Judge(String, Vec<String>),
     /// Write the table of an exercise and a packed class; the answer is the CSV.
     Export(String, String),
+    /// Make the next few runs of a link's code; the answer is the [`Progress`].
+    Test {
+        /// The packed [`PlainTest`].
+        test: String,
+        /// The link.
+        link: String,
+        /// The number of runs that its code has passed.
+        passed: String,
+    },
+    /// Write the table of a packed [`PlainTest`] and a packed class; the answer is the CSV.
+    ExportCode(String, String),
+}
+
+/// A [`CodeTest`] in a form that can be packed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlainTest {
+    challenge: String,
+    first_seed: u64,
+    runs: u64,
+}
+
+/// The state of the test of one link's code.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Progress {
+    /// It has passed this many runs, and has more to make.
+    Passed(u64),
+    /// It has failed a run, or passed all.
+    Done(Box<Judgement>),
+}
+
+impl From<&CodeTest> for PlainTest {
+    fn from(&CodeTest { challenge, first_seed, runs }: &CodeTest) -> Self {
+        Self { challenge: challenge.name().to_owned(), first_seed, runs }
+    }
 }
 
 /// A file or folder of hand-ins, without its bytes.
@@ -63,6 +104,8 @@ impl Job {
             Self::Propose(links) => (vec!["marking", "propose"], links),
             Self::Judge(exercise, links) => (vec!["marking", "judge", exercise], links),
             Self::Export(exercise, class) => (vec!["marking", "export", exercise, class], &[]),
+            Self::Test { test, link, passed } => (vec!["marking", "test", test, link, passed], &[]),
+            Self::ExportCode(test, class) => (vec!["marking", "export-code", test, class], &[]),
         };
         start.into_iter().chain(links.iter().map(String::as_str)).collect()
     }
@@ -83,7 +126,7 @@ pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
     let exercise = |link| Assignment::new(&Scenario::decode(link).ok()?).ok();
     Some(match *parts {
         ["read", upload] => pack(&contents(&unpack(upload)?, file)?),
-        ["propose", ref links @ ..] => matching_built_in(links).map_or("", |it| it.name).to_owned(),
+        ["propose", ref links @ ..] => proposal(links).unwrap_or_default().to_owned(),
         ["judge", link, ref links @ ..] => {
             let exercise = exercise(link)?;
             pack(&Vec::from_iter(links.iter().map(|link| Judgement::new(&exercise, link))))
@@ -92,8 +135,38 @@ pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
             let exercise = exercise(link)?;
             Table::new(&exercise, &unpack(class)?).to_csv(&exercise)
         }
+        ["test", test, link, passed] => {
+            pack(&continue_test(&unpack_test(test)?, link, passed.parse().ok()?))
+        }
+        ["export-code", test, class] => {
+            Table::of_code(&unpack(class)?).to_code_csv(&unpack_test(test)?)
+        }
         _ => return None,
     })
+}
+
+/// Names the built-in exercise that the links match, or else the first challenge among them.
+fn proposal(links: &[&str]) -> Option<&'static str> {
+    let challenge = |link: &&str| Challenge::of(&Scenario::decode(link).ok()?.config);
+    // A JavaScript file counts as a hand-in for the blank challenge.
+    let named = || links.iter().filter_map(challenge).find(|it| *it != Challenge::Blank);
+    matching_built_in(links).map(|built_in| built_in.name).or_else(|| named().map(Challenge::name))
+}
+
+fn unpack_test(packed: &str) -> Option<CodeTest> {
+    let PlainTest { challenge, first_seed, runs } = unpack(packed)?;
+    Some(CodeTest { challenge: Challenge::named(&challenge)?, first_seed, runs })
+}
+
+/// Makes the next runs of a link's code, which has `passed` those before.
+fn continue_test(test: &CodeTest, link: &str, passed: u64) -> Progress {
+    let (program, end) = (linked_program(link), test.runs.min(passed + RUNS_PER_JOB));
+    let failure = program.as_ref().and_then(|program| test.first_failure(program, passed..end));
+    if program.is_some() && failure.is_none() && end < test.runs {
+        return Progress::Passed(end);
+    }
+    let judgement = test.judgement(link, failure.as_ref());
+    Progress::Done(Box::new(judgement))
 }
 
 fn contents(Upload { name, paths, corrections }: &Upload, bytes: Vec<u8>) -> Option<Contents> {

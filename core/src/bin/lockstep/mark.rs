@@ -1,5 +1,6 @@
 //! `lockstep mark`: marks a class's hand-ins, and prints the table as CSV.
 
+mod code;
 mod columns;
 mod input;
 
@@ -13,10 +14,15 @@ use std::thread;
 
 use lexopt::{Arg, Parser, ValueExt};
 use lockstep_core::exercise::Assignment;
-use lockstep_core::marking::{Class, Entry, Group, Judgement, Table, exercise_in, linked_scenario};
+use lockstep_core::labs::code::search::DEFAULT_RUNS;
+use lockstep_core::marking::read::{Correction, Layout};
+use lockstep_core::marking::{
+    Class, CodeTest, Entry, Group, Judgement, Table, exercise_in, linked_scenario,
+};
 use lockstep_core::scenario::{Scenario, Wrong};
 
-use super::{Failure, HINT, cores, file_or_link, print};
+use super::random::fresh_seed;
+use super::{Failure, HINT, challenge, cores, file_or_link, prepare, print};
 
 pub(super) fn run(parser: Parser) -> Result<ExitCode, Failure> {
     mark(parser).map_err(|failure| match failure {
@@ -28,9 +34,15 @@ pub(super) fn run(parser: Parser) -> Result<ExitCode, Failure> {
 fn mark(mut parser: Parser) -> Result<ExitCode, Failure> {
     let mut corrections = Vec::new();
     let (mut arguments, mut jobs): (Vec<OsString>, _) = (Vec::new(), cores());
+    let (mut challenge, mut first_seed, mut runs) = (None, None, None);
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("jobs") => jobs = parser.value()?.parse::<NonZeroUsize>()?.get(),
+            Arg::Long("challenge") => {
+                challenge = Some(challenge::named(&parser.value()?.string()?)?);
+            }
+            Arg::Long("from") => first_seed = Some(challenge::seed(&mut parser)?),
+            Arg::Long("seeds") => runs = Some(challenge::run_count(&mut parser)?),
             Arg::Long(flag) if let Some(role) = columns::role(flag) => {
                 corrections.push(columns::correction(role, parser.value()?.string()?));
             }
@@ -38,14 +50,43 @@ fn mark(mut parser: Parser) -> Result<ExitCode, Failure> {
             other => return Err(other.unexpected().into()),
         }
     }
+    if let Some(challenge) = challenge {
+        let first_seed = first_seed.unwrap_or_else(fresh_seed);
+        let test = CodeTest { challenge, first_seed, runs: runs.unwrap_or(DEFAULT_RUNS) };
+        let (class, layouts) = read_class(&arguments, &corrections)?;
+        let table = code::table(&test, class, jobs)?;
+        return report(&table.to_code_csv(&test), &layouts, &summary("passed", &table));
+    }
+    if first_seed.or(runs).is_some() {
+        return Err(Failure::Input("--from and --seeds require --challenge".to_owned()));
+    }
     let (exercise, hand_ins) = match arguments.as_slice() {
         [] => return Err(Failure::Input(format!("mark: missing EXERCISE; {HINT}"))),
-        [_] => return Err(Failure::Input(format!("mark: missing HAND-IN; {HINT}"))),
+        [_] => return Err(missing_hand_in()),
         [exercise, hand_ins @ ..] => (read_exercise(&exercise.clone().string()?)?, hand_ins),
     };
+    let (mut class, layouts) = read_class(hand_ins, &corrections)?;
+    let judgements = judge(&exercise, &class.unmarked(), jobs);
+    class.judgements.extend(judgements);
+    let table = Table::new(&exercise, &class);
+    report(&table.to_csv(&exercise), &layouts, &summary("reached the goal", &table))
+}
+
+fn missing_hand_in() -> Failure {
+    Failure::Input(format!("mark: missing HAND-IN; {HINT}"))
+}
+
+/// Reads the HAND-IN arguments. Also returns the columns that were taken of each table.
+fn read_class(
+    hand_ins: &[OsString],
+    corrections: &[Correction],
+) -> Result<(Class, Vec<Layout>), Failure> {
+    if hand_ins.is_empty() {
+        return Err(missing_hand_in());
+    }
     let (mut class, mut layouts) = (Class::default(), Vec::new());
     for (number, argument) in (1..).zip(hand_ins) {
-        let reading = input::read(argument, number, &corrections)
+        let reading = input::read(argument, number, corrections)
             .map_err(|error| Failure::Input(format!("{}: {error}", argument.display())))?;
         if class.add(reading.submissions.into_iter().map(Entry::from).collect()) {
             layouts.extend(reading.layouts);
@@ -53,13 +94,14 @@ fn mark(mut parser: Parser) -> Result<ExitCode, Failure> {
             remark(&format!("warning: {} is given twice", argument.display()));
         }
     }
-    columns::check(&corrections, &layouts)?;
-    let judgements = judge(&exercise, &class.unmarked(), jobs);
-    class.judgements.extend(judgements);
-    let table = Table::new(&exercise, &class);
-    let code = print(&table.to_csv(&exercise))?;
+    columns::check(corrections, &layouts)?;
+    Ok((class, layouts))
+}
+
+fn report(csv: &str, layouts: &[Layout], summary: &str) -> Result<ExitCode, Failure> {
+    let code = print(csv)?;
     layouts.iter().for_each(|layout| remark(&format!("columns of {layout}")));
-    remark(&summary(&table));
+    remark(summary);
     Ok(code)
 }
 
@@ -84,6 +126,7 @@ fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
             Failure::Input(format!("{problem}{hint}"))
         })?
     };
+    prepare(&scenario)?;
     exercise_in(&scenario).map_err(|refusal| Failure::Input(format!("EXERCISE: {refusal}")))
 }
 
@@ -104,10 +147,10 @@ fn judge(exercise: &Assignment, links: &[&str], jobs: usize) -> Vec<(String, Jud
     })
 }
 
-fn summary(table: &Table) -> String {
+fn summary(success: &str, table: &Table) -> String {
     let (reached, students) = (table.reached_count(), table.rows.len());
     let attention = table.group(Group::Attention).len();
-    let summary = format!("reached the goal: {reached} of {students}; need attention: {attention}");
+    let summary = format!("{success}: {reached} of {students}; need attention: {attention}");
     match table.replaced_count() {
         0 => summary,
         replaced => format!("{summary}; hand-ins replaced by later ones: {replaced}"),

@@ -2,10 +2,13 @@
 //! come from other people's files, so all output passes through [`Printable`].
 
 use std::fmt::Display;
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Write};
 
 /// The first byte of the control characters U+0080 to U+009F in UTF-8.
 const C1_LEAD: u8 = 0xc2;
+
+/// The width of the line of progress.
+const PROGRESS_COLUMNS: usize = 60;
 
 /// A writer that lets no control character through, except tabs and line endings. Each write must
 /// hold whole characters.
@@ -20,6 +23,15 @@ pub(crate) fn output() -> impl Write {
 pub(crate) fn note(message: impl Display) {
     // If standard error is closed, there is nowhere to report that.
     let _ = Printable(io::stderr()).write_all(format!("lockstep: {message}\n").as_bytes());
+}
+
+/// Replaces the line of progress on standard error, if that is a terminal. The message must be the
+/// program's own text; an empty one clears the line.
+pub(crate) fn progress(message: impl Display) {
+    if io::stderr().is_terminal() {
+        let line = format!("\r{:PROGRESS_COLUMNS$}\r", message.to_string());
+        let _ = io::stderr().write_all(line.as_bytes());
+    }
 }
 
 impl<W: Write> Write for Printable<W> {

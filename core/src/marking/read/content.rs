@@ -1,9 +1,13 @@
 //! Collects the links of one submission.
 
 use super::links::find;
-use super::{Content, Link, MAX_LINKS, Submission};
+use super::{Content, Link, MAX_LINKS, Submission, Unreadable};
 use crate::exercise::student_key;
+use crate::lab::declared::Program;
+use crate::labs::code::Challenge;
+use crate::marking::code_hand_in;
 use crate::scenario::Scenario;
+use crate::scenario::exercise::HandIn;
 use crate::sim::digest::Digest;
 
 /// Returns the keys of the student numbers in the links.
@@ -22,7 +26,7 @@ pub(in crate::marking) fn has_several_students<'a>(
     students.next().is_some_and(|first| students.any(|other| other != first))
 }
 
-/// Returns a hash that is the same for one student's attempts at one exercise.
+/// Returns a hash that is the same for one student's attempts at one exercise or challenge.
 pub(in crate::marking) fn task(scenario: &Scenario) -> u64 {
     let mut digest = Digest::new();
     digest.text(&scenario.title.english);
@@ -30,6 +34,7 @@ pub(in crate::marking) fn task(scenario: &Scenario) -> u64 {
         digest.text(&exercise.task.english);
         exercise.goal.iter().for_each(|line| digest.text(&line.condition));
     }
+    Challenge::of(&scenario.config).iter().for_each(|challenge| digest.text(challenge.name()));
     digest.value()
 }
 
@@ -67,6 +72,19 @@ impl Content {
         let mut content = if is_blank { Self::Nothing } else { Self::NoLink };
         find(text).for_each(|found| content.add(found.link));
         content
+    }
+
+    /// Returns the content of a JavaScript file: a hand-in that names no challenge and no student.
+    pub(super) fn of_code(source: &str) -> Self {
+        let program = Program::new(source);
+        if source.trim().is_empty() {
+            return Self::Nothing;
+        }
+        if program.check().is_err() {
+            return Self::Unreadable(Unreadable::TooLarge);
+        }
+        let scenario = code_hand_in(Challenge::Blank, program, HandIn::default());
+        Self::Links(vec![Link { text: scenario.encode(), scenario: Ok(scenario) }])
     }
 
     /// Returns the links, if there are any.

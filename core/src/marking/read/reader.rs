@@ -112,6 +112,9 @@ impl<'a> Reader<'a> {
     fn read_bytes(&mut self, bytes: &[u8], place: &Place) -> Result<(), ReadError> {
         if !bytes::is_zip(bytes) {
             let text = bytes::text(&place.label, bytes).map_err(ReadError::Unreadable)?;
+            if bytes::has_extension(&place.label, &["js", "mjs"]) {
+                return self.add_file(place, "", "", Content::of_code(&text));
+            }
             if !html::is_document(&place.label, &text) {
                 return self.read_text(&text, None, place);
             }

@@ -37,25 +37,28 @@ pub(in crate::scenario) fn exercise_facts(scenario: &Scenario) -> Vec<Fact> {
 
 /// Applies one fact to a scenario.
 pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> Result<(), Wrong> {
-    let exercise = scenario.exercise.get_or_insert_default();
     match fact {
-        Fact::Task(english, other) => exercise.task = wording((english, other)),
+        Fact::Task(english, other) => exercise(scenario).task = wording((english, other)),
         Fact::Limits(max_moves, from_us) => {
-            (exercise.allow.max_moves, exercise.allow.from_us) = (max_moves, from_us);
+            let allow = &mut exercise(scenario).allow;
+            (allow.max_moves, allow.from_us) = (max_moves, from_us);
         }
         Fact::Allow(name, nodes) => {
-            exercise.allow.moves.push(Permission { kind: MoveKind::named(&name), nodes });
+            exercise(scenario).allow.moves.push(Permission { kind: MoveKind::named(&name), nodes });
         }
         Fact::Goal(condition, english, other) => {
-            exercise.goal.push(Requirement { condition, words: wording((english, other)) });
+            exercise(scenario)
+                .goal
+                .push(Requirement { condition, words: wording((english, other)) });
         }
-        Fact::FewestMoves(count) => exercise.fewest_moves = Some(count),
-        Fact::Roles(group) => exercise.vary.roles.push(group),
+        Fact::FewestMoves(count) => exercise(scenario).fewest_moves = Some(count),
+        Fact::Roles(group) => exercise(scenario).vary.roles.push(group),
         Fact::Delay(max_delay_us, from_us) => {
-            (exercise.vary.max_delay_us, exercise.vary.delay_from_us) = (max_delay_us, from_us);
+            let vary = &mut exercise(scenario).vary;
+            (vary.max_delay_us, vary.delay_from_us) = (max_delay_us, from_us);
         }
-        Fact::Value(value) => exercise.vary.value = Some(value),
-        Fact::CommonSeed => exercise.vary.has_common_seed = true,
+        Fact::Value(value) => exercise(scenario).vary.value = Some(value),
+        Fact::CommonSeed => exercise(scenario).vary.has_common_seed = true,
         Fact::HandIn(student, reason, tries) => {
             scenario.hand_in = Some(Box::new(HandIn { student, reason, setting: None, tries }));
         }
@@ -65,4 +68,8 @@ pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> 
         }
     }
     Ok(())
+}
+
+fn exercise(scenario: &mut Scenario) -> &mut Exercise {
+    scenario.exercise.get_or_insert_default()
 }

@@ -178,7 +178,9 @@ impl Scenario {
         }
         let Some(Exercise { task, allow, goal, fewest_moves, vary }) = self.exercise.as_deref()
         else {
-            return self.hand_in.as_ref().map_or(Ok(()), |_| Err(no_exercise()));
+            // Code is handed in for its challenge, and needs no exercise.
+            let needs_exercise = self.hand_in.is_some() && self.config.program().is_none();
+            return if needs_exercise { Err(no_exercise()) } else { Ok(()) };
         };
         counts("exercise.task", task.english.len(), usize::MAX, Unit::Characters)?;
         task.check("exercise.task", LONGEST_CAPTION)?;

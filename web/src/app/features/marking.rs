@@ -25,6 +25,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Choose(link) => {
             app::update::update(model, app::action::Action::Marking(Action::Choose(link)))
         }
+        Request::DrawSeed(challenge) => vec![Effect::DrawMarkingSeed(challenge)],
         Request::Save { name, text } => vec![Effect::Download { name, text }],
         Request::Print => features::paper::print(model),
         Request::Focus(id) => vec![Effect::Focus(id)],

@@ -1,13 +1,15 @@
 //! The forms in which the exercise is chosen and hand-ins are added.
 
 use lockstep_core::exercise::BuiltIn;
+use lockstep_core::labs::code::Challenge;
 use web_sys::{FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::button;
+use super::{button, code};
 use crate::marking::words::{self, Text, text};
-use crate::marking::{Action, Marking, PASTE_FIELD, files};
+use crate::marking::{Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files};
 use crate::ui::{Page, file};
+use crate::words::Language;
 
 /// The things that a button lets the user choose.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,6 +34,7 @@ pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
         <section class="card marking-form">
             <h3>{ text(language, words::EXERCISE) }</h3>
             { current(marking, page) }
+            { marking.test().map(|test| code::seeds(marking, test, page)).unwrap_or_default() }
             <label>{ text(language, words::BUILT_IN) }{ built_ins(marking, page) }</label>
             <form class="marking-link" {onsubmit}>
                 <label>
@@ -53,39 +56,52 @@ pub(super) fn exercise(marking: &Marking, page: &Page<Action>) -> Html {
     }
 }
 
-/// Shows the chosen exercise, or else the built-in one that the hand-ins match.
+/// Shows the chosen task, or else the built-in one that the hand-ins match.
 fn current(marking: &Marking, page: &Page<Action>) -> Html {
     let language = page.language;
-    let choose = |built_in: BuiltIn| Action::Choose(built_in.name.to_owned());
-    let content = match (&marking.exercise, marking.proposal) {
-        (Some(exercise), _) => html! {
+    let content = match (&marking.task, marking.proposal) {
+        (Some(task), _) => html! {
             <p>
-                <b>{ language.text(&exercise.assignment.start().title) }</b>
-                { language.text(&exercise.assignment.exercise().task) }
+                <b>{ words::title(language, task) }</b>
+                if let Task::Exercise(exercise) = task {
+                    { language.text(&exercise.assignment.exercise().task) }
+                }
             </p>
         },
-        (None, Some(built_in)) => html! {
-            <>
-                <p>{ words::proposal(language, language.text(&built_in.scenario().title)) }</p>
-                { button(page, "primary", words::USE_EXERCISE, choose(built_in)) }
-            </>
-        },
+        (None, Some(proposal)) => {
+            let (value, title) = choice(language, proposal);
+            html! {
+                <>
+                    <p>{ words::proposal(language, &title) }</p>
+                    { button(page, "primary", words::USE_EXERCISE, Action::Choose(value)) }
+                </>
+            }
+        }
         (None, None) => Html::default(),
     };
     html! { <div class="marking-current" role="status">{ content }</div> }
 }
 
+/// Returns the text that chooses a built-in task, and its title.
+fn choice(language: Language, task: Proposal) -> (String, String) {
+    match task {
+        Proposal::Exercise(it) => (it.name.into(), language.text(&it.scenario().title).into()),
+        Proposal::Challenge(it) => (challenge_text(it), words::code::title(language, it)),
+    }
+}
+
 fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
-    let chosen = marking.exercise.as_ref().map(|exercise| exercise.assignment.handout());
-    let all: Vec<_> = BuiltIn::all().map(|it| (it.name, it.scenario())).collect();
-    let chosen =
-        all.iter().find(|(_, it)| Some(it) == chosen.as_ref()).map_or("", |(name, _)| name);
-    let option = |(name, title): (&'static str, &str)| {
-        let (selected, disabled) = (name == chosen, name.is_empty());
-        html! { <option key={name} value={name} {selected} {disabled}>{ title }</option> }
+    let handout = marking.exercise().map(|exercise| exercise.assignment.handout());
+    let built_in = handout.and_then(|handout| BuiltIn::all().find(|it| it.scenario() == handout));
+    let challenge = marking.test().map(|test| challenge_text(test.challenge));
+    let chosen = built_in.map(|it| it.name.to_owned()).or(challenge).unwrap_or_default();
+    let option = |(value, title): (String, String)| {
+        let (key, selected, disabled) = (value.clone(), value == chosen, value.is_empty());
+        html! { <option {key} {value} {selected} {disabled}>{ title }</option> }
     };
-    let titled = all.iter().map(|(name, scenario)| (*name, page.language.text(&scenario.title)));
-    let options = [("", text(page.language, words::CHOOSE))].into_iter().chain(titled);
+    let all = BuiltIn::all().map(Proposal::Exercise).chain(Challenge::ALL.map(Proposal::Challenge));
+    let none = (String::new(), text(page.language, words::CHOOSE).to_owned());
+    let options = [none].into_iter().chain(all.map(|task| choice(page.language, task)));
     let onchange = page.dispatch.reform(|event: Event| {
         Action::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
     });
@@ -126,7 +142,8 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
     }
 }
 
-fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
+/// Returns a form's handler, which applies `action`.
+pub(super) fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
     page.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         action.clone()

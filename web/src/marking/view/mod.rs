@@ -1,5 +1,6 @@
 //! The marking page: a headline, then the `forms` or the `table`, then an account of every input.
 
+mod code;
 mod columns;
 mod forms;
 mod row;
@@ -9,7 +10,7 @@ use lockstep_core::marking::Group;
 use yew::prelude::*;
 
 use crate::marking::words::{self, Text, text};
-use crate::marking::{Action, BODY, Input, Marking, Status};
+use crate::marking::{Action, BODY, Input, Marking, Status, Task};
 use crate::ui::Page;
 
 /// The most inputs that the footer lists without folding.
@@ -22,17 +23,19 @@ pub(crate) fn marking(
     is_printed: bool,
     notice: Html,
 ) -> Html {
-    let exercise = marking.exercise.as_ref().filter(|_| !marking.table.rows.is_empty());
-    let body = match exercise {
-        Some(exercise) => html! {
+    let body = match marking.task.as_ref().filter(|_| !marking.table.rows.is_empty()) {
+        Some(task) => html! {
             <>
                 if marking.is_adding {
                     { forms::hand_ins(marking, page, words::ADD_MORE) }
                 }
                 { progress(marking, page) }
-                { table::tiles(&marking.table, page.language) }
+                { table::tiles(&marking.table, task, page.language) }
+                if let Task::Code(test) = task {
+                    { code::seeds(marking, test, page) }
+                }
                 { columns::columns(marking, page, is_printed) }
-                { table::table(marking, &exercise.assignment, page, is_printed) }
+                { table::table(marking, task, page, is_printed) }
             </>
         },
         None => html! {
@@ -59,14 +62,17 @@ pub(crate) fn marking(
 
 fn head(marking: &Marking, page: &Page<Action>) -> Html {
     let (language, table) = (page.language, &marking.table);
-    let title = marking.exercise.as_ref().map(|it| language.text(&it.assignment.start().title));
-    let path =
-        [text(language, words::MARKING)].into_iter().chain(title.filter(|it| !it.is_empty()));
+    let title = marking.task.as_ref().map(|task| words::title(language, task));
+    let title = title.as_deref().filter(|title| !title.is_empty());
+    let path = [text(language, words::MARKING)].into_iter().chain(title);
     let headline = match (table.rows.len(), table.group(Group::NotMarked).len()) {
-        (0, _) if marking.exercise.is_none() && entry_count(marking) > 0 => {
+        (0, _) if marking.task.is_none() && entry_count(marking) > 0 => {
             text(language, words::WHICH_EXERCISE).to_owned()
         }
         (0, _) => text(language, words::INVITATION).to_owned(),
+        (students, 0) if marking.test().is_some() => {
+            words::code::headline(language, table.reached_count(), students)
+        }
         (students, 0) => words::headline(language, table.reached_count(), students),
         (_, left) if marking.is_stopped => words::stopped(language, left),
         _ => text(language, words::WORKING).to_owned(),
@@ -94,12 +100,16 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
 fn progress(marking: &Marking, page: &Page<Action>) -> Html {
     let (students, left) = (marking.table.rows.len(), marking.table.group(Group::NotMarked).len());
     let label = if marking.is_stopped { words::CONTINUE } else { words::STOP };
+    // A student's code counts by its runs, so that the bar moves while it is tested.
+    let runs = marking.test().map_or(1, |test| test.runs);
+    let passed = marking.tested.as_ref().filter(|_| runs > 1).map_or(0, |(_, passed)| *passed);
+    let (value, max) = ((students - left) as u64 * runs + passed, students as u64 * runs);
     html! {
         if left > 0 {
             <div class="marking-progress">
                 <label>
                     { words::progress(page.language, students - left, students) }
-                    <progress max={students.to_string()} value={(students - left).to_string()} />
+                    <progress max={max.to_string()} value={value.to_string()} />
                 </label>
                 { button(page, "button", label, Action::ToggleStop) }
             </div>
@@ -111,7 +121,7 @@ fn progress(marking: &Marking, page: &Page<Action>) -> Html {
 fn troubles(marking: &Marking, page: &Page<Action>) -> Html {
     let is_trouble = |(_, input): &(usize, &Input)| match &input.status {
         Status::Refused(_) | Status::Failed => true,
-        Status::Exercise(link) => marking.exercise.as_ref().is_none_or(|it| it.link != *link),
+        Status::Exercise(link) => marking.exercise().is_none_or(|it| it.link != *link),
         Status::Reading | Status::Read(_) | Status::Repeated => false,
     };
     let trouble = |(key, input): (usize, &Input)| {

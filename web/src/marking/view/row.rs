@@ -1,14 +1,13 @@
 //! One student's row.
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::lab::Lab;
 use lockstep_core::marking::{Group, Move, Outcome, Row, UnmetLine};
 use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
 
 use crate::exercise::words::{finding, goal_line, move_kind};
 use crate::marking::words::{self, text};
-use crate::marking::{Action, WATCHED};
+use crate::marking::{Action, Task, WATCHED};
 use crate::ui::Page;
 use crate::ui::icons::icon;
 use crate::words::Language;
@@ -43,7 +42,7 @@ pub(super) fn sign(group: Group) -> Html {
 pub(super) fn row(
     key: usize,
     row: &Row,
-    exercise: &Assignment,
+    task: &Task,
     page: &Page<Action>,
     was_watched: bool,
 ) -> Html {
@@ -55,8 +54,8 @@ pub(super) fn row(
         number.into_iter().chain(entry.is_late.then(|| word(words::LATE))).collect();
     // A flag moves a row up, but its result keeps its own sign.
     let look = match row.outcome {
-        Outcome::Reached => Group::Reached,
-        Outcome::NotReached => Group::NotReached,
+        Outcome::Reached | Outcome::Passed => Group::Reached,
+        Outcome::NotReached | Outcome::Failed => Group::NotReached,
         _ => row.group(),
     };
     let count = |class: &'static str, label: Option<&'static str>, count: Option<usize>| {
@@ -75,14 +74,16 @@ pub(super) fn row(
                 </div>
             </td>
             <td class="mark-deeds">
-                { chips(row, exercise.config().lab(), language) }
-                { remarks(row, exercise, language) }
+                { chips(row, task, language) }
+                { remarks(row, task, language) }
             </td>
-            { count("mark-moves", None, row.moves().map(<[_]>::len)) }
-            { count("mark-tries", Some(word(words::CLAIMED_TRIES)), tries) }
+            if !task.is_code() {
+                { count("mark-moves", None, row.moves().map(<[_]>::len)) }
+                { count("mark-tries", Some(word(words::CLAIMED_TRIES)), tries) }
+            }
             <td class="mark-reason">{ reason(claim.map_or("", |claim| &claim.reason)) }</td>
             <td class="to-run">
-                if let Some(link) = row.link() {
+                if let Some(link) = row.code().map(|code| &*code.run).or(row.link()) {
                     <a
                         id={was_watched.then_some(WATCHED)}
                         href={format!("#{link}")}
@@ -97,8 +98,28 @@ pub(super) fn row(
     }
 }
 
-/// Draws the moves, and the setting that the student names.
-fn chips(row: &Row, lab: Lab, language: Language) -> Html {
+/// Draws the moves and the setting that the student names, or the check that the code fails.
+fn chips(row: &Row, task: &Task, language: Language) -> Html {
+    let chips = match task {
+        Task::Exercise(exercise) => move_chips(row, &exercise.assignment, language),
+        Task::Code(_) => {
+            let failure = row.code().and_then(|code| code.failure.as_ref());
+            failure.into_iter().flat_map(words::code::chips).map(|label| (label, None)).collect()
+        }
+    };
+    let item = |(key, (label, title)): (usize, (String, Option<String>))| {
+        html! { <li {key} {title}>{ label }</li> }
+    };
+    html! { <ol class="mark-chips">{ for chips.into_iter().enumerate().map(item) }</ol> }
+}
+
+/// Lists the label and the title of each move and of the setting.
+fn move_chips(
+    row: &Row,
+    exercise: &Assignment,
+    language: Language,
+) -> Vec<(String, Option<String>)> {
+    let lab = exercise.config().lab();
     let chip = |it: &Move| {
         (
             move_kind(language, lab, &MoveKind::named(&it.kind)),
@@ -107,21 +128,24 @@ fn chips(row: &Row, lab: Lab, language: Language) -> Html {
     };
     let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into()).map(chip);
     let setting = row.judgement.as_ref().and_then(|it| Some((it.setting.clone()?, None)));
-    let item = |(key, (label, title)): (usize, (String, Option<String>))| {
-        html! { <li {key} {title}>{ label }</li> }
-    };
-    html! { <ol class="mark-chips">{ for moves.chain(setting).enumerate().map(item) }</ol> }
+    moves.chain(setting).collect()
 }
 
 /// Draws the cause of the result, the flags, the unmet goal lines and the notes.
-fn remarks(row: &Row, exercise: &Assignment, language: Language) -> Html {
+fn remarks(row: &Row, task: &Task, language: Language) -> Html {
     let unmet = row.judgement.as_ref().and_then(|judgement| judgement.unmet.as_deref());
     let is_also_reached = unmet.is_some_and(<[_]>::is_empty) && row.outcome != Outcome::Reached;
-    let cause = words::row::cause(language, row, exercise).into_iter();
-    let cause = cause.chain(is_also_reached.then(|| words::row::reaches_goal(language)));
+    let (cause, unmet) = match task {
+        Task::Exercise(exercise) => (
+            words::row::cause(language, row, &exercise.assignment),
+            unmet_lines(row, unmet.unwrap_or_default(), &exercise.assignment, language),
+        ),
+        Task::Code(_) => (words::row::code_cause(language, row), Vec::new()),
+    };
+    let cause =
+        cause.into_iter().chain(is_also_reached.then(|| words::row::reaches_goal(language)));
     let flags = row.flags.iter().map(|flag| words::row::flag(language, flag));
     let flags = flags.chain(row.doubts.iter().map(|doubt| words::row::doubt(language, *doubt)));
-    let unmet = unmet_lines(row, unmet.unwrap_or_default(), exercise, language);
     let quiet = unmet.into_iter().chain(words::row::notes(language, row));
     let all = (flags.map(|it| ("mark-flag", it)))
         .chain(cause.map(|it| ("mark-cause", it)))

@@ -1,12 +1,11 @@
 //! The groups' counts, and the table with its folds.
 
-use lockstep_core::exercise::Assignment;
 use lockstep_core::marking::{Group, Table};
 use yew::prelude::*;
 
 use super::row::{class, row, sign};
 use crate::marking::words::{self, text};
-use crate::marking::{Action, Marking};
+use crate::marking::{Action, Marking, Task};
 use crate::ui::Page;
 use crate::words::Language;
 
@@ -16,7 +15,7 @@ const fn folded_len(group: Group) -> usize {
 }
 
 /// Draws the number of rows in each group.
-pub(super) fn tiles(table: &Table, language: Language) -> Html {
+pub(super) fn tiles(table: &Table, task: &Task, language: Language) -> Html {
     let flagged_reached = table.reached_count() - table.group(Group::Reached).len();
     let tile = |group: Group| {
         let count = table.group(group).len();
@@ -27,12 +26,14 @@ pub(super) fn tiles(table: &Table, language: Language) -> Html {
                 <span>
                     { " " }
                     if group == Group::Reached && flagged_reached > 0 {
-                        { words::others_reached(language, count) }
+                        { words::others_reached(language, task, count) }
                     } else {
-                        { words::group(language, group, count) }
+                        { words::group(language, task, group, count) }
                     }
                     if group == Group::Attention && flagged_reached > 0 {
-                        <small>{ " " }{ words::flagged_reached(language, flagged_reached) }</small>
+                        <small>
+                            { " " }{ words::flagged_reached(language, task, flagged_reached) }
+                        </small>
                     }
                 </span>
             </li>
@@ -43,12 +44,7 @@ pub(super) fn tiles(table: &Table, language: Language) -> Html {
 }
 
 /// Draws the table.
-pub(super) fn table(
-    marking: &Marking,
-    exercise: &Assignment,
-    page: &Page<Action>,
-    is_printed: bool,
-) -> Html {
+pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_printed: bool) -> Html {
     let word = |word| text(page.language, word);
     let body = |group: Group| {
         let (rows, folded_len) = (marking.table.group(group), folded_len(group));
@@ -59,13 +55,17 @@ pub(super) fn table(
         let watched =
             shown.iter().position(|it| Some(&it.entry.source) == marking.watched.as_ref());
         let shown = shown.iter().enumerate();
-        let rows_html =
-            shown.map(|(index, it)| row(index, it, exercise, page, watched == Some(index)));
+        let rows_html = shown.map(|(index, it)| row(index, it, task, page, watched == Some(index)));
         let fold =
-            can_fold.then(|| fold(group, is_folded.then_some(rows.len() - folded_len), page));
+            can_fold.then(|| fold(task, group, is_folded.then_some(rows.len() - folded_len), page));
         html! { <tbody class={class(group)}>{ for rows_html.chain(fold) }</tbody> }
     };
     let [attention, not_reached, reached, not_marked] = Group::ALL.map(body);
+    // Code has neither moves nor tries.
+    let (checked, deeds, [checked_span, claimed_span]) = match task {
+        Task::Exercise(_) => (words::CHECKED, words::DEEDS, ["3", "2"]),
+        Task::Code(_) => (words::code::CHECKED, words::code::FINDING, ["2", "1"]),
+    };
     html! {
         <div class="card marking-table">
             <table>
@@ -74,10 +74,10 @@ pub(super) fn table(
                         <th rowspan="2" scope="col">
                             { word(words::NAME) }{ " " }<small>{ word(words::AS_GIVEN) }</small>
                         </th>
-                        <th class="checked" colspan="3" scope="colgroup">
-                            { word(words::CHECKED) }
+                        <th class="checked" colspan={checked_span} scope="colgroup">
+                            { word(checked) }
                         </th>
-                        <th class="claimed" colspan="2" scope="colgroup">
+                        <th class="claimed" colspan={claimed_span} scope="colgroup">
                             { word(words::CLAIMED) }
                         </th>
                         <th class="to-run" rowspan="2" scope="col">
@@ -86,9 +86,11 @@ pub(super) fn table(
                     </tr>
                     <tr>
                         <th class="mark-result" scope="col">{ word(words::RESULT) }</th>
-                        <th scope="col">{ word(words::DEEDS) }</th>
-                        <th class="mark-moves" scope="col">{ word(words::MOVES) }</th>
-                        <th class="mark-tries" scope="col">{ word(words::TRIES) }</th>
+                        <th class="mark-deeds" scope="col">{ word(deeds) }</th>
+                        if !task.is_code() {
+                            <th class="mark-moves" scope="col">{ word(words::MOVES) }</th>
+                            <th class="mark-tries" scope="col">{ word(words::TRIES) }</th>
+                        }
                         <th class="mark-reason" scope="col">{ word(words::REASON) }</th>
                     </tr>
                 </thead>
@@ -99,15 +101,15 @@ pub(super) fn table(
 }
 
 /// Draws the button that shows a group's `hidden` rows, or folds it if none are hidden.
-fn fold(group: Group, hidden: Option<usize>, page: &Page<Action>) -> Html {
+fn fold(task: &Task, group: Group, hidden: Option<usize>, page: &Page<Action>) -> Html {
     let label = match hidden {
-        Some(count) => words::more(page.language, group, count),
+        Some(count) => words::more(page.language, task, group, count),
         None => text(page.language, words::FEWER).to_owned(),
     };
     let onclick = page.on::<MouseEvent>(Action::ToggleFold(group));
     html! {
         <tr key="fold" class="mark-fold">
-            <td colspan="7">
+            <td colspan={if task.is_code() { "5" } else { "7" }}>
                 <button aria-expanded={hidden.is_none().to_string()} {onclick}>{ label }</button>
             </td>
         </tr>

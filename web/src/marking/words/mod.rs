@@ -1,5 +1,7 @@
-//! The texts of the marking page. Those of a row are in `row`.
+//! The texts of the marking page. Those of a row are in `row`, and those that only
+//! homework in code needs are in `code`.
 
+pub(super) mod code;
 pub(super) mod row;
 
 use lockstep_core::marking::read::{
@@ -8,7 +10,7 @@ use lockstep_core::marking::read::{
 };
 use lockstep_core::marking::{Group, Refusal};
 
-use crate::marking::{Rejection, Status};
+use crate::marking::{Rejection, Status, Task};
 use crate::words::{Language, choose, say};
 
 /// A fixed text, in English and in Indonesian.
@@ -20,7 +22,8 @@ pub(super) const WORKING: Text = ["Marking the hand-ins…", "Sedang menilai tug
 pub(super) const EXERCISE: Text = ["1. The exercise", "1. Latihan"];
 pub(super) const WHICH_EXERCISE: Text =
     ["Which exercise are these hand-ins for?", "Tugas ini untuk latihan yang mana?"];
-pub(super) const BUILT_IN: Text = ["A built-in exercise", "Latihan bawaan"];
+pub(super) const BUILT_IN: Text =
+    ["A built-in exercise or challenge", "Latihan atau tantangan bawaan"];
 pub(super) const CHOOSE: Text = ["Choose…", "Pilih…"];
 pub(super) const OWN_LINK: Text =
     ["Or the link that you handed out", "Atau tautan yang Anda bagikan"];
@@ -31,9 +34,9 @@ pub(super) const CHANGE: Text = ["Change exercise", "Ganti latihan"];
 pub(super) const HAND_INS: Text = ["2. The hand-ins", "2. Tugas yang dikumpulkan"];
 pub(super) const DROP: Text = [
     "Drop files or a folder anywhere on this page: your course system's ZIP archive, a form's \
-     responses as .xlsx, .ods or CSV, or any text with links.",
+     responses as .xlsx, .ods or CSV, any text with links, or .js files.",
     "Seret berkas atau folder ke mana saja di halaman ini: arsip ZIP dari LMS Anda, jawaban \
-     formulir dalam .xlsx, .ods, atau CSV, atau teks apa pun yang berisi tautan.",
+     formulir dalam .xlsx, .ods, atau CSV, teks apa pun yang berisi tautan, atau berkas .js.",
 ];
 pub(super) const CHOOSE_FILES: Text = ["Choose files…", "Pilih berkas…"];
 pub(super) const CHOOSE_FOLDER: Text = ["Choose a folder…", "Pilih folder…"];
@@ -88,6 +91,14 @@ const fn plural(count: usize) -> &'static str {
     if count == 1 { "" } else { "s" }
 }
 
+/// Returns a task's title, which may be empty.
+pub(super) fn title(language: Language, task: &Task) -> String {
+    match task {
+        Task::Exercise(exercise) => language.text(&exercise.assignment.start().title).to_owned(),
+        Task::Code(test) => code::title(language, test.challenge),
+    }
+}
+
 /// Says how many students reached the goal.
 pub(super) fn headline(language: Language, reached: usize, students: usize) -> String {
     let s = plural(students);
@@ -107,8 +118,9 @@ pub(super) fn stopped(language: Language, left: usize) -> String {
 }
 
 /// Names a group, after the number of its rows.
-pub(super) const fn group(language: Language, group: Group, count: usize) -> &'static str {
+pub(super) fn group(language: Language, task: &Task, group: Group, count: usize) -> &'static str {
     match group {
+        _ if let Some(name) = code::group(language, group).filter(|_| task.is_code()) => name,
         Group::Attention if count == 1 => choose!(language, "needs a closer look", "perlu dicek"),
         Group::Attention => choose!(language, "need a closer look", "perlu dicek"),
         Group::NotReached => choose!(language, "didn't reach it", "tidak mencapai tujuan"),
@@ -117,20 +129,21 @@ pub(super) const fn group(language: Language, group: Group, count: usize) -> &'s
     }
 }
 
-pub(super) fn flagged_reached(language: Language, count: usize) -> String {
-    say!(language, "{count} of them reached the goal", "{count} di antaranya mencapai tujuan")
+pub(super) fn flagged_reached(language: Language, task: &Task, count: usize) -> String {
+    let reached = group(language, task, Group::Reached, count);
+    say!(language, "{count} of them {reached}", "{count} di antaranya {reached}")
 }
 
 /// Names the rows that reached the goal without a flag, where some flagged rows did too.
-pub(super) fn others_reached(language: Language, count: usize) -> String {
-    let s = plural(count);
-    say!(language, "other{s} reached the goal", "lainnya mencapai tujuan")
+pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> String {
+    let (s, reached) = (plural(count), group(language, task, Group::Reached, count));
+    say!(language, "other{s} {reached}", "lainnya {reached}")
 }
 
 /// Labels the button that unfolds a group.
-pub(super) fn more(language: Language, of: Group, count: usize) -> String {
+pub(super) fn more(language: Language, task: &Task, of: Group, count: usize) -> String {
     let (who, name) =
-        (if of == Group::NotMarked { "" } else { "who " }, group(language, of, count));
+        (if of == Group::NotMarked { "" } else { "who " }, group(language, task, of, count));
     say!(language, "{count} more {who}{name}", "{count} lagi yang {name}")
 }
 

@@ -22,6 +22,9 @@ pub(in crate::marking) fn result(language: Language, outcome: &Outcome) -> &'sta
         Outcome::Missing(Missing::NoLink) => "tanpa tautan",
         Outcome::Missing(Missing::Nothing) => "tidak mengumpulkan",
         Outcome::NotMarked => "belum dinilai",
+        Outcome::Passed => "lulus",
+        Outcome::Failed => "gagal",
+        Outcome::NoCode => "tanpa kode",
     };
     choose!(language, outcome.name(), indonesian)
 }
@@ -47,7 +50,9 @@ fn cause_in_indonesian(row: &Row, exercise: &Assignment) -> Option<String> {
     let nth = |index: &usize| a_move(Language::Indonesian, &moves[*index]);
     Some(match &row.outcome {
         Outcome::Reached | Outcome::NotReached | Outcome::NotMarked => return None,
-        Outcome::Missing(Missing::Nothing) => return None,
+        Outcome::Passed | Outcome::Failed | Outcome::NoCode => {
+            return code_cause_in_indonesian(row);
+        }
         Outcome::WrongNumber(None) => format!("Tautan ini dibuat untuk NIM {number}."),
         Outcome::WrongNumber(Some(owner)) => {
             format!("Tautan ini dibuat untuk NIM {number}, milik {owner}.")
@@ -74,16 +79,36 @@ fn cause_in_indonesian(row: &Row, exercise: &Assignment) -> Option<String> {
         Outcome::Breach(Breach::Setting) => "Setelan yang dipilih tidak ada di latihan.".to_owned(),
         Outcome::TooLarge => "Langkahnya membuat simulasi terlalu besar untuk dinilai.".to_owned(),
         Outcome::NoStudent => "Tautan ini bukan varian mahasiswa mana pun.".to_owned(),
-        Outcome::Missing(Missing::Damaged(damage)) => match damage {
+        Outcome::Missing(missing) => return missing_in_indonesian(row, *missing),
+    })
+}
+
+/// Explains the outcome of a test of code, as [`Row::code_cause`] does.
+pub(in crate::marking) fn code_cause(language: Language, row: &Row) -> Option<String> {
+    choose!(language, row.code_cause(), code_cause_in_indonesian(row))
+}
+
+fn code_cause_in_indonesian(row: &Row) -> Option<String> {
+    match row.outcome {
+        Outcome::NoCode => Some("Tautan ini tidak berisi kode.".to_owned()),
+        Outcome::Missing(missing) => missing_in_indonesian(row, missing),
+        _ => row.code()?.failure.as_ref()?.translation.clone(),
+    }
+}
+
+fn missing_in_indonesian(row: &Row, missing: Missing) -> Option<String> {
+    Some(match missing {
+        Missing::Nothing => return None,
+        Missing::Damaged(damage) => match damage {
             Damage::Incomplete => "Tautannya terpotong atau berubah. Minta dikirim ulang.",
             Damage::Newer => "Tautan ini perlu Lockstep versi lebih baru.",
             Damage::Invalid => "Simulasi di tautan ini tidak valid. Minta dikirim ulang.",
         }
         .to_owned(),
-        Outcome::Missing(Missing::Unreadable(cause)) => {
-            format!("{}: {}.", row.entry.source, unreadable_in_indonesian(*cause))
+        Missing::Unreadable(cause) => {
+            format!("{}: {}.", row.entry.source, unreadable_in_indonesian(cause))
         }
-        Outcome::Missing(Missing::NoLink) => "Tugas ini tidak berisi tautan Lockstep.".to_owned(),
+        Missing::NoLink => "Tugas ini tidak berisi tautan Lockstep.".to_owned(),
     })
 }
 
@@ -129,6 +154,7 @@ fn flag_in_indonesian(flag: &Flag) -> String {
         Likeness::Id => format!("ID atau alamatnya sama dengan milik {others}"),
         Likeness::Name => format!("Namanya sama dengan yang di {others}; mungkin satu mahasiswa"),
         Likeness::Listing => format!("Mencakup entri atas nama {others}"),
+        Likeness::Code => format!("Kodenya sama dengan milik {others}"),
     };
     format!("{}.", sentence.trim_end_matches('.'))
 }
@@ -141,6 +167,7 @@ pub(in crate::marking) fn doubt(language: Language, doubt: Doubt) -> String {
         Doubt::Order => "Tidak jelas tugas mana yang terakhir, padahal hasilnya berbeda.",
         Doubt::Unnamed => "Tautan tanpa nama menggantikan tugas dengan NIM yang sama.",
         Doubt::Unread => "Berkas yang tidak dibaca, seperti PDF, mungkin berisi tautan terbaru.",
+        Doubt::OtherNumber => "Tautan ini dibuat untuk NIM lain.",
     };
     choose!(language, doubt.to_string(), indonesian.to_owned())
 }
@@ -154,6 +181,8 @@ pub(in crate::marking) fn notes(language: Language, row: &Row) -> Vec<String> {
             .then(|| format!("{links} tautan; yang terakhir dari mahasiswa dinilai.")),
         row.has_other_task.then(|| "Tautan sesudahnya untuk latihan lain.".to_owned()),
         row.ignored_number.as_ref().map(|number| format!("{number} tidak dianggap sebagai NIM.")),
+        (row.code().and_then(|code| code.other_challenge.as_ref()))
+            .map(|name| format!("Tautan ini dibuat untuk tantangan {name}.")),
     ];
     choose!(language, row.notes(), indonesian.into_iter().flatten().collect())
 }

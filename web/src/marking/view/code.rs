@@ -1,0 +1,42 @@
+//! The seeds with which homework in code is tested.
+
+use lockstep_core::marking::CodeTest;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::forms::submit;
+use crate::marking::words::{self, Text, text};
+use crate::marking::{Action, Marking};
+use crate::ui::Page;
+
+/// Draws the test, and the form that changes its seeds. The browser checks the two numbers.
+pub(super) fn seeds(marking: &Marking, test: &CodeTest, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let field = |label: Text, value: &str, pattern: &'static str, typed: fn(String) -> Action| {
+        let oninput = page.dispatch.reform(move |event: InputEvent| {
+            typed(event.target_unchecked_into::<HtmlInputElement>().value())
+        });
+        html! {
+            <label>
+                { text(language, label) }
+                <input
+                    class="field"
+                    inputmode="numeric"
+                    autocomplete="off"
+                    required=true
+                    value={value.to_owned()}
+                    {pattern}
+                    {oninput}
+                />
+            </label>
+        }
+    };
+    html! {
+        <form class="marking-seeds" onsubmit={submit(page, Action::UseSeeds)}>
+            <p>{ words::code::test(language, test) }</p>
+            { field(words::code::SEED, &marking.seed_text, "[0-9]{1,19}", Action::TypeSeed) }
+            { field(words::code::RUNS, &marking.runs_text, "[1-9][0-9]{0,3}", Action::TypeRuns) }
+            <button class="button">{ text(language, words::code::USE_SEEDS) }</button>
+        </form>
+    }
+}
