@@ -69,7 +69,7 @@ fn only_the_code_is_taken_from_a_link_and_a_failing_row_has_its_run() {
 
 #[test]
 fn a_form_gives_results_flags_and_a_csv_that_stays_text() {
-    let spaced = SILENT.replace(' ', "\n  ");
+    let spaced = SILENT.replace(' ', "  ");
     let table = marked_form(
         &TEST,
         &[

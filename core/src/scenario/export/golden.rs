@@ -42,7 +42,8 @@ pub(super) fn head(session: &mut Session, intent: &str) -> String {
 /// An event as a line of a script, if it is one that is listed.
 #[must_use]
 pub fn line(event: &Event, names: Names) -> Option<String> {
-    let said = said(event, names)?;
+    // A user's code can print any text, which must stay on its event's line.
+    let said = said(event, names)?.replace(char::is_control, " ");
     let time = text::duration(event.time_us);
     let node = names.name(event.node);
     Some(format!("{time:>11} {node} {said}"))
