@@ -109,5 +109,5 @@ export function notices(components) {
 if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
   const target = process.argv[2];
   if (!target) throw new Error("usage: node xtask/licenses.mjs TARGET, such as x86_64-unknown-linux-musl");
-  process.stdout.write(notices([...runtime(target), ...crates("lockstep-core", target, "cli")]));
+  process.stdout.write(notices([...runtime(target), ...crates("lockstep-core", target, "cli"), ...engine()]));
 }

@@ -75,6 +75,7 @@ test("the command line's archive, packed as a release packs it, has its notices"
     const text = await readFile(join(folder, "licenses.txt"), "utf8");
     assert.deepEqual(["lexopt", "libm", "yew", "proptest"].filter((name) => lists(text, name)), ["lexopt", "libm"]);
     assert.ok(textsUnder(text, "Lockstep").includes("The Lockstep contributors") && textsUnder(text, "musl").includes("Rich Felker"));
+    assert.ok(textsUnder(text, "QuickJS-ng").includes("Fabrice Bellard"));
   }));
 
 test("a package without a licence text stops the build", () =>

@@ -1,4 +1,4 @@
-//! Marking: a lecturer chooses an exercise or a challenge, adds the class's hand-ins, and gets a table.
+//! Marking: a lecturer chooses an exercise or a challenge, adds the hand-ins, and gets a table.
 //!
 //! The web worker reads the files and runs the links ([`crate::worker::marking`]). The page keeps
 //! the class and builds the table from it, with the same code as the command line. Nothing is

@@ -15,6 +15,7 @@ use lockstep_core::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::futures::{pack, unpack};
+use crate::words::Language;
 
 /// The most runs of a student's code in one job.
 const RUNS_PER_JOB: u64 = 20;
@@ -165,7 +166,12 @@ fn continue_test(test: &CodeTest, link: &str, passed: u64) -> Progress {
     if program.is_some() && failure.is_none() && end < test.runs {
         return Progress::Passed(end);
     }
-    let judgement = test.judgement(link, failure.as_ref());
+    let mut judgement = test.judgement(link, failure.as_ref());
+    let failed_run = judgement.code.as_mut().and_then(|code| code.failure.as_mut());
+    if let Some((run, failure)) = failed_run.zip(failure) {
+        let names = failure.trial.config.names();
+        run.translation = Some(Language::Indonesian.finding(&failure.finding, names));
+    }
     Progress::Done(Box::new(judgement))
 }
 
