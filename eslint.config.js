@@ -16,7 +16,10 @@ export default defineConfig([
     files: ["web/service-worker.js"],
     languageOptions: { sourceType: "script", globals: globals.serviceworker },
   },
-  { files: ["web/engine.js", "web/pairs.js", "web/parts.js", "web/streams.js", "web/film/*.js"], languageOptions: { globals: globals.browser } },
+  {
+    files: ["web/engine.js", "web/pairs.js", "web/parts.js", "web/streams.js", "web/editor/*.js", "web/film/*.js"],
+    languageOptions: { globals: globals.browser },
+  },
   { files: ["web/worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
   // Functions that a test hands to the page run there.

@@ -54,7 +54,7 @@ const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The folders and files of the page, from the top to the bottom: each may import what stands below
 /// it.
-pub const PAGE_ORDER: [&str; 39] = [
+pub const PAGE_ORDER: [&str; 40] = [
     "root",
     "browser",
     "app",
@@ -66,6 +66,7 @@ pub const PAGE_ORDER: [&str; 39] = [
     "practice",
     "author",
     "find",
+    "write",
     "exercise",
     "tour",
     "paper",

@@ -17,6 +17,7 @@ pub mod exercise;
 pub mod futures;
 pub mod marking;
 pub mod recording;
+pub mod test;
 pub mod tuning;
 
 use lockstep_core::lab::Session;
@@ -86,6 +87,8 @@ pub enum Errand {
     },
     /// Do a job for the draft of an exercise, whose link this is. Its pieces are empty.
     Exercise(exercise::Job, String),
+    /// Do a packed [job](test::Job) of the test of a user's code; the answer is its packed reply.
+    Test(String),
     /// Do a step of marking hand-ins.
     Marking(marking::Job),
     /// Answer a question about logs. Progress and the pieces of a saved file come before the
@@ -121,6 +124,7 @@ impl Errand {
             Self::Figures { link } => vec!["figures", link],
             Self::Tune { link, options } => vec!["tune", link, options],
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
+            Self::Test(job) => vec!["test", job],
             Self::Marking(job) => job.parts(),
             Self::Recording { question, .. } => vec!["recording", question],
         }
@@ -201,6 +205,7 @@ pub fn carry_out(
         ["exercise", job, link] => {
             exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)
         }
+        ["test", job] => test::answer(job).ok_or_else(String::new),
         ["marking", job @ ..] => marking::answer(job, file).ok_or_else(String::new),
         _ => Err(String::new()),
     }

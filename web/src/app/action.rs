@@ -44,6 +44,7 @@ use crate::tour;
 use crate::tuning;
 use crate::words::Language;
 use crate::worker::Answer;
+use crate::write;
 
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
@@ -142,6 +143,8 @@ pub enum Action {
     Still(film::still::Action),
     /// An input to the runs side by side.
     SideBySide(side_by_side::Action),
+    /// An input to the editor of the user's code.
+    Write(write::Action),
     /// A part of the program has come.
     Arrived(Part),
     /// A part of the program could not be had.

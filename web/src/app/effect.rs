@@ -12,6 +12,7 @@ use crate::saved::Memory;
 use crate::saved::trail::Step;
 use crate::words::Language;
 use crate::worker::Errand;
+use crate::write;
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
 
@@ -83,6 +84,8 @@ pub enum Effect {
         /// What is in it.
         text: String,
     },
+    /// Do a task for the editor of the user's code.
+    Write(Box<write::Task>),
     /// Have the camera do something.
     Film(Shot),
     /// Have the browser print the page, once it is drawn.

@@ -19,7 +19,7 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::Before;
 use crate::app::view::Context;
-use crate::app::{features, update, view};
+use crate::app::{features, update, view, writing};
 use crate::author;
 use crate::interventions;
 use crate::map;
@@ -159,6 +159,9 @@ pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
 
 /// The lab of a link's run. What cannot be opened opens no lab.
 fn in_link(link: &str) -> Option<Lab> {
+    if crate::write::list::name_in(link).is_some() {
+        return Some(writing::LAB);
+    }
     if let Some(name) = crate::exercise::list::name_in(link) {
         return BuiltIn::named(name).map(|exercise| exercise.lab);
     }
@@ -180,6 +183,7 @@ impl LazyUi for WholeLazyUi {
                 Open::Lab(lab) => Some(*lab),
                 Open::Link(link) | Open::Visit(None, link) | Open::Read(Ok(link)) => in_link(link),
                 Open::Visit(Some(state), _) => in_link(&Held::of_text(state)?.place.link),
+                Open::Chosen(files, _) => writing::program_in(files).map(|_| writing::LAB),
                 _ => None,
             },
             Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),

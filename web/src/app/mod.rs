@@ -20,3 +20,4 @@ pub mod update;
 pub mod view;
 pub mod viewer;
 pub(crate) mod words;
+pub mod writing;

@@ -47,6 +47,7 @@ use crate::timeline::Timeline;
 use crate::tour::Tour;
 use crate::tuning::{self, Tuning};
 use crate::words::Language;
+use crate::write::Writing;
 
 /// The page.
 #[derive(Debug)]
@@ -107,6 +108,8 @@ pub struct Model {
     pub marking: Option<Box<Marking>>,
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
+    /// The editor of the user's code, once it has been shown.
+    pub writing: Option<Box<Writing>>,
     /// The film that is made of the run.
     pub film: Film,
     /// What is looked for in the run, and what was found.
@@ -360,6 +363,7 @@ impl Model {
             tuning: None,
             marking: None,
             exercise: None,
+            writing: None,
             film: Film::default(),
             search: Search::default(),
             labs: Labs::default(),

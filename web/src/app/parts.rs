@@ -3,7 +3,8 @@
 //! The first chunk plays the first run and draws it. A link then loads the
 //! [viewer](crate::app::viewer) and its lab, and the [laboratory](crate::app::laboratory) if it
 //! tells no story. The [lazy UI](crate::app::lazy_ui) includes both chunks, and loads once a run is
-//! drawn. The classroom, the comparison of protocols and the view of recordings load on first use.
+//! drawn. The classroom, the comparison of protocols, the view of recordings and the editor of
+//! the user's code load on first use.
 //!
 //! A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
@@ -28,6 +29,7 @@ use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::recordings::Recordings;
 use crate::app::viewer::Viewer;
+use crate::app::writing::Workshop;
 use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
 use crate::new_run;
@@ -55,6 +57,8 @@ pub enum Part {
     Comparison,
     /// The view and updates of recordings.
     Recordings,
+    /// The editor of the user's code, and its test.
+    Write,
     /// A lab with its texts. Raft's has only those, because its code is in the first chunk.
     Lab(Lab),
 }
@@ -116,6 +120,7 @@ static JUDGES: OnceLock<()> = OnceLock::new();
 static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
 static COMPARING: OnceLock<&'static dyn Comparing> = OnceLock::new();
 static RECORDINGS: OnceLock<&'static dyn Recordings> = OnceLock::new();
+static WORKSHOP: OnceLock<&'static dyn Workshop> = OnceLock::new();
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 static VIEWER: OnceLock<&'static dyn Viewer> = OnceLock::new();
 static LABORATORY: OnceLock<&'static dyn Laboratory> = OnceLock::new();
@@ -170,6 +175,11 @@ pub fn install_comparing(comparing: &'static dyn Comparing) {
 /// Installs the recordings chunk once it has loaded.
 pub fn install_recordings(recordings: &'static dyn Recordings) {
     let _ = RECORDINGS.set(recordings);
+}
+
+/// Installs the editor's chunk once it has loaded.
+pub fn install_workshop(workshop: &'static dyn Workshop) {
+    let _ = WORKSHOP.set(workshop);
 }
 
 /// A lab has come.
@@ -233,6 +243,14 @@ pub fn recordings() -> Option<&'static dyn Recordings> {
     RECORDINGS.get().copied()
 }
 
+/// Returns the editor's chunk, if it has loaded.
+#[must_use]
+pub fn workshop() -> Option<&'static dyn Workshop> {
+    #[cfg(not(target_family = "wasm"))]
+    WORKSHOP.get_or_init(|| &crate::app::writing::WholeWorkshop);
+    WORKSHOP.get().copied()
+}
+
 /// Whether a part is there.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
@@ -243,6 +261,7 @@ pub fn is_here(part: Part) -> bool {
         Part::Classroom => classroom().is_some(),
         Part::Comparison => comparing().is_some(),
         Part::Recordings => recordings().is_some(),
+        Part::Write => workshop().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab) && STORIES.has(lab),

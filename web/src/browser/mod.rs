@@ -19,6 +19,7 @@ pub mod timeline;
 pub mod visits;
 mod work;
 pub mod worker;
+mod writing;
 
 use std::cell::RefCell;
 use std::fmt::Debug;

@@ -14,7 +14,7 @@ use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Fetch;
 use crate::browser::measure::Measure;
 use crate::browser::worker::WebWorker;
-use crate::browser::{camera, chores, files, memory, surroundings, visits, work, worker};
+use crate::browser::{camera, chores, files, memory, surroundings, visits, work, worker, writing};
 use crate::marking;
 use crate::new_run;
 use crate::practice;
@@ -55,6 +55,8 @@ pub struct Runner {
     tuner: Option<WebWorker>,
     /// Another one for logs, which keeps the recording.
     reader: Option<WebWorker>,
+    /// The resources of "Write your own", once it has needed any.
+    writing: Option<Box<writing::Host>>,
     /// The effects that wait for the lazy UI chunk, in order.
     deferred: Vec<Effect>,
     /// The listener for attempts that other tabs write, once a student's work has been read.
@@ -84,6 +86,7 @@ impl Runner {
             sampler: None,
             tuner: None,
             reader: None,
+            writing: None,
             deferred: Vec::new(),
             other_tabs: None,
             measures,
@@ -221,6 +224,9 @@ impl Runner {
             Effect::Download { name, text } => {
                 // A browser that refuses says so itself.
                 let _ = files::download(&name, &Array::of1(&text.into()));
+            }
+            Effect::Write(task) => {
+                self.writing.get_or_insert_default().perform(*task, &self.dispatch);
             }
             Effect::Film(shot) => camera::shoot(shot, self.dispatch.clone()),
             Effect::Print => {

@@ -23,7 +23,9 @@ use crate::recording;
 use crate::saved;
 use crate::tuning;
 use crate::words::Language;
+use crate::worker::futures::unpack;
 use crate::worker::{Answer, Errand, recording::FILE_NAME, sent};
+use crate::write;
 
 /// Errands that are not answered yet, oldest first, each with the pieces that have come.
 type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
@@ -86,6 +88,12 @@ impl WebWorker {
     #[must_use]
     pub fn is_busy(&self) -> bool {
         !self.errands.borrow().is_empty()
+    }
+
+    /// Returns the number of its unanswered requests.
+    #[must_use]
+    pub fn backlog(&self) -> usize {
+        self.errands.borrow().len()
     }
 
     /// Sends it away. Exports and sweeps are given up; whatever else it was asked for is still to
@@ -191,6 +199,11 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Exercise(..), answer) => {
             page.emit(Action::ExerciseEditor(exercise_editor::Action::Answered(answer)));
+        }
+        (Errand::Test(job), answer) => {
+            if let Some(job) = unpack(&job) {
+                page.emit(Action::Write(write::Action::Done(job, answer)));
+            }
         }
         (Errand::Marking(job), answer) => {
             page.emit(Action::Marking(marking::Action::Done(Box::new(job), answer)));

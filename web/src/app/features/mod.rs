@@ -34,3 +34,4 @@ pub(crate) mod timeline;
 pub(crate) mod tour;
 pub(crate) mod trail;
 pub(crate) mod tuning;
+pub(crate) mod write;

@@ -107,8 +107,9 @@ pub(crate) fn lacks(
     if matches!(action, Action::Exercise(exercise::Action::Check)) && !is_here(Part::Judge) {
         return Some(Part::Judge);
     }
-    let lab = Part::Lab(lazy_ui()?.opens(model, action)?);
-    (!is_here(lab)).then_some(lab)
+    let lab = lazy_ui()?.opens(model, action)?;
+    let editor = (lab.has_program() && model.run.window.embed.is_none()).then_some(Part::Write);
+    [Part::Lab(lab)].into_iter().chain(editor).find(|part| !is_here(*part))
 }
 
 /// Lets an action wait for a part.

@@ -33,6 +33,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{self, is_here, lazy_ui, viewer};
 use crate::app::recordings;
 use crate::app::speech::Pace;
+use crate::app::writing;
 use crate::branches;
 use crate::by_hand;
 use crate::exercise_editor;
@@ -128,6 +129,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(classroom::settle(model));
     effects.extend(comparing::settle(model, before.frame_ms));
     effects.extend(recordings::settle(model));
+    effects.extend(writing::settle(model));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
@@ -315,6 +317,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         Action::Comparison(action) => comparing::act(model, action),
         Action::Recording(action) => recordings::act(model, action),
+        Action::Write(action) => writing::act(model, action),
         Action::Tuning(action) => features::tuning::update(model, action),
         Action::Film(action) => features::film::update(model, action),
         Action::Still(action) => features::still::update(model, action),

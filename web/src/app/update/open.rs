@@ -15,6 +15,7 @@ use crate::app::parts::lazy_ui;
 use crate::app::recordings;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
+use crate::app::writing;
 use crate::author::Author;
 use crate::branches::Branches;
 use crate::exercise;
@@ -32,6 +33,7 @@ use crate::run::{Origin, Play, Player, Replay, stories};
 use crate::side_by_side::SideBySide;
 use crate::story::{self, Telling};
 use crate::worker::{Answer, Errand};
+use crate::write;
 
 /// What was asked for and has not begun.
 #[derive(Debug, Default)]
@@ -66,6 +68,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             let scenario = model.scenario().by_rules(Rules::TODAY);
             install(model, &scenario, model.run.origin)
         }
+        Open::Lab(lab) if lab.has_program() => writing::open(model, ""),
         Open::Lab(lab) if features::exercise_editor::shown(model).is_some() => {
             features::exercise_editor::begin_in(model, lab)
         }
@@ -77,6 +80,9 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
         }
         Open::Visit(state, fragment) => visit(model, state.as_deref(), &fragment),
+        Open::Chosen(files, bytes) if let Some(name) = writing::program_in(&files) => {
+            writing::load(model, &name, bytes)
+        }
         Open::Chosen(files, start)
             if recordings::are_logs(
                 model,
@@ -136,6 +142,9 @@ pub(super) fn show(
 pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     if let Some(effects) = of_comparison(model, link) {
         return Some(effects);
+    }
+    if let Some(name) = write::list::name_in(link).filter(|_| model.run.window.embed.is_none()) {
+        return Some(writing::open(model, name));
     }
     if let Some(name) = exercise::list::name_in(link) {
         return Some(match BuiltIn::named(name) {
@@ -224,6 +233,9 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     model.shows_details |= model.quiz.is_some() && !model.has_sheet();
     model.find.shown = None;
     model.film = Film::default();
+    if let Some(writing) = &mut model.writing {
+        writing.forget_run();
+    }
     (model.tray, model.moves) = Default::default();
     model.author = Author::default();
     // Without the lazy UI, neither this run nor the one before has a draft or an exercise.

@@ -127,7 +127,7 @@ const fn compares(run: &Scenario) -> bool {
 
 /// Tells whether a run opens and plays without any feature of the lazy UI.
 fn is_only_played(run: &Scenario) -> bool {
-    let has_task = run.exercise.is_some() || run.quiz;
+    let has_task = run.exercise.is_some() || run.quiz || run.config.lab().has_program();
     !has_task && !compares(run) && !run.metrics && run.breakpoints.is_empty()
 }
 

@@ -6,12 +6,14 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::view::Context;
+use crate::app::writing;
 use crate::exercise;
 use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
 use crate::tour::view::{Entry, entry};
 use crate::ui::icons::icon;
 use crate::words::{Language, choose};
+use crate::write;
 
 const TOUR: &str = "M3 17a2.5 2.5 0 0 1 4.6-1.8H13a2.2 2.2 0 0 0 0-4.4H7\
                     a3.8 3.8 0 0 1 0-7.6h5.6a2.5 2.5 0 1 1 0 1.6H7a2.2 2.2 0 0 0 0 4.4h6\
@@ -28,8 +30,8 @@ struct Props {
     tour: Entry,
 }
 
-/// Draws the first page's buttons for the labs, the tour, the outages, the exercises and the
-/// list of stories.
+/// Draws the first page's buttons for the labs, the tour, the outages, the exercises, the
+/// editor and the list of stories.
 pub(crate) fn first_page(model: &Model, page: &Context) -> Html {
     html! { <Doors page={page.clone()} tour={entry(&model.tour, page.language)} /> }
 }
@@ -77,6 +79,7 @@ fn Doors(props: &Props) -> Html {
     );
     let show = |shown| Action::Find(find::Action::Show(shown));
     let (outages, exercises) = (find::outages(language), exercise::list::heading(language));
+    let [own, about_own] = write::list::door(language);
     html! {
         <>
             { families(language, lab) }
@@ -84,6 +87,7 @@ fn Doors(props: &Props) -> Html {
                 { door(TOUR, &tour.title, about_tour, Action::Open(Open::Story(tour.story))) }
                 { door(OUTAGE, outages, about_outages, show(Shown::search(outages))) }
                 { door(TARGET, exercises, about_exercises, show(Shown::Exercises)) }
+                { door(write::list::ICON, own, about_own, Action::Open(Open::Lab(writing::LAB))) }
                 { door(LIST, stories, about_stories, show(Shown::Overview)) }
             </div>
         </>
@@ -106,7 +110,18 @@ pub(crate) fn choices(page: &Context, current: Lab) -> Html {
             </button>
         }
     };
-    families(language, lab)
+    let [own, about_own] = write::list::door(language);
+    let onclick = page.on::<MouseEvent>(Action::Open(Open::Lab(writing::LAB)));
+    html! {
+        <>
+            { families(language, lab) }
+            <button class="door" {onclick}>
+                { icon(write::list::ICON) }
+                <b>{ own }</b>
+                <small>{ about_own }</small>
+            </button>
+        </>
+    }
 }
 
 /// Draws all labs under the headings of their families.

@@ -27,6 +27,7 @@ pub(crate) mod story;
 pub(crate) mod story_futures;
 pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;
+pub(crate) mod write;
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnyBug;
@@ -115,6 +116,9 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
     }
     if model.run.window.embed.is_some() {
         return embedded(model, page);
+    }
+    if let Some(editor) = parts::workshop().and_then(|chunk| chunk.view(model, page)) {
+        return editor;
     }
     let window = &model.run.window;
     html! {

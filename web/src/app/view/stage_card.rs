@@ -30,13 +30,21 @@ const EM_PX: f64 = 14.0;
 /// Draws the sentence, and below it the picture. The line under the picture says what happened
 /// last, and has the notice and the actions for the selection beside that.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
+    card_under(model, page, None)
+}
+
+/// Draws the same with a `banner` in place of the sentence, if there is one.
+pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) -> Html {
     let (run, interventions) = (&model.run, &model.interventions);
     // Not left to `:has` in a style sheet: the browser would style the card anew in every frame.
     let asks = interventions.tool != Tool::None || interventions.is_dragging();
     // A node's menu has this button itself.
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
     let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
-    let sentence = Sentence::of(model, page.language);
+    let mut sentence = Sentence::of(model, page.language);
+    if let Some(step) = banner.as_ref().and_then(|_| run.last_step(page.language)) {
+        sentence.below = step.sentence;
+    }
     let tray = lazy_ui().and_then(|lazy_ui| lazy_ui.tray(model, page));
     let by_hand = tray.is_some().then_some("by-hand");
     let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
@@ -44,7 +52,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
         <>
             <div class="stage-head">
                 { run_bar::row(model, page) }
-                { sentence.draw(model, page.language) }
+                { banner.unwrap_or_else(|| sentence.draw(model, page.language)) }
             </div>
             <section
                 class={classes!("stage-card", asks.then_some("has-form"), by_hand)}

@@ -11,6 +11,7 @@ use crate::find::view::{item, to_view};
 use crate::find::{Action, Shown};
 use crate::ui::Page;
 use crate::words::{Language, choose};
+use crate::write;
 
 /// The words that find every exercise.
 const TERMS: &str = "exercise homework assignment latihan tugas";
@@ -26,6 +27,9 @@ pub(super) fn head(page: &Page<Action>) -> Html {
         <header class="finder-head exercises-head">
             <h2>{ list::heading(page.language) }</h2>
             { to_view(page, "button strong", Shown::Practice, practice.into()) }
+            <a class="button strong" href={format!("#{}", write::list::ADDRESS)}>
+                { write::list::door(page.language)[0] }
+            </a>
             <p>
                 <span>{ lecturers }</span>
                 <button class="button" {onclick}>{ make }</button>
@@ -37,7 +41,13 @@ pub(super) fn head(page: &Page<Action>) -> Html {
 
 pub(super) fn all(progress: &Progress, page: &Page<Action>) -> Html {
     let find_bug = page.dispatch.reform(Action::FindBug);
-    list::by_lab(page.language, &|name| progress.is_solved(name), &find_bug)
+    let is_solved = |name: &str| progress.is_solved(name);
+    html! {
+        <>
+            { list::by_lab(page.language, &is_solved, &find_bug) }
+            { write::list::cards(page.language, &is_solved) }
+        </>
+    }
 }
 
 /// Tells whether a search finds an exercise, by its texts, its lab or its topic.

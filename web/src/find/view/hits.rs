@@ -9,7 +9,7 @@ use crate::find::hits::{Hits, Listed, count, nearest};
 use crate::find::query::Query;
 use crate::find::view::progress::mark;
 use crate::find::view::{
-    address, button, comparisons, exercises, follow, item, logs, overview, to_search,
+    address, button, comparisons, exercises, follow, item, logs, overview, own_code, to_search,
 };
 use crate::find::words::FindWord;
 use crate::find::{Action, Find};
@@ -30,6 +30,7 @@ pub(super) fn hits(find: &Find, text: &str, page: &Page<Action>, picture: Option
     html! {
         <div class="results">
             <div class="hit-list">
+                { own_code::hit(&find.hits.query, page) }
                 { groups(find, best, page) }
                 { logs::hit(&find.hits.query, page) }
                 { comparisons::hits(&find.comparisons, page) }
@@ -124,11 +125,17 @@ fn nothing(find: &Find, text: &str, page: &Page<Action>) -> Html {
     if !find.exercises.is_empty()
         || !find.comparisons.is_empty()
         || logs::is_found(&find.hits.query)
+        || own_code::is_found(&find.hits.query)
     {
         let compared = comparisons::hits(&find.comparisons, page);
         let found = exercises::hits(&find.exercises, &find.progress, language);
         return html! {
-            <div class="overview">{ logs::hit(&find.hits.query, page) }{ compared }{ found }</div>
+            <div class="overview">
+                { own_code::hit(&find.hits.query, page) }
+                { logs::hit(&find.hits.query, page) }
+                { compared }
+                { found }
+            </div>
         };
     }
     let hints = hints(text, language);

@@ -10,6 +10,7 @@ pub(super) mod exercises;
 mod hits;
 mod logs;
 mod overview;
+mod own_code;
 pub(crate) mod progress;
 
 use lockstep_core::scenario::gallery::{ShortLink, Story};

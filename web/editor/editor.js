@@ -1,0 +1,99 @@
+// Defines <code-editor>, the CodeMirror editor of web/src/write. The page loads this script on first use.
+//
+// The element begins with its own text content, which is also what a reader sees until this script has loaded. After each edit it
+// fires `change`, and `value` has the text. Its attributes are:
+//   label   the accessible name
+//   api     a line for each name to complete: the name, its signature and its meaning, with tabs between them
+//   those that marks.js reads
+//
+// It lives in a shadow root. There CodeMirror adopts its style sheet, which the page's security policy would refuse as an element.
+import { autocompletion, closeBrackets, closeBracketsKeymap, ifNotIn, completeFromList } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput } from "@codemirror/language";
+import { Compartment } from "@codemirror/state";
+import { EditorView, drawSelection, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { looks } from "./looks.js";
+import { MARK_ATTRIBUTES, marks, showMarks } from "./marks.js";
+
+/** The nodes of the syntax tree in which no name of the API is offered. */
+const NOT_COMPLETED = ["String", "TemplateString", "LineComment", "BlockComment", "PropertyName", "VariableDefinition", ".", "?."];
+
+/** Returns the extensions that depend on the page's language. */
+function texts(element) {
+  const rows = (element.getAttribute("api") ?? "").split("\n").map((row) => row.split("\t"));
+  const options = rows.map(([label, signature, info]) => ({ label, detail: signature?.slice(label.length), info, boost: 1 }));
+  return [
+    EditorView.contentAttributes.of({ "aria-label": element.getAttribute("label") ?? "", tabindex: "0" }),
+    autocompletion({ icons: false, override: [ifNotIn(NOT_COMPLETED, completeFromList(options)), localCompletionSource] }),
+  ];
+}
+
+class CodeEditor extends HTMLElement {
+  static observedAttributes = ["label", "api", ...MARK_ATTRIBUTES];
+
+  #view;
+  #texts = new Compartment();
+  /** The attributes that have changed since the editor was last updated. */
+  #changed = new Set();
+
+  constructor() {
+    super();
+    // Keys that are typed here are not the page's shortcuts.
+    this.addEventListener("keydown", (event) => event.stopPropagation());
+  }
+
+  get value() {
+    return this.#view?.state.doc.toString() ?? this.textContent;
+  }
+
+  connectedCallback() {
+    this.attributeChangedCallback("label");
+  }
+
+  disconnectedCallback() {
+    // An element that is only moved is connected again at once.
+    queueMicrotask(() => this.isConnected || this.#view?.destroy());
+  }
+
+  attributeChangedCallback(name) {
+    // The page sets the attributes and the content one by one.
+    if (this.#changed.size === 0) queueMicrotask(() => this.#update());
+    this.#changed.add(name);
+  }
+
+  #update() {
+    const changed = this.#changed;
+    this.#changed = new Set();
+    if (!this.isConnected) return;
+    this.#view ??= this.#create();
+    if (changed.has("label") || changed.has("api")) this.#view.dispatch({ effects: this.#texts.reconfigure(texts(this)) });
+    showMarks(this.#view, this, changed);
+  }
+
+  #create() {
+    const root = this.attachShadow({ mode: "open" });
+    const extensions = [
+      lineNumbers(),
+      highlightSpecialChars(),
+      history(),
+      drawSelection(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      javascriptLanguage,
+      EditorView.lineWrapping,
+      // After Escape, CodeMirror leaves the next Tab to the browser.
+      keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+      this.#texts.of([]),
+      looks,
+      marks,
+      // The page opens a dropped file.
+      EditorView.domEventHandlers({ drop: (event) => event.dataTransfer.files.length > 0 }),
+      EditorView.updateListener.of(({ docChanged }) => docChanged && this.dispatchEvent(new Event("change", { bubbles: true }))),
+    ];
+    return new EditorView({ doc: this.textContent, extensions, root, parent: root });
+  }
+}
+
+customElements.define("code-editor", CodeEditor);

@@ -1,0 +1,53 @@
+// The editor's colours and type. They come from the page's custom properties (web/style/page.css), so they follow its theme.
+import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
+import { EditorView } from "@codemirror/view";
+import { tags } from "@lezer/highlight";
+
+/** Returns a translucent colour, through which the selection shows. */
+const tint = (name, percent) => `color-mix(in srgb, var(--${name}) ${percent}%, transparent)`;
+
+/** Returns a colour with enough contrast on the tinted lines. */
+const inked = (name) => `color-mix(in srgb, var(--${name}) 75%, var(--ink))`;
+
+const theme = EditorView.theme({
+  "&": { height: "100%", color: "var(--ink)" },
+  "&.cm-focused": { outline: "none" },
+  ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.6" },
+  ".cm-content": { padding: "8px 0" },
+  ".cm-line": { padding: "0 8px" },
+  ".cm-gutters": { border: "0", background: "var(--panel)", color: "var(--quiet)" },
+  ".cm-lineNumbers .cm-gutterElement": { minWidth: "2.75em", paddingRight: "8px" },
+  ".cm-cursor": { borderLeft: "2px solid var(--ink)" },
+  ".cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground": {
+    background: tint("follower", 28),
+  },
+  "&.cm-focused .cm-matchingBracket": { background: tint("candidate", 25) },
+  ".cm-tooltip": { border: "1px solid var(--edge)", borderRadius: "6px", background: "var(--panel)" },
+  ".cm-tooltip.cm-tooltip-autocomplete > ul": { fontFamily: "var(--mono)" },
+  ".cm-tooltip-autocomplete ul li[aria-selected]": { background: "var(--accent)", color: "var(--on-accent)" },
+  ".cm-completionDetail": { marginLeft: "0", fontStyle: "normal" },
+  ".cm-completionInfo": { fontFamily: "var(--sans)" },
+  ".ran": { background: tint("accent", 8), boxShadow: "inset 3px 0 var(--accent)" },
+  ".sent": { background: tint("accent", 20) },
+  ".selected": { background: tint("candidate", 20), boxShadow: "inset 3px 0 var(--candidate)" },
+  ".error": { background: tint("fault", 12), boxShadow: "inset 3px 0 var(--fault)" },
+  ".badge": {
+    float: "right",
+    padding: "0 10px",
+    borderRadius: "1em",
+    background: "var(--accent)",
+    color: "var(--on-accent)",
+    font: "600 0.75rem/1.7 var(--sans)",
+  },
+  ".error-text": { padding: "2px 12px", color: "var(--fault)", font: "600 0.8125rem/1.4 var(--sans)", whiteSpace: "normal" },
+});
+
+const colours = HighlightStyle.define([
+  { tag: [tags.keyword, tags.bool, tags.null], color: inked("follower-text") },
+  { tag: [tags.string, tags.regexp, tags.number], color: inked("candidate-text") },
+  { tag: tags.comment, color: inked("quiet"), fontStyle: "italic" },
+  { tag: tags.function(tags.variableName), fontWeight: "700" },
+]);
+
+/** The extension with both. */
+export const looks = [theme, syntaxHighlighting(colours)];

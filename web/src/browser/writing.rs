@@ -1,0 +1,100 @@
+//! Does the browser's part of "Write your own": its storage, its script and its web workers.
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use js_sys::{Array, Reflect};
+use wasm_bindgen_futures::spawn_local;
+use yew::Callback;
+
+use crate::app;
+use crate::browser::worker::{self, WebWorker};
+use crate::browser::{memory, script};
+use crate::words::Language;
+use crate::words::number::whole;
+use crate::worker::Errand;
+use crate::worker::futures::pack;
+use crate::write::drafts::{PREFIX, Shelf, Store};
+use crate::write::{Action, Task};
+
+/// The most web workers of a test.
+const MAX_WORKERS: usize = 4;
+/// The pause in typing after which the code is checked for errors.
+const REST_MS: u32 = 700;
+
+/// The editor's resources in the browser.
+#[derive(Debug, Default)]
+pub(super) struct Host {
+    shelf: Shelf,
+    workers: Vec<WebWorker>,
+    rest: Option<Timeout>,
+    other_tabs: Option<EventListener>,
+}
+
+/// The browser's local storage, which may be missing.
+struct Local;
+
+impl Store for Local {
+    fn get(&self, key: &str) -> Option<String> {
+        memory::storage()?.get_item(&memory::key(key)).ok()?
+    }
+
+    fn set(&mut self, key: &str, text: &str) -> bool {
+        memory::storage().is_some_and(|storage| storage.set_item(&memory::key(key), text).is_ok())
+    }
+}
+
+impl Host {
+    pub(super) fn perform(&mut self, task: Task, page: &Callback<app::action::Action>) {
+        let dispatch = page.reform(app::action::Action::Write);
+        match task {
+            Task::LoadEditor => spawn_local(async move {
+                if script::load("editor.js").await.is_err() {
+                    dispatch.emit(Action::EditorMissed);
+                }
+            }),
+            Task::Recall => {
+                self.other_tabs = self.other_tabs.take().or_else(|| listen(dispatch.clone()));
+                dispatch.emit(Action::Recalled(self.shelf.read(&Local)));
+            }
+            Task::Store(challenge, record) => {
+                let stored = self.shelf.write(&mut Local, challenge, record);
+                dispatch.emit(Action::Stored(challenge, stored));
+            }
+            Task::AwaitRest => {
+                self.rest = Some(Timeout::new(REST_MS, move || dispatch.emit(Action::Rest)));
+            }
+            Task::Work(job) => self.send(Errand::Test(pack(&job)), page),
+            Task::StopWork => self.workers.retain(|worker| !worker.is_busy()),
+        }
+    }
+
+    /// Gives a job to the web worker with the least to do. Starts another while a core is free.
+    fn send(&mut self, errand: Errand, page: &Callback<app::action::Action>) {
+        self.workers.retain(|worker| !worker.is_lost());
+        if self.workers.len() < cores().min(MAX_WORKERS)
+            && self.workers.iter().all(WebWorker::is_busy)
+        {
+            self.workers.extend(WebWorker::call(page.clone()).ok());
+        }
+        let worker = self.workers.iter().min_by_key(|worker| worker.backlog());
+        // The replies hold no text for the user, so any language will do.
+        if worker.is_none_or(|worker| worker.send(Language::English, errand.clone()).is_err()) {
+            worker::deliver(errand, Err(String::new()), Array::new(), page);
+        }
+    }
+}
+
+fn cores() -> usize {
+    let count = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
+    usize::try_from(whole(count)).unwrap_or(1).max(1)
+}
+
+/// Reports when another tab writes a draft.
+fn listen(dispatch: Callback<Action>) -> Option<EventListener> {
+    Some(EventListener::new(web_sys::window()?.as_ref(), "storage", move |event| {
+        let key = Reflect::get(event, &"key".into()).ok().and_then(|key| key.as_string());
+        if key.is_some_and(|key| key.starts_with(&memory::key(PREFIX))) {
+            dispatch.emit(Action::ChangedElsewhere);
+        }
+    }))
+}

@@ -1,0 +1,143 @@
+//! Runs the [test](lockstep_core::labs::code::search) of a user's code in the web worker.
+
+use std::ops::AddAssign;
+
+use lockstep_core::lab::declared::Program;
+use lockstep_core::lab::faults::Trial;
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::labs::code::search::{Attempt, Failure, attempt, attempt_again};
+use lockstep_core::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+
+use super::futures::{pack, unpack};
+
+/// A part of a test.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Job {
+    /// The number of the test in the page.
+    pub test: u64,
+    /// The name of the challenge.
+    pub challenge: String,
+    /// The code.
+    pub source: String,
+    /// The work.
+    pub work: Work,
+}
+
+/// The work of a job.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Work {
+    /// Make these runs in order, until one fails.
+    Try(Vec<Subject>),
+    /// Shrink this run, which fails.
+    Shrink(Subject),
+}
+
+/// One run of a test.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Subject {
+    /// The faults of a run that earlier code has failed, as a link.
+    Earlier(String),
+    /// The faults that a seed draws.
+    Seed(u64),
+}
+
+impl Subject {
+    /// Returns the seed, unless it is an earlier failure.
+    #[must_use]
+    pub const fn seed(&self) -> Option<u64> {
+        if let Self::Seed(seed) = self { Some(*seed) } else { None }
+    }
+}
+
+/// The sums over runs that have passed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tally {
+    /// The number of earlier failures.
+    pub earlier: u64,
+    /// The number of seeds.
+    pub seeds: u64,
+    /// The number of faults and repairs.
+    pub faults: u64,
+    /// The number of steps.
+    pub steps: u64,
+}
+
+impl AddAssign for Tally {
+    fn add_assign(&mut self, other: Self) {
+        self.earlier += other.earlier;
+        self.seeds += other.seeds;
+        self.faults += other.faults;
+        self.steps += other.steps;
+    }
+}
+
+/// A run that fails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Found {
+    /// The run of the test.
+    pub subject: Subject,
+    /// The number of its moves, before any shrinking.
+    pub moves: usize,
+    /// Its link, which opens at the failure.
+    pub link: String,
+    /// Its link without the code, for [`Subject::Earlier`].
+    pub bare_link: String,
+}
+
+/// The result of a job.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reply {
+    /// The runs that have passed.
+    pub tally: Tally,
+    /// The run that has failed, if any.
+    pub found: Option<Found>,
+}
+
+/// Does a packed job, and returns the packed reply. Returns `None` if the job is not valid.
+pub(super) fn answer(job: &str) -> Option<String> {
+    let Job { challenge, source, work, .. } = unpack(job)?;
+    let (challenge, program) = (Challenge::named(&challenge)?, Program::new(&source));
+    program.check().ok()?;
+    let mut reply = Reply::default();
+    match work {
+        Work::Try(subjects) => {
+            for subject in subjects {
+                // A stored link that cannot be read any more is left out.
+                let Some(run) = run(challenge, &program, &subject) else { continue };
+                if let Some(failure) = run.failure {
+                    reply.found = Some(found(subject, run.faults, &failure));
+                    break;
+                }
+                let (seeds, faults) = (u64::from(subject.seed().is_some()), run.faults as u64);
+                reply.tally += Tally { earlier: 1 - seeds, seeds, faults, steps: run.steps };
+            }
+        }
+        Work::Shrink(subject) => {
+            let run = run(challenge, &program, &subject)?;
+            reply.found = Some(found(subject, run.faults, &run.failure?.shrunk()));
+        }
+    }
+    Some(pack(&reply))
+}
+
+fn run(challenge: Challenge, program: &Program, subject: &Subject) -> Option<Attempt> {
+    match subject {
+        Subject::Seed(seed) => Some(attempt(challenge, program, *seed)),
+        Subject::Earlier(link) => {
+            let Scenario { config, seed, choices, cursor, .. } = Scenario::decode(link).ok()?;
+            let trial = Trial { config, seed, choices, end: cursor?.at };
+            (Challenge::of(&trial.config)? == challenge).then(|| attempt_again(&trial, program))?
+        }
+    }
+}
+
+fn found(subject: Subject, moves: usize, failure: &Failure) -> Found {
+    let mut scenario = Scenario::of_trial(&failure.trial);
+    let link = scenario.encode();
+    scenario.digest = None;
+    if let Some(config) = scenario.config.declared_mut() {
+        config.program = Some(Program::new(""));
+    }
+    Found { subject, moves, link, bare_link: scenario.encode() }
+}

@@ -1,0 +1,145 @@
+//! The user's work on each challenge, and its place in the browser's storage.
+//!
+//! A challenge has three keys, so that a keystroke writes only the draft. A draft that is replaced
+//! becomes an earlier version. That list is written first: if the storage is full, the old draft
+//! stays in its place.
+
+use lockstep_core::labs::code::Challenge;
+
+/// The start of all keys.
+pub const PREFIX: &str = "code:";
+/// The ends of a challenge's keys, in the order in which they are written.
+const PARTS: [&str; 3] = [":earlier", "", ":failures"];
+/// The most earlier versions of one challenge.
+const MAX_VERSIONS: usize = 12;
+/// The most failed runs of one challenge that a test tries first.
+const MAX_FAILURES: usize = 5;
+
+/// The user's work on one challenge.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Record {
+    /// The code, once it has been edited.
+    pub(super) draft: Option<String>,
+    /// The earlier versions, the newest first.
+    pub(super) earlier: Vec<String>,
+    /// The links of failed runs without their code, the newest first.
+    pub(super) failures: Vec<String>,
+    /// Whether the browser has refused to store it.
+    pub(super) is_unsaved: bool,
+}
+
+impl Record {
+    /// Adds an earlier version.
+    pub(super) fn keep(&mut self, text: String) {
+        if !text.trim().is_empty() {
+            put_first(&mut self.earlier, text, MAX_VERSIONS);
+        }
+    }
+
+    /// Replaces the draft, and keeps the old one as an earlier version.
+    pub(super) fn replace(&mut self, text: String) {
+        if let Some(old) = self.draft.take().filter(|old| *old != text) {
+            self.keep(old);
+        }
+        self.draft = Some(text);
+    }
+
+    pub(super) fn add_failure(&mut self, link: String) {
+        put_first(&mut self.failures, link, MAX_FAILURES);
+    }
+
+    /// Adds the versions of `other` that it lacks.
+    pub(super) fn merge_versions(&mut self, other: Vec<String>) {
+        for text in other.into_iter().rev() {
+            if !self.earlier.contains(&text) {
+                self.keep(text);
+            }
+        }
+    }
+
+    fn of_parts([earlier, draft, failures]: Parts) -> Self {
+        Self { draft, earlier: split(earlier), failures: split(failures), is_unsaved: false }
+    }
+
+    fn parts(&self) -> Parts {
+        [joined(&self.earlier), self.draft.clone(), joined(&self.failures)]
+    }
+}
+
+fn put_first(list: &mut Vec<String>, text: String, max: usize) {
+    list.retain(|other| *other != text);
+    list.insert(0, text);
+    list.truncate(max);
+}
+
+/// Joins texts, each after a line with its length in bytes.
+fn joined(texts: &[String]) -> Option<String> {
+    let parts = texts.iter().map(|text| format!("{}\n{text}", text.len()));
+    (!texts.is_empty()).then(|| parts.collect())
+}
+
+/// Splits what was [`joined`], as far as it is intact.
+fn split(stored: Option<String>) -> Vec<String> {
+    let mut rest = stored.as_deref().unwrap_or_default();
+    let next = || {
+        let (length, after) = rest.split_once('\n')?;
+        let (text, after) = after.split_at_checked(length.parse().ok()?)?;
+        rest = after;
+        Some(text.to_owned())
+    };
+    std::iter::from_fn(next).collect()
+}
+
+/// The stored texts of a record, in the order of [`PARTS`].
+type Parts = [Option<String>; 3];
+
+/// A store of texts that all tabs share.
+pub trait Store {
+    /// Reads a text.
+    fn get(&self, key: &str) -> Option<String>;
+
+    /// Writes a text. Returns `false` if the store is full or forbidden.
+    fn set(&mut self, key: &str, text: &str) -> bool;
+}
+
+/// One tab's access to the records. It notices what another tab has written in the meantime.
+#[derive(Debug, Default)]
+pub struct Shelf {
+    /// The texts that this tab has last read or written.
+    seen: [Parts; Challenge::ALL.len()],
+}
+
+fn keys(challenge: Challenge) -> [String; 3] {
+    PARTS.map(|part| format!("{PREFIX}{}{part}", challenge.name()))
+}
+
+impl Shelf {
+    /// Reads the record of each challenge.
+    pub fn read(&mut self, store: &dyn Store) -> Vec<Record> {
+        self.seen = Challenge::ALL.map(|challenge| keys(challenge).map(|key| store.get(&key)));
+        self.seen.iter().cloned().map(Record::of_parts).collect()
+    }
+
+    /// Writes a record. Returns it with the versions that only another tab had.
+    pub fn write(&mut self, store: &mut dyn Store, challenge: Challenge, own: Record) -> Record {
+        let (keys, seen, mut record) = (keys(challenge), &mut self.seen[challenge as usize], own);
+        let stored = [0, 1, 2].map(|part| store.get(&keys[part]));
+        if stored != *seen {
+            let other = Record::of_parts(stored.clone());
+            record.merge_versions(other.earlier);
+            let is_new = other.draft != seen[1] && other.draft != record.draft;
+            other.draft.into_iter().filter(|_| is_new).for_each(|text| record.keep(text));
+        }
+        *seen = stored;
+        record.is_unsaved = false;
+        for ((key, seen), text) in keys.iter().zip(seen).zip(record.parts()) {
+            let Some(text) = text.filter(|text| Some(text) != seen.as_ref()) else { continue };
+            if !store.set(key, &text) {
+                record.is_unsaved = true;
+                break;
+            }
+            *seen = Some(text);
+        }
+        record
+    }
+}

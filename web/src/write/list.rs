@@ -1,0 +1,137 @@
+//! The challenges as the rest of the page names them: their titles, addresses and cards.
+
+use lockstep_core::labs::code::Challenge;
+use yew::prelude::*;
+
+use crate::exercise::list::tick;
+use crate::words::{Language, choose};
+
+/// The fragment of the editor's address. A challenge's own adds `=` and its name.
+pub(crate) const ADDRESS: &str = "write";
+
+/// A pair of angle brackets with a slash.
+pub(crate) const ICON: &str = "M5.6 5 .6 10l5 5 1.2-1.2L3 10l3.8-3.8zM14.4 5l-1.2 1.2L17 10\
+                               l-3.8 3.8 1.2 1.2 5-5zM10.9 3 7.5 16.6l1.6.4 3.4-13.6z";
+
+/// The words by which a search finds the editor.
+pub(crate) const TERMS: &str = "write your own, implement implementation, test my code, coding, \
+    program, programming, JavaScript JS editor, challenge, Maelstrom, Glomers, \
+    tulis menulis sendiri, implementasi mengimplementasikan, \
+    uji menguji tes kode saya, pemrograman, koding, tantangan";
+
+/// The words that a search may have besides.
+pub(crate) const SUBJECTS: &str = "Raft, Paxos, consensus, konsensus, protocol, protokol, node, \
+    echo, broadcast, election, pemilihan, leader, register, store, buat membuat";
+
+/// Lists the challenges in the page's order, which ends with the blank one.
+pub(crate) fn in_order() -> impl Iterator<Item = Challenge> {
+    Challenge::ALL.into_iter().skip(1).chain([Challenge::Blank])
+}
+
+/// Returns the name after the [`ADDRESS`] in a link, which is empty if there is none. Returns
+/// `None` if the link leads elsewhere.
+pub(crate) fn name_in(link: &str) -> Option<&str> {
+    let rest = link.rsplit('#').next()?.strip_prefix(ADDRESS)?;
+    if rest.is_empty() { Some(rest) } else { rest.strip_prefix('=') }
+}
+
+/// Tells whether a file's name is that of a program.
+pub(crate) fn is_program(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| ["js", "mjs", "JS"].contains(&ending))
+}
+
+/// Returns the name under which the reader's progress records a pass.
+pub(crate) fn record(challenge: Challenge) -> String {
+    format!("{ADDRESS}-{}", challenge.name())
+}
+
+/// Returns the name of the feature, and a line about it.
+pub(crate) const fn door(language: Language) -> [&'static str; 2] {
+    choose!(
+        language,
+        ["Write your own", "Code a node, then test it"],
+        ["Tulis sendiri", "Tulis kode node, lalu uji"],
+    )
+}
+
+/// Returns the title of a challenge.
+pub(crate) const fn title(challenge: Challenge, language: Language) -> &'static str {
+    match challenge {
+        Challenge::Blank => choose!(language, "Blank", "Bebas"),
+        Challenge::Echo => "Echo",
+        Challenge::ExactlyOnce => choose!(language, "Exactly once", "Tepat sekali"),
+        Challenge::Broadcast => "Broadcast",
+        Challenge::CausalOrder => choose!(language, "Causal order", "Urutan kausal"),
+        Challenge::Register => "Register",
+        Challenge::Election => choose!(language, "Election", "Pemilihan"),
+        Challenge::Decision => choose!(language, "One decision", "Satu keputusan"),
+        Challenge::RaftStore => choose!(language, "Raft store", "Store Raft"),
+    }
+}
+
+/// Returns the goal of a challenge in one line.
+pub(super) const fn goal(challenge: Challenge, language: Language) -> &'static str {
+    let [english, indonesian] = match challenge {
+        Challenge::Blank => {
+            ["Write any protocol, and assert its rules.", "Tulis protokol apa pun, dengan assert."]
+        }
+        Challenge::Echo => [
+            "Answer every request, though messages get lost.",
+            "Jawab setiap permintaan, meski pesan hilang.",
+        ],
+        Challenge::ExactlyOnce => [
+            "Count each request once, however often it comes.",
+            "Hitung tiap permintaan sekali, meski diulang.",
+        ],
+        Challenge::Broadcast => [
+            "Deliver every value on every living node.",
+            "Sampaikan tiap nilai di semua node yang hidup.",
+        ],
+        Challenge::CausalOrder => [
+            "Never deliver an answer before its question.",
+            "Jangan sampaikan jawaban sebelum pertanyaannya.",
+        ],
+        Challenge::Register => {
+            ["Always read the latest write.", "Selalu baca hasil penulisan terakhir."]
+        }
+        Challenge::Election => [
+            "Elect a leader, and never two in one term.",
+            "Pilih leader, dan jangan dua dalam satu term.",
+        ],
+        Challenge::Decision => {
+            ["Agree on one value, for good.", "Sepakati satu nilai, untuk selamanya."]
+        }
+        Challenge::RaftStore => {
+            ["Replicate a key-value store with Raft.", "Replikasi key-value store dengan Raft."]
+        }
+    };
+    choose!(language, english, indonesian)
+}
+
+/// Draws a card for each challenge.
+pub(crate) fn cards(language: Language, is_solved: &dyn Fn(&str) -> bool) -> Html {
+    let card = |challenge: Challenge| {
+        let ticked = tick(is_solved(&record(challenge)), language);
+        html! {
+            <li key={challenge.name()}>
+                <a class="exercise-card" href={format!("#{ADDRESS}={}", challenge.name())}>
+                    <b>{ title(challenge, language) }{ ticked }</b>
+                    <span>{ goal(challenge, language) }</span>
+                </a>
+            </li>
+        }
+    };
+    html! {
+        <section class="exercise-list challenge-list">
+            <h3>{ door(language)[0] }</h3>
+            <p>
+                { choose!(
+                    language,
+                    "Implement a node in JavaScript. Test finds a run that breaks it.",
+                    "Implementasikan node dalam JavaScript. Uji mencari run yang menggagalkannya.",
+                ) }
+            </p>
+            <ul class="exercise-cards">{ for in_order().map(card) }</ul>
+        </section>
+    }
+}

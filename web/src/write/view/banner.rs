@@ -1,0 +1,106 @@
+//! Draws the banner above the picture: the run's failure, or the pass of a test.
+
+use yew::prelude::*;
+
+use crate::run::Run;
+use crate::ui::Page;
+use crate::words::number::grouped;
+use crate::words::{Language, choose, say};
+use crate::worker::test::Tally;
+use crate::write::update::MORE_RUNS;
+use crate::write::view::button;
+use crate::write::words::{self, tasks};
+use crate::write::{Action, Failure, Outcome, Writing, list};
+
+/// The texts of a banner.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Banner {
+    /// The line above the headline.
+    pub(crate) verdict: String,
+    pub(crate) headline: String,
+    /// The line below it.
+    pub(crate) remark: String,
+    /// The step of the failure, or `None` for a pass.
+    failure_step: Option<u64>,
+}
+
+impl Banner {
+    /// Returns the banner of the open run, if it has one. It stays while the cursor goes back.
+    pub(crate) fn of(writing: &Writing, run: &Run, language: Language) -> Option<Self> {
+        let opened = writing.opened.as_ref()?;
+        match (&opened.failure, &opened.outcome) {
+            (Some(failure), outcome) => {
+                Some(Self::failed(failure, outcome.as_ref(), run, language))
+            }
+            (None, Some(Outcome::Passed(tally))) => Some(Self::passed(writing, *tally, language)),
+            (None, _) => None,
+        }
+    }
+
+    fn failed(failure: &Failure, outcome: Option<&Outcome>, run: &Run, language: Language) -> Self {
+        let Failure { finding, step } = failure;
+        let remark = match outcome {
+            Some(Outcome::Failed { moves, .. }) => {
+                words::shortened(language, *moves, run.session.choices().len())
+            }
+            _ => String::new(),
+        };
+        Self {
+            verdict: words::failed(language, outcome, language.finding_title(finding)),
+            headline: language.finding(finding, run.session.names()),
+            remark,
+            failure_step: Some(*step),
+        }
+    }
+
+    fn passed(writing: &Writing, tally: Tally, language: Language) -> Self {
+        let title = list::title(writing.challenge, language);
+        let faults = tasks::task(writing.challenge, language).faults;
+        Self {
+            verdict: say!(language, "Passed: {title}", "Lolos: {title}"),
+            headline: words::passed(language, tally),
+            remark: format!("{faults} {}", words::no_proof(language)),
+            failure_step: None,
+        }
+    }
+
+    /// Draws it, with the buttons that lead on.
+    pub(crate) fn draw(&self, writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
+        let (class, ways) = match self.failure_step {
+            Some(step) => ("failed", to_failure(step, run, page)),
+            None => ("passed", after_pass(writing, page)),
+        };
+        html! {
+            <div class={classes!("test-banner", class)}>
+                <p class="test-verdict">{ &self.verdict }</p>
+                <h2 id="headline">{ &self.headline }</h2>
+                <p class="test-remark">{ &self.remark }</p>
+                <div class="test-ways">{ ways }</div>
+            </div>
+        }
+    }
+}
+
+fn to_failure(step: u64, run: &Run, page: &Page<Action>) -> Html {
+    let [replay, back] = choose!(
+        page.language,
+        ["Watch from the start", "Go to the failure"],
+        ["Tonton dari awal", "Ke saat gagal"],
+    );
+    match run.scene.steps() {
+        0 if step == 0 => Html::default(),
+        now if now == step => button(page, "button", replay, Action::Replay),
+        _ => button(page, "button", back, Action::GoTo(step)),
+    }
+}
+
+fn after_pass(writing: &Writing, page: &Page<Action>) -> Html {
+    let (language, runs) = (page.language, grouped(MORE_RUNS));
+    let next = list::in_order().skip_while(|it| *it != writing.challenge).nth(1).map(|next| {
+        let title = list::title(next, language);
+        let label = say!(language, "Next: {title}", "Lanjut: {title}");
+        button(page, "button strong", &label, Action::Choose(next))
+    });
+    let more = say!(language, "Try {runs} more runs", "Coba {runs} run lagi");
+    html! { <>{ button(page, "button", &more, Action::TestMore) }{ for next }</> }
+}

@@ -1,0 +1,139 @@
+//! The editor's texts: the `tasks`, the `api`, and here the sentences about tests and problems.
+
+pub(super) mod api;
+pub(super) mod tasks;
+
+use lockstep_core::lab::declared::Program;
+
+use crate::words::number::grouped;
+use crate::words::{Language, choose, say};
+use crate::worker::test::{Subject, Tally};
+use crate::write::test::Test;
+use crate::write::{Drawer, Outcome, Problem};
+
+pub(super) const fn drawer(language: Language, drawer: Drawer) -> &'static str {
+    match drawer {
+        Drawer::Task => choose!(language, "Task", "Tugas"),
+        Drawer::Api => choose!(language, "What you can call", "Daftar fungsi"),
+        Drawer::Console => choose!(language, "Console", "Konsol"),
+    }
+}
+
+pub(super) fn problem(language: Language, problem: Problem) -> String {
+    match problem {
+        Problem::NoEditor => {
+            say!(language, "The editor could not be loaded.", "Editor tidak dapat dimuat.")
+        }
+        Problem::NoWorker => say!(
+            language,
+            "The test could not run, because its web worker failed. This says nothing about your \
+             code. Check the connection, and test again.",
+            "Uji tidak dapat berjalan karena web worker-nya gagal. Ini bukan soal kode Anda. \
+             Periksa koneksi, lalu uji lagi.",
+        ),
+        Problem::LongFile(bytes) => {
+            let length = too_long(language, bytes);
+            say!(language, "The file was not opened. {length}", "Berkas tidak dibuka. {length}")
+        }
+        Problem::NotText => say!(
+            language,
+            "The file was not opened, because it is not text in UTF-8.",
+            "Berkas tidak dibuka karena bukan teks UTF-8.",
+        ),
+    }
+}
+
+pub(super) fn too_long(language: Language, bytes: usize) -> String {
+    let [bytes, max] = [bytes, Program::MAX_BYTES].map(|count| grouped(count as u64));
+    say!(
+        language,
+        "The code has {bytes} bytes, and at most {max} can run.",
+        "Kode ini berukuran {bytes} byte, sedangkan batasnya {max}.",
+    )
+}
+
+/// Says what a test is doing.
+pub(super) fn progress(language: Language, test: &Test) -> String {
+    match &test.found {
+        Some(found) if test.is_shrinking() => {
+            let run = run(language, &found.subject);
+            say!(language, "{run} failed. Shortening it …", "{run} gagal. Sedang dipersingkat …")
+        }
+        _ => {
+            let [done, all] = [test.tally.seeds, test.all_seeds()].map(grouped);
+            say!(language, "{done} of {all} runs passed …", "{done} dari {all} run lolos …")
+        }
+    }
+}
+
+fn run(language: Language, subject: &Subject) -> String {
+    match subject {
+        Subject::Earlier(_) => {
+            say!(language, "An earlier test's run", "Run dari uji sebelumnya")
+        }
+        Subject::Seed(seed) => format!("Run {} (seed {seed})", seed + 1),
+    }
+}
+
+/// Says which run has failed, and with `title` how.
+pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str) -> String {
+    let run = match outcome {
+        Some(Outcome::Failed { subject, .. }) => run(language, subject),
+        _ => say!(language, "This run", "Run ini"),
+    };
+    say!(language, "{run} failed: {title}", "{run} gagal: {title}")
+}
+
+/// Says how many of a failed run's `before` moves are `left`.
+pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
+    let moves = match left {
+        0 => say!(language, "It needs no fault to fail.", "Run ini gagal tanpa gangguan."),
+        1 if before > 1 => say!(
+            language,
+            "Shortened from {before} moves to the one below.",
+            "Dipersingkat dari {before} langkah menjadi satu di bawah.",
+        ),
+        1 => say!(language, "Its one move is below.", "Satu-satunya langkahnya ada di bawah."),
+        _ if before > left => say!(
+            language,
+            "Shortened from {before} moves to the {left} below.",
+            "Dipersingkat dari {before} langkah menjadi {left} di bawah.",
+        ),
+        _ => say!(language, "Its {left} moves are below.", "{left} langkahnya ada di bawah."),
+    };
+    say!(
+        language,
+        "{moves} Your next test tries it first.",
+        "{moves} Uji berikutnya mencobanya lebih dulu.",
+    )
+}
+
+/// Returns the headline of a pass.
+pub(super) fn passed(language: Language, tally: Tally) -> String {
+    let [runs, faults, steps] =
+        [tally.seeds + tally.earlier, tally.faults, tally.steps].map(grouped);
+    say!(
+        language,
+        "No check failed in {runs} runs, with {faults} faults and repairs in {steps} steps.",
+        "Tak ada uji dilanggar dalam {runs} run, dengan {faults} gangguan dan pemulihan dalam \
+         {steps} langkah.",
+    )
+}
+
+pub(super) const fn no_proof(language: Language) -> &'static str {
+    choose!(
+        language,
+        "This is no proof: a bug can hide in a run that was not tried.",
+        "Ini bukan bukti: bug bisa bersembunyi di run yang belum dicoba.",
+    )
+}
+
+/// Names the earlier version with this index, of which 0 is the newest.
+pub(super) fn version(language: Language, index: usize, text: &str) -> String {
+    let (number, lines, bytes) = (index + 1, text.lines().count(), grouped(text.len() as u64));
+    say!(
+        language,
+        "{number} back: lines {lines}, bytes {bytes}",
+        "Mundur {number}: {lines} baris, {bytes} byte",
+    )
+}
