@@ -98,6 +98,7 @@ test("a draft outlasts a reload, a link and a dropped file, and follows another 
     await button(page, "Run").click();
     const fragment = await share(page);
     await replaceCode(page, "// mine");
+    await page.getByText("The run shows an earlier version").waitFor();
     await page.reload();
     await showsCode(page, "// mine");
 

@@ -29,6 +29,20 @@ function texts(element) {
   ];
 }
 
+/**
+ * Types over a selection. Left to itself, Chrome would keep the selection's colours in an inline style, which the page's security
+ * policy reports as a violation.
+ */
+function typeOver({ inputType, data }, view) {
+  const { from, to } = view.state.selection.main;
+  if (inputType !== "insertText" || !data || from === to) return false;
+  const insert = () => view.state.update(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  // A bracket or a quote encloses the selection instead.
+  const isHandled = view.state.facet(EditorView.inputHandler).some((handler) => handler(view, from, to, data, insert));
+  if (!isHandled) view.dispatch(insert());
+  return true;
+}
+
 class CodeEditor extends HTMLElement {
   static observedAttributes = ["label", "api", ...MARK_ATTRIBUTES];
 
@@ -89,7 +103,7 @@ class CodeEditor extends HTMLElement {
       looks,
       marks,
       // The page opens a dropped file.
-      EditorView.domEventHandlers({ drop: (event) => event.dataTransfer.files.length > 0 }),
+      EditorView.domEventHandlers({ drop: (event) => event.dataTransfer.files.length > 0, beforeinput: typeOver }),
       EditorView.updateListener.of(({ docChanged }) => docChanged && this.dispatchEvent(new Event("change", { bubbles: true }))),
     ];
     return new EditorView({ doc: this.textContent, extensions, root, parent: root });

@@ -5,7 +5,7 @@
 //   error, error-text  the line of an error, and its text
 //   follows            present if the editor may scroll to the handler
 import { ensureSyntaxTree } from "@codemirror/language";
-import { StateEffect, StateField } from "@codemirror/state";
+import { EditorSelection, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 
 export const MARK_ATTRIBUTES = ["handler", "badge", "sent", "sender", "error", "error-text", "follows"];
@@ -13,6 +13,8 @@ export const MARK_ATTRIBUTES = ["handler", "badge", "sent", "sender", "error", "
 const FUNCTIONS = ["ArrowFunction", "FunctionDeclaration", "FunctionExpression", "MethodDeclaration"];
 /** The longest wait for the parser. Without its tree, only a handler's first line is marked. */
 const PARSE_MS = 50;
+/** The room around the lines that are scrolled into view. */
+const MARGIN_PX = 30;
 
 /** A text that stands in the code, and is no part of it. */
 class Remark extends WidgetType {
@@ -78,6 +80,9 @@ export function showMarks(view, element, changed) {
   const hasMoved = ["handler", "follows"].some((name) => changed.has(name));
   const followed = element.hasAttribute("follows") && (hasMoved || changed.has("error")) && (error ?? handler);
   const target = (changed.has("sender") && selected) || followed;
-  if (target) effects.push(EditorView.scrollIntoView(target.from, { y: target === handler ? "start" : "center", yMargin: 48 }));
+  if (target) {
+    const end = target === handler ? lastLine(state, handler) : target;
+    effects.push(EditorView.scrollIntoView(EditorSelection.range(end.from, target.from), { yMargin: MARGIN_PX }));
+  }
   view.dispatch({ effects });
 }
