@@ -5,12 +5,14 @@
 //! the draft only when it is edited.
 //!
 //! - `drafts`: the drafts with their earlier versions, and their place in the browser's storage;
+//! - `hand_in`: the form that hands the code in;
 //! - `list`: the challenges' names and addresses, for the doors that lead here;
 //! - `marks`: the lines that the run is about;
 //! - `test`: the dealing of a test's runs to web workers;
 //! - `update`, `view`, `words`: as in every feature. `web/editor` has the editor itself.
 
 pub mod drafts;
+pub mod hand_in;
 pub(crate) mod list;
 mod marks;
 mod test;
@@ -23,6 +25,7 @@ mod words;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::{Challenge, Finding};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::process::NodeId;
 
 use crate::run::Run;
@@ -56,6 +59,8 @@ pub struct Writing {
     drawer: Option<Drawer>,
     /// The node whose console is shown, or `None` for all.
     console: Option<NodeId>,
+    /// The student number and the explanation for a hand-in. They are not stored.
+    hand_in: HandIn,
     /// Whether a phone shows the run, and not the code.
     pub shows_run: bool,
 }
@@ -147,6 +152,8 @@ pub enum Action {
     Save,
     /// A link to a run of the text is copied.
     CopyLink,
+    /// Something about handing the text in.
+    HandIn(hand_in::Action),
     /// A fault-free run of the text is opened and played.
     Run,
     /// A test begins.
@@ -214,6 +221,12 @@ pub(crate) enum Request {
     Download(String, String),
     /// Record that a challenge has been passed.
     Tick(Challenge),
+    /// Copy the address of a hand-in's link.
+    CopyHandIn(String),
+    /// Offer a file of this name, with the address of a hand-in's link.
+    SaveHandIn(String, String),
+    /// Open marking for a challenge.
+    Mark(Challenge),
 }
 
 impl Default for Writing {
@@ -232,6 +245,7 @@ impl Default for Writing {
             problem: None,
             drawer: Some(Drawer::Task),
             console: None,
+            hand_in: HandIn::default(),
             shows_run: false,
         }
     }

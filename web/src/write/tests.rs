@@ -316,3 +316,21 @@ fn every_name_that_is_completed_exists_in_the_sandbox() {
     tab.act(Action::Rest);
     assert_eq!(tab.writing().start_failure, None);
 }
+
+#[test]
+fn a_hand_in_needs_a_number_and_holds_the_text_as_it_is_now() {
+    let mut tab = Tab::echo();
+    let copied = |tab: &mut Tab| {
+        let copy = PageAction::Write(Action::HandIn(hand_in::Action::Copy));
+        act(&mut tab.model, [copy]).into_iter().find_map(|effect| match effect {
+            Effect::Copy(address) => Scenario::decode(&address).ok(),
+            _ => None,
+        })
+    };
+    tab.edit("// Mine");
+    assert_eq!(copied(&mut tab), None);
+    tab.act(Action::HandIn(hand_in::Action::Student(" 2301 ".to_owned())));
+    let scenario = copied(&mut tab).expect("a link is copied");
+    assert_eq!(scenario.config, Challenge::Echo.config(Program::new("// Mine")));
+    assert_eq!(scenario.hand_in.map(|own| own.student).as_deref(), Some("2301"));
+}

@@ -16,7 +16,8 @@ use crate::worker::test::{Found, Job, Subject, Tally};
 use crate::write::drafts::Record;
 use crate::write::test::{Progress, Test};
 use crate::write::{
-    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Storage, Task, Writing, source_of,
+    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Storage, Task, Writing, hand_in,
+    source_of,
 };
 
 /// The number of further runs that a pass offers.
@@ -45,6 +46,7 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
             return vec![Request::Download(name, writing.text().to_owned())];
         }
         Action::CopyLink => return open_and(writing, Request::Share),
+        Action::HandIn(action) => return Vec::from_iter(hand_in::update(writing, action)),
         Action::Run => {
             writing.shows_run = true;
             return open_and(writing, Request::Play);

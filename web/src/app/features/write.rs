@@ -2,10 +2,12 @@
 
 use lockstep_core::scenario::Scenario;
 
+use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::{open, playing, share};
 use crate::app::writing::shown;
+use crate::marking;
 use crate::run::{Origin, Play};
 use crate::write::{self, Action, Request, list};
 
@@ -52,6 +54,14 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Play => playing::play(model, Play::Start),
         Request::Share => share(model),
         Request::Download(name, text) => vec![Effect::Download { name, text }],
+        Request::CopyHandIn(link) => vec![Effect::Copy(format!("{}#{link}", model.saved.address))],
+        Request::SaveHandIn(name, link) => {
+            vec![Effect::Download { name, text: format!("{}#{link}\n", model.saved.address) }]
+        }
+        Request::Mark(challenge) => {
+            let open = marking::Action::Open(marking::challenge_text(challenge));
+            app::update::update(model, app::action::Action::Marking(open))
+        }
         Request::Tick(challenge) => {
             let record = model.find.progress.solve(&list::record(challenge));
             record.map(Effect::RememberProgress).into_iter().collect()

@@ -13,9 +13,6 @@ use crate::words::choose;
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let run = &model.run;
-    let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
-    let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
-    let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
     let step = match solving.shown_tap(run.scene.moment) {
         Some(at) => run.step_of_tap(page.language, at),
         None => run.last_step(page.language),
@@ -25,7 +22,7 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let deliver_all = crate::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
     let added = Additions {
         tray: tray.map(|tray| html! { <>{ deliver_all }{ tray }</> }),
-        way_back: html! { if is_watching { <button class="button" {onclick}>{ label }</button> } },
+        way_back: way_back(model, page),
         picture: stage_card::drawing(model, page),
         last_step: stage_card::last_step(&step.unwrap_or_default()),
         notice: notice::shown(model, page),
@@ -38,4 +35,12 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
             { dialogs::open(model, page) }
         </div>
     }
+}
+
+/// Draws the button that returns to marking, if a hand-in has been opened from there.
+pub(super) fn way_back(model: &Model, page: &Context) -> Html {
+    let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
+    let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
+    let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
+    html! { if is_watching { <button class="button" {onclick}>{ label }</button> } }
 }

@@ -5,8 +5,11 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::app::view::{Context, header, notice, panel, spoken, stage_card, timeline_card};
+use crate::app::view::{
+    Context, exercise, header, notice, panel, spoken, stage_card, timeline_card,
+};
 use crate::app::writing::shown;
+use crate::write::hand_in;
 use crate::write::view::banner::Banner;
 use crate::write::view::{Additions, challenges, pane, switch};
 
@@ -19,7 +22,9 @@ pub(crate) fn page(model: &Model, page: &Context) -> Option<Html> {
     let banner = Banner::of(writing, run, page.language);
     let said = banner.as_ref().map(|it| format!("{}. {}", it.verdict, it.headline));
     let banner = banner.map(|banner| banner.draw(writing, run, &own));
-    let additions = Additions { timeline: &model.timeline, hand_in: Html::default() };
+    let hand_in =
+        html! { <>{ hand_in::view(writing, &own) }{ exercise::way_back(model, page) }</> };
+    let additions = Additions { timeline: &model.timeline, hand_in };
     let has_run = writing.shows_run || !model.has_sheet();
     let class = classes!("page", "with-editor", run.window.projector.then_some("large"));
     Some(html! {

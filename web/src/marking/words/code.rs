@@ -5,6 +5,7 @@ use lockstep_core::marking::{CodeTest, FailedRun, Group};
 
 use super::{Text, plural};
 use crate::words::{Language, choose, say};
+use crate::write::list;
 
 pub(in crate::marking) const SEED: Text = ["First seed", "Seed pertama"];
 pub(in crate::marking) const RUNS: Text = ["Runs (1 to 9999)", "Simulasi (1–9999)"];
@@ -15,7 +16,7 @@ pub(in crate::marking) const FINDING: Text = ["What happened", "Yang terjadi"];
 
 /// Names a challenge among the exercises.
 pub(in crate::marking) fn title(language: Language, challenge: Challenge) -> String {
-    let name = challenge.name();
+    let name = list::title(challenge, language);
     say!(language, "Code challenge: {name}", "Tantangan kode: {name}")
 }
 
