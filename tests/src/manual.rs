@@ -13,4 +13,5 @@ pub const REFERENCE: &str = concat!(
     include_str!("../../docs/labs/paxos.md"),
     include_str!("../../docs/labs/commit.md"),
     include_str!("../../docs/labs/pbft.md"),
+    include_str!("../../docs/own-code.md"),
 );

@@ -50,7 +50,7 @@ fn no_bug_setting_or_check_has_the_name_of_one_in_another_lab() {
 
 #[test]
 fn every_lab_has_a_story_and_every_bug_has_one_that_fails_a_check() {
-    for manifest in Lab::manifests() {
+    for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
         let (lab, stories) = (manifest.lab, manifest.stories);
         assert!(!stories.questions.is_empty(), "{lab:?} has no story");
         assert_eq!(stories.bugs.len(), manifest.bugs.len(), "{lab:?}: one story for each bug");
@@ -99,7 +99,7 @@ fn answered_words(manifest: &Manifest, session: &Session) -> Vec<&'static str> {
 
 #[test]
 fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files() {
-    for manifest in Lab::manifests() {
+    for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
         let lab = manifest.lab;
         let (mut seen, mut answered) = (BTreeSet::new(), BTreeSet::new());
         for seed in 0..200 {

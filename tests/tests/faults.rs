@@ -103,7 +103,7 @@ suites! {
         shrunk: Some(("hearsay_revives", None)),
         ..Suite::of(Lab::Detectors)
     }];
-    declared: Lab::manifests().map(|manifest| Suite::of(manifest.lab));
+    declared: Lab::with_protocol().filter(|lab| lab.manifest().is_some()).map(Suite::of);
 }
 
 fn grants_locks(drawn: &Drawn) -> bool {

@@ -7,7 +7,7 @@ const README: &str = include_str!("../../README.md");
 
 #[test]
 fn every_lab_has_a_row_with_its_number_of_bugs() {
-    for lab in Lab::ALL.into_iter().filter(|lab| *lab != Lab::Example) {
+    for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
         let bugs = AnyBug::all().filter(|bug| bug.lab() == lab).count();
         let name = format!("| `{}` |", lab.name());
         let row = README.lines().find(|line| line.contains(&name)).unwrap_or_default();

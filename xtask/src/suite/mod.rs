@@ -267,6 +267,7 @@ fn install_for(steps: &[&Step]) -> Result<()> {
     }
     if chosen("test") {
         tools::python()?;
+        tools::engine()?;
     }
     if chosen("speed") {
         tools::valgrind()?;

@@ -38,6 +38,11 @@ pub(crate) fn for_lint() -> Result<()> {
     conda::actionlint()
 }
 
+/// Installs the JavaScript engine, which the tests of users' code load.
+pub(crate) fn engine() -> Result<()> {
+    node::packages()
+}
+
 /// What running the core in WebAssembly needs.
 pub(crate) fn for_wasm() -> Result<()> {
     wasm_target()?;

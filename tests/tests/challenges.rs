@@ -1,0 +1,99 @@
+//! The challenges tell right programs from wrong ones.
+//!
+//! `tests/challenges/NAME` holds right solutions, and `wrong.json` with bugs and cheats. Each of
+//! those names the first seed that it fails, and the check. With `LOCKSTEP_ALL`, the right
+//! solutions make 2,000 runs each.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::search::{DEFAULT_RUNS, attempt};
+use lockstep_core::labs::code::{Challenge, Check, MANIFEST};
+use serde::Deserialize;
+
+/// A wrong program: a file, or a right solution with edits.
+#[derive(Deserialize)]
+struct Wrong {
+    name: String,
+    #[serde(alias = "base")]
+    file: String,
+    #[serde(default)]
+    edits: Vec<(String, String)>,
+    seed: u64,
+    check: String,
+}
+
+fn folder(challenge: Challenge) -> PathBuf {
+    [env!("CARGO_MANIFEST_DIR"), "challenges", challenge.name()].iter().collect()
+}
+
+fn read(challenge: Challenge, file: &str) -> String {
+    std::fs::read_to_string(folder(challenge).join(file)).expect(file)
+}
+
+fn wrong_programs(challenge: Challenge) -> Vec<Wrong> {
+    serde_json::from_str(&read(challenge, "wrong.json")).expect("wrong.json has its format")
+}
+
+fn passes_right_and_fails_wrong(challenge: Challenge) {
+    assert_eq!(lockstep_sandbox::native::load(), Ok(()));
+    let files = std::fs::read_dir(folder(challenge)).unwrap().map(|it| it.unwrap().file_name());
+    let files = files.filter_map(|name| name.into_string().ok());
+    let right: Vec<_> = files.filter(|name| name.starts_with("right-")).collect();
+    assert!(right.len() >= if challenge == Challenge::Blank { 1 } else { 2 });
+    let runs = if std::env::var_os("LOCKSTEP_ALL").is_some() { 2_000 } else { 4 };
+    for file in right {
+        let program = Program::new(&read(challenge, &file));
+        for seed in 0..runs {
+            let failure = attempt(challenge, &program, seed).failure;
+            assert_eq!(failure.map(|it| it.sentence()), None, "{file}, seed {seed}");
+        }
+    }
+
+    for Wrong { name, file, edits, seed, check } in wrong_programs(challenge) {
+        let source = edits.iter().fold(read(challenge, &file), |source, (old, new)| {
+            assert_eq!(source.matches(old).count(), 1, "{name}: {old}");
+            source.replace(old, new)
+        });
+        let failure = attempt(challenge, &Program::new(&source), seed).failure;
+        assert_eq!(failure.map(|it| it.violation.check.name()), Some(&*check), "{name}");
+        assert!(seed < DEFAULT_RUNS, "a test does not find {name}");
+    }
+
+    // The starter fails soon, and not by an error.
+    let starter = Program::new(challenge.starter());
+    let failure = (0..20).find_map(|seed| attempt(challenge, &starter, seed).failure);
+    let check = failure.expect("the starter fails").finding.check();
+    assert_eq!(check == Check::NoError, challenge == Challenge::Blank, "{check:?}");
+}
+
+macro_rules! challenges {
+    ($($test:ident: $challenge:ident,)+) => {
+        $(#[test]
+        fn $test() {
+            passes_right_and_fails_wrong(Challenge::$challenge);
+        })+
+
+        const _: () = assert!([$(Challenge::$challenge),+].len() == Challenge::ALL.len());
+    };
+}
+
+challenges! {
+    blank: Blank,
+    echo: Echo,
+    exactly_once: ExactlyOnce,
+    broadcast: Broadcast,
+    causal_order: CausalOrder,
+    register: Register,
+    election: Election,
+    one_decision: Decision,
+    raft_store: RaftStore,
+}
+
+#[test]
+fn each_check_has_a_wrong_program_that_it_catches() {
+    let wrong = Challenge::ALL.into_iter().flat_map(wrong_programs);
+    let failed: BTreeSet<String> = wrong.map(|it| it.check).collect();
+    assert_eq!(failed, MANIFEST.checks.iter().map(|check| check.name.to_owned()).collect());
+}
