@@ -110,7 +110,7 @@ pub const LABS: [&[&str]; 6] = [
 
 /// The folders of the declared labs. Shared code has no variants of theirs to name, and "commit" is
 /// also a word of Raft.
-pub const DECLARED_LABS: &[&str] = &["paxos", "commit", "pbft"];
+pub const DECLARED_LABS: &[&str] = &["paxos", "commit", "pbft", "code"];
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.

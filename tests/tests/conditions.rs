@@ -193,7 +193,7 @@ fn drawn(seed: u64, session: &Session) -> Condition {
 
 #[test]
 fn every_condition_reads_back_from_texts_files_and_links() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
         let story = story.expect("every lab has stories");
         let (session, scenario) = (played(story), story.scenario());

@@ -86,7 +86,7 @@ fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash()
 
 #[test]
 fn a_run_is_measured_alike_in_any_slices_and_wherever_one_begins_to_look() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
         let session = played(stories.next().expect("every lab has stories"));
         let whole = measured(&session, u64::MAX);
@@ -218,7 +218,7 @@ fn are_labels(mut text: &str) -> bool {
 
 #[test]
 fn programs_that_know_prometheus_can_read_the_figures_of_every_lab() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
         let session = played(stories.next().expect("every lab has stories"));
         let survey = measured(&session, u64::MAX);

@@ -20,7 +20,7 @@ fn words(queries: &[String]) -> Vec<&str> {
 
 #[test]
 fn every_lab_offers_queries_that_its_run_answers() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
         let session = played(story.expect("every lab has stories"));
         let queries = session.queries();

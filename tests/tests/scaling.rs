@@ -32,7 +32,7 @@ fn played(scenario: &Scenario, time_us: u64) -> Session {
 
 #[test]
 fn a_result_is_written_as_its_value_is_printed_in_every_lab() {
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let session = played(&benchmark(lab), 2 * SECOND_US);
         assert_eq!(session.config().lab(), lab);
         let written = serde_json::to_string(&RunResult::of(&session)).expect("it serializes");

@@ -73,10 +73,11 @@ impl Language {
             Finding::MinorityLeader { .. } => {
                 ["a leader without a majority", "leader tanpa mayoritas"]
             }
-            Finding::NoStableLeader => ["no stable leader", "tidak ada leader yang stabil"],
+            Finding::NoStableLeader(_) => ["no stable leader", "tidak ada leader yang stabil"],
             Finding::CommitBeyondLog { .. } | Finding::CommitWithoutLeader { .. } => {
                 ["a commit that came too early", "commit yang terlalu dini"]
             }
+            Finding::TermBehindLog { .. } => ["a term behind the log", "term tertinggal dari log"],
             Finding::CommitsDiffer { .. } => {
                 ["committed entries differ", "entri yang di-commit berbeda"]
             }
@@ -121,19 +122,19 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
         |nodes: &NodeSet| language.list(&nodes.iter().map(|it| name(&it)).collect::<Vec<_>>());
     match finding {
         Finding::Halted { node, halt } => format!("{} {}.", name(node), language.halt(halt)),
-        Finding::TooManyEchoes { sent, requests } => format!(
-            "n1 mengirim {sent} pesan ke n2 untuk {requests} permintaan: lebih dari satu tiap \
-             20 ms untuk setiap permintaan yang belum selesai."
+        Finding::TooManyEchoes { sent, allowed, requests, open } => format!(
+            "n1 mengirim {sent} pesan ke n2, padahal anggarannya {allowed}. Permintaan sejauh \
+             ini: {requests}; yang belum dibalas: {open}."
         ),
         Finding::WrongToken { id, token, expected } => format!(
             "n1 menjawab permintaan {id} dengan token {token}, padahal token n2 untuk teksnya \
              adalah \"{expected}\"."
         ),
-        Finding::NoReply { id } => {
-            format!(
-                "n1 menerima permintaan {id}, dan belum membalas 5 s setelah gangguan terakhir."
-            )
-        }
+        Finding::NoReply { id, arrived_us } => format!(
+            "n1 menerima permintaan {id} pada {} ms, dan belum mengirim balasan 5 s setelah \
+             gangguan terakhir.",
+            arrived_us / 1_000
+        ),
         Finding::NotLinearizable { wrong, others } => {
             let others: Vec<_> = others.iter().map(|other| clause(other, names)).collect();
             let because = if others.is_empty() { "" } else { ", mengingat " };
@@ -184,13 +185,13 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
         Finding::OwnPostLate { node, value } => {
             format!("{} belum menyerahkan postingnya sendiri, {value}, setelah 100 ms.", name(node))
         }
-        Finding::NotDelivered { node, value, origin, by } => format!(
-            "{value} diposting di {}{}{}, tetapi {} belum menyerahkannya 5 s setelah gangguan \
-             terakhir.",
+        Finding::NotDelivered { node, value, origin, has_crashed, by } => format!(
+            "{value} diposting di {}{}. {} belum menyerahkannya 5 s setelah gangguan terakhir{}{}.",
             name(origin),
-            if by.is_empty() { "" } else { " dan diserahkan oleh " },
-            list(by),
-            name(node)
+            if *has_crashed { ", yang kemudian crash" } else { "" },
+            name(node),
+            if by.is_empty() { "" } else { ", tidak seperti " },
+            list(by)
         ),
         Finding::FieldMissing { node, field } => {
             let kind = match *field {
@@ -211,11 +212,20 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
             if heard.is_empty() { "tidak mendengar siapa pun" } else { "hanya mendengar " },
             list(heard)
         ),
-        Finding::NoStableLeader => {
-            "Selama 5 s tanpa gangguan, tidak ada server hidup yang menjadi \
-                                    leader sedetik penuh dengan semua server lain di term-nya."
-                .to_owned()
+        Finding::NoStableLeader(servers) => {
+            let states = servers
+                .iter()
+                .map(|(node, role, term)| format!("{} {} di term {term}", name(node), role.name()));
+            format!(
+                "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan semua \
+                 server hidup di term-nya. Sekarang: {}.",
+                states.collect::<Vec<_>>().join(", ")
+            )
         }
+        Finding::TermBehindLog { node, term, entry_term } => format!(
+            "{} berada di term {term}, padahal log-nya sudah memuat entri dari term {entry_term}.",
+            name(node)
+        ),
         Finding::CommitBeyondLog { node, commit, length } => format!(
             "{} menampilkan entri {commit} sebagai sudah di-commit, padahal panjang log-nya \
              {length}.",

@@ -11,6 +11,7 @@ use crate::lab::machine::Ask;
 use crate::lab::{Choice, Lab, LabConfig};
 use crate::labs::code::node::Server;
 use crate::sim::network::LinkSettings;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US as MS, SECOND_US};
@@ -23,6 +24,12 @@ const MAX_FAULT_FREE_US: u64 = super::PROGRESS_US + 2 * SECOND_US;
 
 /// The most messages of a run that are dropped one by one.
 const MAX_DROPS: u32 = 60;
+
+/// The most messages of a run that are delayed.
+const MAX_DELAYS: u32 = 80;
+
+/// The time in which one decision is usually made. Its faults are concentrated there.
+const DECIDING_US: u64 = 250 * MS;
 
 impl Challenge {
     /// Returns the length of the period of faults.
@@ -93,6 +100,8 @@ struct Aims {
     strands: u64,
     /// A message is dropped.
     drops: u64,
+    /// A message of a vote or of a quorum's round is delayed.
+    delays: u64,
 }
 
 /// What a server showed after its previous event.
@@ -111,7 +120,10 @@ pub(super) struct Faults<'a> {
     servers: u8,
     aims: Aims,
     before: Vec<Before>,
+    /// The servers whose latest event has raised their term, or that show no role.
+    voting: NodeSet,
     drops_left: u32,
+    delays_left: u32,
     /// Whether a server has been sentenced to die, in a challenge without restarts.
     has_killed: bool,
 }
@@ -128,10 +140,23 @@ impl<'a> Faults<'a> {
     pub(super) fn new(nemesis: &'a mut Nemesis, challenge: Challenge) -> Self {
         let [rivals, reboots, topples, strands] = [(); 4].map(|()| nemesis.rng.pick(&[0, 30, 80]));
         let drops = if challenge.drops_singly() { nemesis.rng.pick(&[3, 10, 30]) } else { 0 };
-        let (servers, aims) =
-            (nemesis.profile.config.servers, Aims { rivals, reboots, topples, strands, drops });
-        let before = vec![Before::default(); servers.into()];
-        Self { nemesis, challenge, servers, aims, before, drops_left: MAX_DROPS, has_killed: false }
+        let delays = match challenge {
+            _ if challenge.drops_singly() => 0,
+            Challenge::Decision => nemesis.rng.pick(&[20, 40, 60]),
+            _ => nemesis.rng.pick(&[0, 15, 40]),
+        };
+        let servers = nemesis.profile.config.servers;
+        Self {
+            nemesis,
+            challenge,
+            servers,
+            aims: Aims { rivals, reboots, topples, strands, drops, delays },
+            before: vec![Before::default(); servers.into()],
+            voting: NodeSet::EMPTY,
+            drops_left: MAX_DROPS,
+            delays_left: MAX_DELAYS,
+            has_killed: false,
+        }
     }
 
     /// Advances the run through its period of faults.
@@ -140,12 +165,16 @@ impl<'a> Faults<'a> {
         let count = self.nemesis.rng.pick(&[1, 3, 9]) * end_us / SECOND_US;
         let mut times_us: Vec<_> =
             (0..count).map(|_| self.nemesis.rng.between(0, end_us)).collect();
+        if self.challenge == Challenge::Decision {
+            times_us.extend((0..count.min(3)).map(|_| self.nemesis.rng.scale(MS / 2, DECIDING_US)));
+        }
         times_us.sort_unstable();
         for time_us in times_us.into_iter().map(Some).chain([None]) {
             while let Some(stepped) = self.nemesis.step_before(run, time_us.unwrap_or(end_us)) {
                 if let Some(node) = stepped.node.filter(|_| !self.nemesis.has_ended(run)) {
                     self.aim(run, node);
                     self.drop_sent(run);
+                    self.delay_sent(run, node);
                 }
             }
             if time_us.is_some() && !self.nemesis.has_ended(run) {
@@ -200,6 +229,14 @@ impl<'a> Faults<'a> {
         let has_saved = run.world.node(node).disk.is_behind();
         let is_request =
             matches!(activity.trigger, Trigger::Message(Some(from), _) if from.0 >= self.servers);
+        let is_deciding = self.challenge == Challenge::Decision && run.world.now_us() < DECIDING_US;
+        // A reply is a promise whether or not the server has saved it.
+        let has_promised = has_saved || is_deciding && !activity.sent.is_empty() && !is_request;
+        if now.role.is_none() || old.term < now.term {
+            self.voting = self.voting.with(node);
+        } else {
+            self.voting = self.voting.without(node);
+        }
         let soon_us = self.nemesis.rng.between(1, 3 * MS);
         match (now.role, &activity.trigger) {
             (Some(State::Candidate), Trigger::Timer(name)) if old.term < now.term => {
@@ -216,11 +253,10 @@ impl<'a> Faults<'a> {
             (Some(State::Leader), _) if old.role != now.role => {
                 let within_us = self.nemesis.rng.pick(&[MS, 100 * MS]);
                 let after_us = self.nemesis.rng.between(1, within_us);
-                if !self.happens(topples) {
-                } else if self.challenge.has_restarts() && self.happens(50) {
-                    self.crash(run, node, after_us, LONGEST_US);
-                } else {
-                    self.isolate(run, node, after_us);
+                match (self.happens(topples), self.challenge.has_restarts() && self.happens(50)) {
+                    (true, true) => self.crash(run, node, after_us, LONGEST_US),
+                    (true, false) => self.isolate(run, node, after_us),
+                    (false, _) => {}
                 }
             }
             (Some(State::Leader), _) if old.log_length < now.log_length => {
@@ -228,16 +264,17 @@ impl<'a> Faults<'a> {
                     self.isolate(run, node, soon_us / 3);
                 }
             }
-            (None, _) if has_saved && self.challenge.has_restarts() => {
+            (None, _) if has_promised && self.challenge.has_restarts() => {
                 if self.happens(reboots / 2) {
                     self.crash(run, node, soon_us, 2 * MS);
                 }
             }
-            (None, _) if is_request && self.happens(strands / 5) => {
-                let after_us = self
-                    .nemesis
-                    .rng
-                    .between(1, 3 * self.nemesis.profile.config.network.delay_max_us);
+            (None, _)
+                if is_request
+                    && self.happens(if is_deciding { strands / 2 } else { strands / 5 }) =>
+            {
+                let delay_us = self.nemesis.profile.config.network.delay_max_us;
+                let after_us = self.nemesis.rng.between(1, 3 * delay_us);
                 if self.challenge == Challenge::Broadcast && !self.has_killed {
                     self.has_killed = true;
                     self.nemesis.later(run, after_us, Choice::Crash(node));
@@ -246,6 +283,23 @@ impl<'a> Faults<'a> {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Delays some of the messages that have just left a voting server for another server.
+    fn delay_sent(&mut self, run: &mut LabRun, node: NodeId) {
+        // A longer delay would mostly arrive after the decision.
+        let longest_us = if self.challenge == Challenge::Decision { 100 * MS } else { 400 * MS };
+        let is_aimed = self.aims.delays > 0 && self.voting.contains(node);
+        let sent = run.world.flights().filter(|it| is_aimed && it.sent_us == run.world.now_us());
+        let sent = sent.filter(|it| it.id.from == node && it.id.to.0 < self.servers);
+        let sent = sent.filter(|flight| flight.meddled_by().is_none());
+        for message in sent.map(|flight| flight.id).collect::<Vec<_>>() {
+            if self.delays_left > 0 && self.happens(self.aims.delays) {
+                self.delays_left -= 1;
+                let by_us = self.nemesis.rng.scale(10 * MS, longest_us);
+                self.nemesis.act(run, Choice::Delay { message, by_us });
+            }
         }
     }
 

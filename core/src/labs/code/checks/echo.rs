@@ -59,10 +59,12 @@ impl Echoes {
         }
         let requests = self.texts.len() as u64;
         let allowed = FREE_MESSAGES * requests + self.open_total_us / MESSAGE_EVERY_US;
-        (self.sent > allowed).then_some(Finding::TooManyEchoes { sent: self.sent, requests })
+        let (sent, open) = (self.sent, self.open_us.len() as u64);
+        (sent > allowed).then_some(Finding::TooManyEchoes { sent, allowed, requests, open })
     }
 
     pub(super) fn oldest(&self) -> Option<(u64, Finding)> {
-        self.open_us.first().map(|(id, since_us)| (*since_us, Finding::NoReply { id: *id }))
+        let (&id, &arrived_us) = self.open_us.first()?;
+        Some((arrived_us, Finding::NoReply { id, arrived_us }))
     }
 }

@@ -6,7 +6,7 @@
 use lockstep_sandbox::Cause;
 
 use crate::lab::Names;
-use crate::labs::code::{Check, Halt, Reason};
+use crate::labs::code::{Check, Halt, Reason, State};
 use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -32,12 +32,13 @@ pub struct Exchange {
 pub enum Finding {
     /// The code of `node` has stopped.
     Halted { node: NodeId, halt: Halt },
-    /// n1 has `sent` more messages to the echo server than its `requests` allow.
-    TooManyEchoes { sent: u64, requests: u64 },
+    /// n1 has `sent` more messages to the echo server than the `allowed` number, while `open` of
+    /// its `requests` have no reply.
+    TooManyEchoes { sent: u64, allowed: u64, requests: u64, open: u64 },
     /// n1 has answered request `id` with `token` instead of `expected`.
     WrongToken { id: u64, token: Text, expected: Text },
-    /// n1 has not answered request `id`.
-    NoReply { id: u64 },
+    /// n1 has not answered request `id`, which it got at `arrived_us`.
+    NoReply { id: u64, arrived_us: u64 },
     /// No order explains the `wrong` answer together with the `others`.
     NotLinearizable { wrong: Exchange, others: Vec<Exchange> },
     /// A `read` has returned a value that holds one `write` twice.
@@ -58,16 +59,19 @@ pub enum Finding {
     OutOfOrder { node: NodeId, value: Text, origin: NodeId, earlier: Text },
     /// The `node` has not delivered its own post `value` in time.
     OwnPostLate { node: NodeId, value: Text },
-    /// The `node` has not delivered `value`, posted at `origin` and delivered `by` these living nodes.
-    NotDelivered { node: NodeId, value: Text, origin: NodeId, by: NodeSet },
+    /// The `node` has not delivered `value`, which was posted at `origin`. It has been delivered
+    /// `by` these living nodes, which include the origin unless that `has_crashed`.
+    NotDelivered { node: NodeId, value: Text, origin: NodeId, has_crashed: bool, by: NodeSet },
     /// The `node` does not show `field` as the challenge asks.
     FieldMissing { node: NodeId, field: &'static str },
     /// The `nodes` have both been leader in `term`.
     TwoLeaders { term: u64, nodes: [NodeId; 2] },
     /// The `node` leads `term`, in which it has `heard` only from these other servers.
     MinorityLeader { node: NodeId, term: u64, heard: NodeSet },
-    /// No leader lasts.
-    NoStableLeader,
+    /// No leader lasts. These are the running servers at the end, with their roles and terms.
+    NoStableLeader(Vec<(NodeId, State, u64)>),
+    /// The `node` shows a `term` below the `entry_term` of the last entry in its log.
+    TermBehindLog { node: NodeId, term: u64, entry_term: u64 },
     /// The `node` shows a `commit` above the `length` of its log.
     CommitBeyondLog { node: NodeId, commit: usize, length: usize },
     /// Two servers, or one twice, have committed these different `entries` at `index`.
@@ -103,7 +107,8 @@ impl Finding {
             | Self::OwnPostLate { .. } => Check::RightDeliveries,
             Self::FieldMissing { .. } => Check::FieldsShown,
             Self::TwoLeaders { .. } | Self::MinorityLeader { .. } => Check::OneLeader,
-            Self::CommitBeyondLog { .. }
+            Self::TermBehindLog { .. }
+            | Self::CommitBeyondLog { .. }
             | Self::CommitsDiffer { .. }
             | Self::CommitWithoutLeader { .. }
             | Self::CommitCanBeLost { .. }
@@ -111,7 +116,7 @@ impl Finding {
             Self::NoReply { .. }
             | Self::Unserved { .. }
             | Self::NotDelivered { .. }
-            | Self::NoStableLeader => Check::Progress,
+            | Self::NoStableLeader(_) => Check::Progress,
         }
     }
 
@@ -132,7 +137,7 @@ impl Finding {
             }
             Self::TwoLeaders { nodes, .. } => nodes.to_vec(),
             Self::CommitCanBeLost { by, node, .. } => vec![*by, *node],
-            Self::NoStableLeader => Vec::new(),
+            Self::NoStableLeader(_) => Vec::new(),
             Self::NotProposed { client: node, .. }
             | Self::Unserved { client: node, .. }
             | Self::WriteNotCommitted { server: node, .. }
@@ -144,6 +149,7 @@ impl Finding {
             | Self::NotDelivered { node, .. }
             | Self::FieldMissing { node, .. }
             | Self::MinorityLeader { node, .. }
+            | Self::TermBehindLog { node, .. }
             | Self::CommitBeyondLog { node, .. }
             | Self::CommitWithoutLeader { node, .. } => vec![*node],
         };
@@ -161,18 +167,18 @@ impl Finding {
                 let line = halt.line.map(|line| format!(" (line {line})")).unwrap_or_default();
                 format!("{} {}{line}.", name(node), halt.reason.predicate())
             }
-            Self::TooManyEchoes { sent, requests } => format!(
-                "n1 sent {sent} messages to n2 for {requests} request{}: more than one every 20 ms \
-                 for each request that was still open.",
-                if *requests == 1 { "" } else { "s" }
+            Self::TooManyEchoes { sent, allowed, requests, open } => format!(
+                "n1 sent {sent} messages to n2, where the budget allowed {allowed}. Requests so \
+                 far: {requests}; still without a reply: {open}."
             ),
             Self::WrongToken { id, token, expected } => format!(
                 "n1 answered request {id} with the token {token}, but n2's token for its text is \
                  \"{expected}\"."
             ),
-            Self::NoReply { id } => {
-                format!("n1 got request {id}, and had sent no reply 5 s after the last fault.")
-            }
+            Self::NoReply { id, arrived_us } => format!(
+                "n1 got request {id} at {} ms, and had sent no reply 5 s after the last fault.",
+                arrived_us / 1_000
+            ),
             Self::NotLinearizable { wrong, others } if others.is_empty() => {
                 format!("{}, which no order of the requests explains.", wrong.clause(names))
             }
@@ -221,15 +227,13 @@ impl Finding {
             Self::OwnPostLate { node, value } => {
                 format!("{} had not delivered its own post {value} after 100 ms.", name(node))
             }
-            Self::NotDelivered { node, value, origin, by } => format!(
-                "{value} was posted at {}{}, but {} had not delivered it 5 s after the last fault.",
+            Self::NotDelivered { node, value, origin, has_crashed, by } => format!(
+                "{value} was posted at {}{}. {} had not delivered it 5 s after the last fault{}{}.",
                 name(origin),
-                if by.is_empty() {
-                    String::new()
-                } else {
-                    format!(" and delivered by {}", list(by))
-                },
-                name(node)
+                if *has_crashed { ", which then crashed" } else { "" },
+                name(node),
+                if by.is_empty() { "" } else { ", unlike " },
+                list(by)
             ),
             Self::FieldMissing { node, field } => {
                 let kind = match *field {
@@ -253,9 +257,20 @@ impl Finding {
                     format!("only {}", list(heard))
                 }
             ),
-            Self::NoStableLeader => "For 5 s without faults, no running server was leader for a \
-                                     whole second with all the others in its term."
-                .to_owned(),
+            Self::NoStableLeader(servers) => {
+                let state = |(node, role, term): &(_, State, _)| {
+                    format!("{} is {} in term {term}", name(node), role.name())
+                };
+                format!(
+                    "For 5 s without faults, no leader lasted a second with all running servers \
+                     in its term. Now {}.",
+                    joined(servers.iter().map(state).collect())
+                )
+            }
+            Self::TermBehindLog { node, term, entry_term } => format!(
+                "{} is in term {term}, but its log already holds an entry of term {entry_term}.",
+                name(node)
+            ),
             Self::CommitBeyondLog { node, commit, length } => format!(
                 "{} shows entry {commit} as committed, but its log has length {length}.",
                 name(node)
@@ -270,8 +285,8 @@ impl Finding {
                 name(node)
             ),
             Self::CommitCanBeLost { index, term, by, node, voters } => format!(
-                "{} committed entry {index} of term {term}. {} lacks that entry, yet its log is at \
-                 least as up to date as that of {}, so it could be elected without it.",
+                "{0} committed entry {index} of term {term}, which {1} lacks. Yet {1}'s log is at \
+                 least as up to date as that of {2}, so {1} could be elected without that entry.",
                 name(by),
                 name(node),
                 list(&voters.without(*node))

@@ -1,7 +1,7 @@
 //! The checks of an election, on the fields `role` and `term`.
 
 use super::{Finding, World};
-use crate::labs::code::node::Server;
+use crate::labs::code::node::{Server, Shown};
 use crate::labs::code::{State, Trigger};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -64,13 +64,10 @@ impl Leaders {
     }
 
     pub(super) fn observe_stability(&mut self, world: &World<'_>) {
-        let running = || {
-            let up = world.nodes().filter(|node| node.up);
-            up.filter_map(|node| Some((node.id, &node.process().server()?.shown)))
-        };
-        let leader = running().find(|(_, shown)| shown.role == Some(State::Leader));
+        let leader = running(world).find(|(_, shown)| shown.role == Some(State::Leader));
         let leader = leader.and_then(|(id, shown)| Some((id, shown.term?)));
-        let leader = leader.filter(|(_, term)| running().all(|(_, it)| it.term == Some(*term)));
+        let leader =
+            leader.filter(|(_, term)| running(world).all(|(_, it)| it.term == Some(*term)));
         self.reign = leader.map(|(id, term)| {
             let same = self.reign.filter(|reign| (reign.0, reign.1) == (id, term));
             same.unwrap_or((id, term, world.now_us()))
@@ -81,7 +78,14 @@ impl Leaders {
     }
 
     /// Returns the time since which there has been no stable leader, if there is none.
-    pub(super) fn instability(&self) -> Option<(u64, Finding)> {
-        self.unstable_us.map(|since_us| (since_us, Finding::NoStableLeader))
+    pub(super) fn instability(&self, world: &World<'_>) -> Option<(u64, Finding)> {
+        let states = running(world).filter_map(|(node, it)| Some((node, it.role?, it.term?)));
+        self.unstable_us.map(|since_us| (since_us, Finding::NoStableLeader(states.collect())))
     }
+}
+
+/// Lists the fields of the servers that are up.
+fn running<'a>(world: &World<'a>) -> impl Iterator<Item = (NodeId, &'a Shown)> {
+    let up = world.nodes().filter(|node| node.up);
+    up.filter_map(|node| Some((node.id, &node.process().server()?.shown)))
 }

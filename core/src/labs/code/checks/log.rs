@@ -27,6 +27,11 @@ impl Committed {
         if !shown.has_log || shown.log.last().is_some_and(|entry| entry.term == 0) {
             return missing("log");
         }
+        // A server's term never falls, and it takes entries only in their term or later (figure 2).
+        let (term, entry_term) = (shown.term?, shown.log.last().map_or(0, |entry| entry.term));
+        if term < entry_term {
+            return Some(Finding::TermBehindLog { node, term, entry_term });
+        }
         if commit > shown.log.len() {
             return Some(Finding::CommitBeyondLog { node, commit, length: shown.log.len() });
         }

@@ -185,7 +185,7 @@ impl Checks {
             Challenge::Broadcast | Challenge::CausalOrder => {
                 self.posts.oldest(self.servers().minus(self.crashed))
             }
-            Challenge::Election => self.leaders.instability(),
+            Challenge::Election => self.leaders.instability(world),
             _ => {
                 let clients = (self.names.servers..).map(NodeId).zip(&self.clients);
                 let up = clients.filter(|(id, _)| world.node(*id).up);

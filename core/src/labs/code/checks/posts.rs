@@ -110,7 +110,8 @@ impl Posts {
         });
         let (node, value, post) = missing.min_by_key(|(_, _, post)| post.moved_us)?;
         let (origin, by) = (post.origin, post.delivered.intersection(living));
-        Some((post.moved_us, Finding::NotDelivered { node, value: value.clone(), origin, by }))
+        let (value, has_crashed) = (value.clone(), !living.contains(origin));
+        Some((post.moved_us, Finding::NotDelivered { node, value, origin, has_crashed, by }))
     }
 
     /// Finds a post that its own node has not delivered in time.

@@ -22,6 +22,14 @@ const TIMEOUT: Timer = Timer::Seventh;
 /// The pause before a redirect is followed.
 const REDIRECT_US: u64 = 5 * MILLISECOND_US;
 
+/// Posts come in bursts of this length, one in each period. Endless posts would hide a node that
+/// delivers a held post only when the next one arrives.
+const BURST_US: u64 = 2_300 * MILLISECOND_US;
+const BURST_PERIOD_US: u64 = 10_000 * MILLISECOND_US;
+
+/// The time within which all clients make their first proposals, so that these compete.
+const FIRST_PROPOSAL_US: u64 = 25 * MILLISECOND_US;
+
 /// The random streams for the contents of requests, and for pauses and servers.
 const CONTENTS: usize = 0;
 const TIMING: usize = 1;
@@ -155,7 +163,14 @@ impl Client {
 
     /// Waits for a random time before the next request.
     pub(super) fn pause(&self, context: &mut Context<'_>) {
-        let pause_us = context.random_between(TIMING, MILLISECOND_US, self.max_pause_us);
+        let is_first_proposal = self.challenge == Challenge::Decision && self.call.is_none();
+        let max_us = if is_first_proposal { FIRST_PROPOSAL_US } else { self.max_pause_us };
+        let mut pause_us = context.random_between(TIMING, MILLISECOND_US, max_us);
+        let phase_us = context.now_us() % BURST_PERIOD_US;
+        let posts = matches!(self.challenge, Challenge::Broadcast | Challenge::CausalOrder);
+        if posts && phase_us + pause_us > BURST_US {
+            pause_us += BURST_PERIOD_US - phase_us;
+        }
         context.set_timer(PAUSE, pause_us);
     }
 
@@ -178,7 +193,7 @@ impl Client {
             return self.end(Outcome::Abandoned, context);
         }
         if timer == TIMEOUT {
-            self.target = NodeId((self.target.0 + 1) % self.names.servers);
+            self.target = self.next_server();
         }
         self.send(context);
     }
@@ -205,9 +220,18 @@ impl Client {
         }
     }
 
+    const fn next_server(&self) -> NodeId {
+        NodeId((self.target.0 + 1) % self.names.servers)
+    }
+
     fn begin(&mut self, context: &mut Context<'_>) {
         let request = self.draw(context);
-        if !matches!(self.challenge, Challenge::Echo | Challenge::RaftStore) {
+        // The first proposals go to different servers. The store's client stays with its leader.
+        let is_staying = matches!(self.challenge, Challenge::Echo | Challenge::RaftStore)
+            || self.challenge == Challenge::Decision && self.call.is_none();
+        if self.call.as_ref().is_some_and(|call| call.outcome == Outcome::Abandoned) {
+            self.target = self.next_server();
+        } else if !is_staying {
             let server = context.random_between(TIMING, 0, u64::from(self.names.servers) - 1);
             self.target = NodeId(server.try_into().expect("the number is that of a server"));
         }

@@ -73,7 +73,7 @@ pub(in crate::labs::code) struct Server {
     given: SharedSet<(NodeId, Text)>,
     pub(in crate::labs::code) disk: Disk,
     pub(in crate::labs::code) budget: Budget,
-    /// The fields. A node that is down keeps its last ones, because only its code can read its disk.
+    /// The fields. A node that is down keeps its last ones: only its code can read its disk.
     pub(in crate::labs::code) shown: Shown,
     pub(in crate::labs::code) halt: Option<Halt>,
     pub(in crate::labs::code) activity: Rc<Activity>,
