@@ -12,6 +12,9 @@ use lockstep_core::labs::code::search::{DEFAULT_RUNS, attempt};
 use lockstep_core::labs::code::{Challenge, Check, MANIFEST};
 use serde::Deserialize;
 
+/// The bugs that need more runs than a test makes by default. The manual names them.
+const RARE: [&str; 2] = ["promise-not-saved", "any-accepted-value-taken"];
+
 /// A wrong program: a file, or a right solution with edits.
 #[derive(Deserialize)]
 struct Wrong {
@@ -58,7 +61,7 @@ fn passes_right_and_fails_wrong(challenge: Challenge) {
         });
         let failure = attempt(challenge, &Program::new(&source), seed).failure;
         assert_eq!(failure.map(|it| it.violation.check.name()), Some(&*check), "{name}");
-        assert!(seed < DEFAULT_RUNS, "a test does not find {name}");
+        assert_eq!(seed >= DEFAULT_RUNS, RARE.contains(&&*name), "{name} at seed {seed}");
     }
 
     // The starter fails soon, and not by an error.
