@@ -35,7 +35,7 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
   withPage({ width: 390, height: 844, fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.locator(".door", { hasText: "Exercises" }).click();
-    await page.locator(".exercise-list").waitFor();
+    await page.locator(".exercise-list").first().waitFor();
     await assertAccessible(page);
     await page.locator('a[href="#exercise=two-leaders"]').click();
     await page.getByLabel("What is your student number?").fill("A11.2021.13456");

@@ -142,7 +142,7 @@ test("a phone finds the editor, edits, and watches the failure", () =>
     const fragment = await share(page);
     await page.goto("about:blank");
     await open(page, { fragment });
-    await banner(page, "Run ini gagal");
+    await banner(page, "Simulasi ini gagal");
     await button(page, "Kode").tap();
     await page.locator(".cm-line.error").getByText("oops").waitFor();
   }));

@@ -14,7 +14,8 @@ const theme = EditorView.theme({
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.6" },
   ".cm-content": { padding: "8px 0" },
-  ".cm-line": { padding: "0 8px" },
+  // The rest of a wrapped line is indented, so that it does not look like a statement.
+  ".cm-line": { padding: "0 8px 0 calc(8px + 6ch)", textIndent: "-6ch" },
   ".cm-gutters": { border: "0", background: "var(--panel)", color: "var(--quiet)" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "2.75em", paddingRight: "8px" },
   ".cm-cursor": { borderLeft: "2px solid var(--ink)" },
@@ -33,6 +34,7 @@ const theme = EditorView.theme({
   ".error": { background: tint("fault", 12), boxShadow: "inset 3px 0 var(--fault)" },
   ".badge": {
     float: "right",
+    textIndent: "0",
     padding: "0 10px",
     borderRadius: "1em",
     background: "var(--accent)",

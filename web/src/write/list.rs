@@ -1,10 +1,11 @@
 //! The challenges as the rest of the page names them: their titles, addresses and cards.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
 use yew::prelude::*;
 
 use crate::exercise::list::tick;
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, words};
 
 /// The fragment of the editor's address. A challenge's own adds `=` and its name.
 pub(crate) const ADDRESS: &str = "write";
@@ -49,23 +50,16 @@ pub(crate) fn record(challenge: Challenge) -> String {
 pub(crate) const fn door(language: Language) -> [&'static str; 2] {
     choose!(
         language,
-        ["Write your own", "Code a node, then test it"],
-        ["Tulis sendiri", "Tulis kode node, lalu uji"],
+        ["Write your own", "Code it, then test it"],
+        ["Tulis sendiri", "Tulis kode, lalu uji"],
     )
 }
 
 /// Returns the title of a challenge.
-pub(crate) const fn title(challenge: Challenge, language: Language) -> &'static str {
+pub(crate) fn title(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
         Challenge::Blank => choose!(language, "Blank", "Bebas"),
-        Challenge::Echo => "Echo",
-        Challenge::ExactlyOnce => choose!(language, "Exactly once", "Tepat sekali"),
-        Challenge::Broadcast => "Broadcast",
-        Challenge::CausalOrder => choose!(language, "Causal order", "Urutan kausal"),
-        Challenge::Register => "Register",
-        Challenge::Election => choose!(language, "Election", "Pemilihan"),
-        Challenge::Decision => choose!(language, "One decision", "Satu keputusan"),
-        Challenge::RaftStore => choose!(language, "Raft store", "Store Raft"),
+        _ => words(Lab::Code).term(language, challenge.name()),
     }
 }
 
@@ -128,7 +122,7 @@ pub(crate) fn cards(language: Language, is_solved: &dyn Fn(&str) -> bool) -> Htm
                 { choose!(
                     language,
                     "Implement a node in JavaScript. Test finds a run that breaks it.",
-                    "Implementasikan node dalam JavaScript. Uji mencari run yang menggagalkannya.",
+                    "Implementasikan node dalam JavaScript, lalu cari simulasi yang gagal.",
                 ) }
             </p>
             <ul class="exercise-cards">{ for in_order().map(card) }</ul>

@@ -126,7 +126,8 @@ fn a_test_opens_its_shrunk_failure_and_the_next_one_tries_it_first() {
     let banner = tab.banner().expect("the starter fails");
     assert!(banner.verdict.starts_with("Run 1 (seed 0) failed: "), "{banner:?}");
     assert!(banner.headline.contains("no reply"), "{banner:?}");
-    assert_eq!(tab.model.run.session.choices().len(), 1, "one lost message is enough");
+    assert!(banner.remark.starts_with("Shortened from"), "{banner:?}");
+    assert!(tab.model.run.session.choices().len() <= 2, "a lost message is enough");
 
     let mut reader = Tab::at(&tab.model.scenario().encode(), &Memory::default());
     assert_eq!(reader.banner().map(|it| it.headline).as_ref(), Some(&banner.headline));
@@ -134,7 +135,12 @@ fn a_test_opens_its_shrunk_failure_and_the_next_one_tries_it_first() {
     assert_eq!(reader.banner(), None);
 
     seek(&mut tab.model, 0);
-    assert_eq!(tab.banner(), Some(banner), "it stays while the cursor goes back");
+    tab.edit("// another try");
+    tab.act(Action::ShowRunCode);
+    assert_eq!(tab.writing().text(), Challenge::Echo.starter());
+    tab.act(Action::ShowDraft);
+    assert_eq!(tab.banner(), Some(banner), "it stays with its run");
+    tab.act(Action::Reset);
     let mut later = Tab::at("write=echo", &tab.memory);
     later.act(Action::Test);
     later.work();
@@ -187,7 +193,7 @@ fn a_pass_takes_every_seed_once_and_ticks_only_the_users_own_code() {
     let mut tab = Tab::at(&link_with("// theirs"), &Memory::default());
     tab.act(Action::Test);
     assert_eq!(pass_all(&mut tab), Vec::from_iter(0..300));
-    assert!(tab.banner().is_some_and(|it| it.remark.contains("no proof")) && !is_ticked(&tab));
+    assert!(tab.banner().is_some_and(|it| it.headline.contains("no proof")) && !is_ticked(&tab));
     tab.act(Action::TestMore);
     assert_eq!(pass_all(&mut tab), Vec::from_iter(300..1_300));
 

@@ -40,6 +40,8 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
             return version.map(|text| replace(writing, text)).unwrap_or_default();
         }
         Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
+        // The user's own run stays open, since it may be a failure that is being studied.
+        Action::ShowDraft if run.origin == Origin::Own => show(writing, None),
         Action::ShowDraft => return choose(writing, writing.challenge),
         Action::Save => {
             let name = format!("{}.js", writing.challenge.name());

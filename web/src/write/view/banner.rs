@@ -56,10 +56,11 @@ impl Banner {
     fn passed(writing: &Writing, tally: Tally, language: Language) -> Self {
         let title = list::title(writing.challenge, language);
         let faults = tasks::task(writing.challenge, language).faults;
+        let [headline, remark] = words::passed(language, tally, faults);
         Self {
             verdict: say!(language, "Passed: {title}", "Lolos: {title}"),
-            headline: words::passed(language, tally),
-            remark: format!("{faults} {}", words::no_proof(language)),
+            headline,
+            remark,
             failure_step: None,
         }
     }
@@ -101,6 +102,6 @@ fn after_pass(writing: &Writing, page: &Page<Action>) -> Html {
         let label = say!(language, "Next: {title}", "Lanjut: {title}");
         button(page, "button strong", &label, Action::Choose(next))
     });
-    let more = say!(language, "Try {runs} more runs", "Coba {runs} run lagi");
+    let more = say!(language, "Try {runs} more runs", "Coba {runs} simulasi lagi");
     html! { <>{ button(page, "button", &more, Action::TestMore) }{ for next }</> }
 }

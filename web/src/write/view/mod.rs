@@ -114,7 +114,7 @@ fn head(writing: &Writing, page: &Page<Action>) -> Html {
     let [run, test, stop, keys] = choose!(
         language,
         ["Run", "Test", "Stop", "Run has no faults. Test (Ctrl+Enter) searches for a failure."],
-        ["Jalankan", "Uji", "Hentikan", "Uji (Ctrl+Enter) mencari run yang gagal."],
+        ["Jalankan", "Uji", "Hentikan", "Uji (Ctrl+Enter) mencari simulasi yang gagal."],
     );
     // One button for both, so that it keeps the focus.
     let (label, action) =
@@ -180,7 +180,7 @@ fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
         let [text, label] = choose!(
             page.language,
             ["The run shows an earlier version of this code.", "Show that version"],
-            ["Run ini menampilkan versi kode sebelumnya.", "Lihat versi itu"],
+            ["Simulasi ini memakai versi kode sebelumnya.", "Lihat versi itu"],
         );
         (text, label, Action::ShowRunCode)
     };

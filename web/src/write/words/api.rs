@@ -10,7 +10,7 @@ const API: [[&str; 3]; 20] = [
     [
         "on(type, (message, from) => …)",
         "Handles messages of a type. It may be async. A message without a handler is an error.",
-        "Menangani pesan dengan tipe ini. Boleh async. Pesan tanpa handler adalah error.",
+        "Menangani pesan dengan tipe ini. Boleh async. Pesan tanpa handler adalah galat.",
     ],
     [
         "send(to, { type, … })",
@@ -55,7 +55,7 @@ const API: [[&str; 3]; 20] = [
     [
         "assert(condition, text)",
         "Fails the run unless the condition holds.",
-        "Menggagalkan run jika kondisinya tidak terpenuhi.",
+        "Menggagalkan simulasi jika kondisinya tidak terpenuhi.",
     ],
     ["now()", "Returns this node's clock, in ms.", "Mengembalikan jam node ini, dalam ms."],
     [
@@ -97,8 +97,8 @@ pub(in crate::write) const fn notes(language: Language) -> [&'static str; 2] {
             "Berkas Anda dijalankan dari atas di setiap node, tiap kali node itu mulai. Crash \
              menghapus semuanya kecuali disk. Tidak ada Date, fetch, atau import.",
             "Batas per node: memori 16 MB, disk 1 MB, 1.000 timer, 1.000 pesan atau 1 MB per \
-             detik, 32 field, dan keluaran 256 KB per event. Loop tanpa akhir dihentikan. Error \
-             atau batas yang terlampaui menghentikan node dan menggagalkan run.",
+             detik, 32 field, dan keluaran 256 KB per event. Loop tanpa akhir dihentikan. Galat \
+             atau batas yang terlampaui menghentikan node dan menggagalkan simulasi.",
         ],
     )
 }

@@ -28,8 +28,8 @@ pub(super) fn problem(language: Language, problem: Problem) -> String {
             language,
             "The test could not run, because its web worker failed. This says nothing about your \
              code. Check the connection, and test again.",
-            "Uji tidak dapat berjalan karena web worker-nya gagal. Ini bukan soal kode Anda. \
-             Periksa koneksi, lalu uji lagi.",
+            "Pengujian tidak dapat berjalan karena web worker-nya gagal. Ini bukan soal kode \
+             Anda. Periksa koneksi, lalu uji lagi.",
         ),
         Problem::LongFile(bytes) => {
             let length = too_long(language, bytes);
@@ -61,7 +61,7 @@ pub(super) fn progress(language: Language, test: &Test) -> String {
         }
         _ => {
             let [done, all] = [test.tally.seeds, test.all_seeds()].map(grouped);
-            say!(language, "{done} of {all} runs passed …", "{done} dari {all} run lolos …")
+            say!(language, "{done} of {all} runs passed …", "{done} dari {all} simulasi lolos …")
         }
     }
 }
@@ -69,9 +69,12 @@ pub(super) fn progress(language: Language, test: &Test) -> String {
 fn run(language: Language, subject: &Subject) -> String {
     match subject {
         Subject::Earlier(_) => {
-            say!(language, "An earlier test's run", "Run dari uji sebelumnya")
+            say!(language, "An earlier test's run", "Simulasi dari pengujian sebelumnya")
         }
-        Subject::Seed(seed) => format!("Run {} (seed {seed})", seed + 1),
+        Subject::Seed(seed) => {
+            let number = seed + 1;
+            say!(language, "Run {number} (seed {seed})", "Simulasi {number} (seed {seed})")
+        }
     }
 }
 
@@ -79,7 +82,7 @@ fn run(language: Language, subject: &Subject) -> String {
 pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str) -> String {
     let run = match outcome {
         Some(Outcome::Failed { subject, .. }) => run(language, subject),
-        _ => say!(language, "This run", "Run ini"),
+        _ => say!(language, "This run", "Simulasi ini"),
     };
     say!(language, "{run} failed: {title}", "{run} gagal: {title}")
 }
@@ -87,7 +90,7 @@ pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str)
 /// Says how many of a failed run's `before` moves are `left`.
 pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
     let moves = match left {
-        0 => say!(language, "It needs no fault to fail.", "Run ini gagal tanpa gangguan."),
+        0 => say!(language, "It needs no fault to fail.", "Ini gagal tanpa gangguan."),
         1 if before > 1 => say!(
             language,
             "Shortened from {before} moves to the one below.",
@@ -104,36 +107,35 @@ pub(super) fn shortened(language: Language, before: usize, left: usize) -> Strin
     say!(
         language,
         "{moves} Your next test tries it first.",
-        "{moves} Uji berikutnya mencobanya lebih dulu.",
+        "{moves} Pengujian berikutnya mencobanya lebih dulu.",
     )
 }
 
-/// Returns the headline of a pass.
-pub(super) fn passed(language: Language, tally: Tally) -> String {
+/// Returns the headline of a pass, and the remark on what was tried. `kinds` describes the faults.
+pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 2] {
     let [runs, faults, steps] =
         [tally.seeds + tally.earlier, tally.faults, tally.steps].map(grouped);
-    say!(
-        language,
-        "No check failed in {runs} runs, with {faults} faults and repairs in {steps} steps.",
-        "Tak ada uji dilanggar dalam {runs} run, dengan {faults} gangguan dan pemulihan dalam \
-         {steps} langkah.",
-    )
-}
-
-pub(super) const fn no_proof(language: Language) -> &'static str {
-    choose!(
-        language,
-        "This is no proof: a bug can hide in a run that was not tried.",
-        "Ini bukan bukti: bug bisa bersembunyi di run yang belum dicoba.",
-    )
+    [
+        say!(
+            language,
+            "No check failed in {runs} runs. That is no proof.",
+            "Tak ada uji dilanggar dalam {runs} simulasi. Ini bukan bukti.",
+        ),
+        say!(
+            language,
+            "They had {steps} steps, with {faults} faults and repairs. {kinds}",
+            "Semuanya berisi {steps} langkah, dengan {faults} gangguan dan pemulihan. {kinds}",
+        ),
+    ]
 }
 
 /// Names the earlier version with this index, of which 0 is the newest.
 pub(super) fn version(language: Language, index: usize, text: &str) -> String {
     let (number, lines, bytes) = (index + 1, text.lines().count(), grouped(text.len() as u64));
+    let plural = if lines == 1 { "" } else { "s" };
     say!(
         language,
-        "{number} back: lines {lines}, bytes {bytes}",
+        "{number} back: {lines} line{plural}, {bytes} bytes",
         "Mundur {number}: {lines} baris, {bytes} byte",
     )
 }
