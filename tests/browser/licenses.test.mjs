@@ -40,6 +40,7 @@ test("the page has the notice of each package in it, and of no tool", async () =
     ["quickjs-wasi", "Vercel"],
     ["QuickJS-ng", "Fabrice Bellard"],
     ["mediabunny", "Mozilla Public License"],
+    ["@codemirror/view", "Marijn Haverbeke"],
   ]) {
     assert.ok(textsUnder(text, name).includes(notice), name);
   }
