@@ -46,8 +46,8 @@ test("code that breaks a limit stops with a message, at the command line's step,
     for (const [body, message] of [
       ["for (;;);", "did not finish one event within its limit on work"],
       ["(function deeper() { deeper(); })();", "nested its calls or values too deeply"],
-      ['for (;;) send("n2", { type: "flood", text: "x".repeat(9_000) });', "over 256 KB in one event"],
-      ['for (const all = []; ; ) all.push("x".repeat(1e6) + all.length, new Array(1e5).fill(0));', "used up its 16 MB of memory"],
+      ['for (let i = 0; i < 1_600; i++) send("n2", { type: "flood" });', "kept sending over 1,000 messages or 1 MB a second"],
+      ['for (const all = []; ; ) all.push("x".repeat(1e6));', "used up its 16 MB of memory"],
     ]) {
       const { link, digest } = await runOf(`on("flood", () => {});\nif (me === "n1") setTimeout(() => { ${body} }, 10);`);
       await page.evaluate((link) => globalThis.lockstep.open(link), link);
@@ -70,7 +70,7 @@ test("markup in names, values, console lines and errors stays text", () =>
       `const bad = "${markup}";
       show(() => ({ role: bad, [bad]: bad, log: [{ term: 1, bad }] }));
       save(bad, bad);
-      console.log(bad);
+      setTimeout(() => console.log(bad), 5);
       on(bad, () => { throw new Error(bad); });
       setTimer(bad, 10, () => send("n2", { type: bad, [bad]: bad }));`,
     );

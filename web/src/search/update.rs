@@ -33,6 +33,8 @@ const READ_STEPS: u64 = 8_000;
 const SCOUTED_STEPS: u64 = 6_000;
 /// How many steps around the selected event its cone is looked for.
 const CONE_STEPS: u64 = 400;
+/// The same in a run of users' code.
+const CODE_CONE_STEPS: u64 = 150;
 /// A cone of more steps is not looked for.
 const MAX_CONE_STEPS: u64 = 12_000;
 
@@ -334,7 +336,12 @@ pub(crate) fn find_cone(
         _ => return search.cone.take().is_some(),
     };
     let step = selected.step();
-    let around = (step.saturating_sub(CONE_STEPS), step + CONE_STEPS);
+    // The events are replayed at once, and a step of users' code takes much longer.
+    let (near, most) = match session.config().program() {
+        Some(_) => (CODE_CONE_STEPS, 2 * CODE_CONE_STEPS),
+        None => (CONE_STEPS, MAX_CONE_STEPS),
+    };
+    let around = (step.saturating_sub(near), step + near);
     let shown = timeline_data.map(|timeline_data| {
         // A message that arrives within the timeline data may have been sent before its start.
         let sent = timeline_data
@@ -345,8 +352,7 @@ pub(crate) fn find_cone(
         let first = sent.min().unwrap_or(step).min(timeline_data.first()).min(step);
         (first, timeline_data.last().max(step))
     });
-    let (first, last) =
-        shown.filter(|(first, last)| last - first <= MAX_CONE_STEPS).unwrap_or(around);
+    let (first, last) = shown.filter(|(first, last)| last - first <= most).unwrap_or(around);
     if search.cone.is_some() && (search.cone_of == (first, last) || run.player.playing) {
         return false;
     }

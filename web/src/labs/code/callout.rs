@@ -23,7 +23,8 @@ pub(super) fn lines(
 ) -> Vec<(&'static str, String)> {
     let most = usize::from(CALLOUT_LINES) - 1;
     if let Some(halt) = &server.halt {
-        return wrapped(&language.halt(halt), room, most).map(|line| ("halt", line)).collect();
+        let lines = wrapped(language.halt(halt).split_whitespace(), " ", room, most);
+        return lines.into_iter().map(|line| ("halt", line)).collect();
     }
     let bare = |json: &str| json.trim_matches('"').to_owned();
     let change = |Change { field, old, new }: &Change| {
@@ -33,26 +34,32 @@ pub(super) fn lines(
     // Short values first: a saved log would hide them.
     let (short, long): (Vec<_>, Vec<_>) = server.disk.iter().partition(|(_, it)| it.len() <= 12);
     let saved = short.into_iter().chain(long).map(|(key, value)| format!("{key} {}", bare(value)));
-    let saved = saved.collect::<Vec<_>>().join(", ");
-    let saved = if saved.is_empty() { choose!(language, "nothing", "kosong") } else { &saved };
-    let disk = format!("{} {saved}", choose!(language, "on disk:", "di disk:"));
-    lines.extend(wrapped(&disk, room, (most - lines.len()).min(2)).map(|line| ("disk", line)));
+    let mut saved: Vec<_> = saved.collect();
+    saved.extend(saved.is_empty().then(|| choose!(language, "nothing", "kosong").to_owned()));
+    saved[0].insert_str(0, choose!(language, "on disk: ", "di disk: "));
+    let saved = wrapped(saved.iter().map(String::as_str), ", ", room, (most - lines.len()).min(2));
+    lines.extend(saved.into_iter().map(|line| ("disk", line)));
     lines
 }
 
-/// Breaks a text into at most `most` lines of `room` letters. The last line takes the rest.
-fn wrapped(text: &str, room: usize, most: usize) -> impl Iterator<Item = String> + use<> {
+/// Joins words into at most `most` lines of `room` letters. The last line takes the rest.
+fn wrapped<'a>(
+    words: impl Iterator<Item = &'a str>,
+    gap: &str,
+    room: usize,
+    most: usize,
+) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
+    for word in words {
         let is_last = lines.len() == most;
         match lines.last_mut() {
             Some(line) if is_last || line.chars().count() + word.chars().count() < room => {
-                line.extend([" ", word]);
+                line.extend([gap, word]);
             }
             _ => lines.push(word.to_owned()),
         }
     }
-    lines.into_iter()
+    lines
 }
 
 pub(super) fn callout(shown: &Shown<'_>, area: Area, server: &ServerPicture) -> Html {

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Names;
 
 use crate::geometry::rows::{in_a_row, rows};
-use crate::geometry::{Area, Body, Form, LOWEST, Layout, Point, RING_GAP, Room};
+use crate::geometry::{Area, Form, LOWEST, Layout, Point, RING_GAP, Room};
 use crate::table::Own;
 
 /// The height of a line of text.
@@ -41,7 +41,7 @@ struct Ring {
 impl Ring {
     fn new(servers: u8, area: Area) -> Self {
         let below = LINE * f64::from(LINES) + 2.0 * HALO;
-        let radius = ((area.height / 2.0 - below) / 2.0).min(38.0);
+        let radius = ((area.height / 2.0 - below) / 2.0).min(if servers > 3 { 31.0 } else { 38.0 });
         let width = (area.width / f64::from(in_a_row(servers)) - MARGIN).min(SERVER_WIDTH.1);
         let size = (width, 2.0 * radius + below);
         let slots = rows(servers, area, size).into_iter().map(|it| Area::around(it, size));
@@ -55,16 +55,13 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         Form::Wide => side_by_side(names, room),
         Form::Narrow => above_each_other(names, frame.width),
     };
-    let disc = |slot: &Area| Body::Disc {
-        centre: Point::new(slot.middle(), slot.top + HALO + ring.radius),
-        radius: ring.radius + RING_GAP,
-    };
+    let centre = |slot: &Area| Point::new(slot.middle(), slot.top + HALO + ring.radius);
     Layout {
         width,
         height,
         radius: ring.radius,
-        others: ring.slots.iter().map(disc).chain(clients.into_iter().map(Area::card)).collect(),
-        speakers: Some(names.servers.into()),
+        servers: ring.slots.iter().map(centre).collect(),
+        others: clients.into_iter().map(Area::card).collect(),
         own: Some(Own::new(Places { callout, server_width: ring.slots[0].width })),
         ..frame
     }

@@ -6,15 +6,20 @@ use yew::prelude::*;
 
 use crate::words::{Language, choose, say};
 
-/// Draws a list of pairs under a title, or nothing if there are none.
+/// The most rows of a list that is unfolded at first. A longer one would hide the timers.
+const MAX_UNFOLDED: usize = 6;
+
+/// Draws a list of pairs that folds under its title, or nothing if there are none.
 fn section(title: String, rows: Vec<(String, String)>) -> Html {
     let row = |(index, (name, value)): (usize, (String, String))| {
         html! { <div key={index}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     html! {
         if !rows.is_empty() {
-            <h3 class="section">{ title }</h3>
-            <dl class="code-rows">{ for rows.into_iter().enumerate().map(row) }</dl>
+            <details open={rows.len() <= MAX_UNFOLDED}>
+                <summary>{ title }</summary>
+                <dl class="code-rows">{ for rows.into_iter().enumerate().map(row) }</dl>
+            </details>
         }
     }
 }

@@ -15,7 +15,7 @@ mod tests;
 use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
-use lockstep_core::labs::code::{Challenge, LINE_FIELD, Picture, message_kinds};
+use lockstep_core::labs::code::{Challenge, ClientPicture, LINE_FIELD, Picture, message_kinds};
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -30,6 +30,7 @@ use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
 use crate::run::Run;
 use crate::stage::drawn::shortened;
+use crate::stage::links::line;
 use crate::ui::Page;
 use crate::words::{Language, words};
 
@@ -72,6 +73,16 @@ impl Drawing for CodeDrawing {
             )
         };
         (view.picture().map_or(subject, title), states)
+    }
+
+    /// Draws a line from each client to the server that it has asked last.
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        let scene = &shown.run.scene;
+        let clients = scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.clients);
+        let target = |ClientPicture { node, target }: &ClientPicture| {
+            line("target", scene.layout.link(node.index(), target.index()), node.0.to_string())
+        };
+        html! { <g>{ for clients.map(target) }</g> }
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {

@@ -103,7 +103,8 @@ pub(super) fn server(
     let lines: Vec<_> = lines.chain(delivered.map(|text| ("delivered", text))).collect();
     let top = |line: usize| radius + HALO + LINE * real(line as u64);
     let line = |(index, (class, text)): (usize, &(&'static str, String))| {
-        html! { <g key={index}>{ fitted(class, Point::new(0.0, top(index) + 11.0), text, width) }</g> }
+        let at = Point::new(0.0, top(index) + 11.0);
+        html! { <g key={index}>{ fitted(class, at, text, width) }</g> }
     };
 
     let name = node.name.to_string();
