@@ -339,7 +339,7 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
 #[test]
 fn in_every_lab_the_effects_of_a_step_stand_under_their_cause() {
     let mut with_effects = Vec::new();
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         let mut model = page();
         open_requests(&mut model, lab);
         act(&mut model, [Action::Page(Page::Tab(Tab::Events))]);

@@ -155,7 +155,7 @@ mod tests {
     /// What can be asked at the end of the first story of a lab, with the answers.
     fn asked(lab: Lab) -> Vec<(String, String)> {
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
-        let scenario = stories.next().expect("every lab has stories").scenario();
+        let scenario = stories.next().expect("the lab has stories").scenario();
         let mut session = scenario.open();
         session.go(Goal::Moment(Moment::after(scenario.until_us)));
         let queries = session.queries().into_iter();
@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn every_query_is_a_question_and_every_answer_a_statement() {
         let language = Language::English;
-        for lab in Lab::ALL {
+        for lab in Lab::with_protocol() {
             let asked = asked(lab);
             for (query, answer) in &asked {
                 let question = language.question(lab, query);
