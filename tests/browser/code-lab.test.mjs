@@ -47,7 +47,7 @@ test("code that breaks a limit stops with a message, at the command line's step,
       ["for (;;);", "did not finish one event within its limit on work"],
       ["(function deeper() { deeper(); })();", "nested its calls or values too deeply"],
       ['for (let i = 0; i < 1_600; i++) send("n2", { type: "flood" });', "kept sending over 1,000 messages or 1 MB a second"],
-      ['for (const all = []; ; ) all.push("x".repeat(1e6));', "used up its 16 MB of memory"],
+      ['for (let all = "x".repeat(1e5); ; ) all = [all, all].join("");', "used up its 16 MB of memory"],
     ]) {
       const { link, digest } = await runOf(`on("flood", () => {});\nif (me === "n1") setTimeout(() => { ${body} }, 10);`);
       await page.evaluate((link) => globalThis.lockstep.open(link), link);
