@@ -42,6 +42,9 @@ pub(crate) struct Engine<'a> {
 impl<'a> Engine<'a> {
     fn new(instance: &'a mut dyn Instance, handles: Handles) -> Self {
         instance.set_counters(FULL);
+        // Rejections after an event's end, as in `show`, are no part of the memory. They must not
+        // reach a later event, or the next heap that uses the instance.
+        instance.take_rejections();
         Self { instance, handles, taken: 0 }
     }
 

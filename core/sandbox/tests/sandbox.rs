@@ -106,6 +106,13 @@ fn a_rejection_is_an_error_unless_it_is_handled() {
 }
 
 #[test]
+fn a_late_rejection_does_not_tell_a_heap_from_its_copy() {
+    let heap = start("show(() => { Promise.reject(1); return {}; }); on('poke', () => {});").heap;
+    let [first, second] = [heap.clone(), heap].map(|heap| heap.unwrap().handle(POKE));
+    assert_eq!((first.heap.err(), first.fuel), (second.heap.err(), second.fuel));
+}
+
+#[test]
 fn the_code_reaches_nothing_outside() {
     let names = "fetch document localStorage Date WebAssembly process require std os performance";
     for name in names.split(' ') {
