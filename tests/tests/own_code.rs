@@ -237,6 +237,17 @@ fn a_fault_outside_the_challenge_voids_a_check_instead_of_failing_it() {
 }
 
 #[test]
+fn a_late_failure_gives_way_to_an_earlier_one_of_another_seed() {
+    let source = "const starts = load('starts', 0) + 1; save('starts', starts);
+        on('request', () => {}); setTimeout(() => assert(starts < 2 || now() < 1500), 1);";
+    let attempt = |seed| search::attempt(Challenge::Blank, &Program::new(source), seed).failure;
+    let late = (0..50).filter_map(attempt).find(|it| it.trial.choices.len() > 15).unwrap();
+    let shrunk = late.clone().shrunk();
+    assert_eq!((shrunk.seed, shrunk.violation.check), (late.seed, late.violation.check));
+    assert!(shrunk.trial.seed > late.seed && shrunk.trial.choices.len() == 2, "{shrunk:?}");
+}
+
+#[test]
 fn a_shrunk_failure_is_tried_again_on_the_next_version_of_the_code() {
     let (echo, starter) = (Challenge::Echo, Program::new(Challenge::Echo.starter()));
     let found = (0..20).find_map(|seed| search::attempt(echo, &starter, seed).failure).unwrap();

@@ -119,7 +119,7 @@ impl CodeTest {
 impl FailedRun {
     fn new(failure: &Failure) -> Self {
         Self {
-            seed: failure.trial.seed,
+            seed: failure.seed,
             check: failure.violation.check.name().to_owned(),
             sentence: failure.sentence(),
             translation: None,

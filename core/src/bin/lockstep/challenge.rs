@@ -45,7 +45,7 @@ pub(super) fn run(mut parser: Parser) -> Result<ExitCode, Failure> {
     };
     load_engine()?;
     let failure = first_failure(&test, &program, jobs, "testing").map(|failure| {
-        terminal::progress(format_args!("seed {} fails; shrinking its run", failure.trial.seed));
+        terminal::progress(format_args!("seed {} fails; shrinking its run", failure.seed));
         failure.shrunk()
     });
     terminal::progress("");
@@ -137,7 +137,7 @@ fn result_text(test: &CodeTest, failure: Option<&search::Failure>) -> String {
         "failed: {} in {} with seed {}.\n{}\n{}\n",
         failure.violation.check.name(),
         test.challenge.name(),
-        failure.trial.seed,
+        failure.seed,
         // The code writes parts of the sentence, and must not add lines to the result.
         failure.sentence().replace(char::is_control, " "),
         link(failure)
@@ -152,7 +152,7 @@ fn result_json(test: &CodeTest, failure: Option<&search::Failure>) -> Value {
         "seeds": test.runs,
         "passed": failure.is_none(),
         "failure": failure.map(|failure| json!({
-            "seed": failure.trial.seed,
+            "seed": failure.seed,
             "check": failure.violation.check.name(),
             "finding": failure.sentence(),
             "time_us": failure.trial.end.time_us,

@@ -159,8 +159,9 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// Advances the run through its period of faults.
-    pub(super) fn inject(&mut self, run: &mut LabRun) {
+    /// Advances the run through its period of faults. Returns `false` if it has stopped earlier,
+    /// because `is_enough` held.
+    pub(super) fn inject(&mut self, run: &mut LabRun, is_enough: impl Fn(&LabRun) -> bool) -> bool {
         let end_us = self.challenge.faults_us();
         let count = self.nemesis.rng.pick(&[1, 3, 9]) * end_us / SECOND_US;
         let mut times_us: Vec<_> =
@@ -171,6 +172,9 @@ impl<'a> Faults<'a> {
         times_us.sort_unstable();
         for time_us in times_us.into_iter().map(Some).chain([None]) {
             while let Some(stepped) = self.nemesis.step_before(run, time_us.unwrap_or(end_us)) {
+                if is_enough(run) {
+                    return false;
+                }
                 if let Some(node) = stepped.node.filter(|_| !self.nemesis.has_ended(run)) {
                     self.aim(run, node);
                     self.drop_sent(run);
@@ -181,6 +185,7 @@ impl<'a> Faults<'a> {
                 self.inject_at_random(run);
             }
         }
+        true
     }
 
     fn any_server(&mut self) -> NodeId {

@@ -5,15 +5,26 @@
 use super::faults::{Faults, checks, draw_config};
 use super::{Challenge, Finding};
 use crate::lab::declared::Program;
-use crate::lab::faults::{Drawn, Rng, Trial, Violation, directed, shrink};
+use crate::lab::faults::{Drawn, LabRun, Rng, Trial, Violation, directed, shrink};
 use crate::sim::run::Goal;
 
 /// The number of runs in a test, unless the user asks for another.
 pub const DEFAULT_RUNS: u64 = 300;
 
+/// The number of choices from which a failure is worth replacing with a shorter one.
+const MANY_CHOICES: usize = 10;
+
+/// The work that the search for a shorter failure may take, in ordinary steps.
+const SHORTER_STEPS: u64 = 2_000_000;
+
+/// The least work that one run counts as. Starting its nodes takes about that long.
+const MIN_RUN_STEPS: u64 = 5_000;
+
 /// A run in which a check fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
+    /// The seed with which the test has found it. After shrinking, the run may have another.
+    pub seed: u64,
     /// The run. It ends at the failure.
     pub trial: Trial,
     /// The check that fails, and the moment.
@@ -41,13 +52,24 @@ pub struct Attempt {
 /// If the program has not passed [`Program::check`].
 #[must_use]
 pub fn attempt(challenge: Challenge, program: &Program, seed: u64) -> Attempt {
+    concluded(draw(challenge, program, seed, |_| false))
+}
+
+/// Generates the run of a seed. It is cut off if `is_enough` holds while faults are injected.
+fn draw(
+    challenge: Challenge,
+    program: &Program,
+    seed: u64,
+    is_enough: impl Fn(&LabRun) -> bool,
+) -> Drawn {
     let mut rng = Rng::new(seed);
     let config = draw_config(challenge, program.clone(), &mut rng);
-    concluded(directed(&config, seed, rng, |nemesis, run| {
+    directed(&config, seed, rng, |nemesis, run| {
         let mut faults = Faults::new(nemesis, challenge);
-        faults.inject(run);
-        faults.finish(run);
-    }))
+        if faults.inject(run, is_enough) {
+            faults.finish(run);
+        }
+    })
 }
 
 /// Runs `program` under the faults of a run that an earlier version of it has failed, and then
@@ -71,7 +93,7 @@ fn concluded(drawn: Drawn) -> Attempt {
     let (steps, digest) = (world.steps(), world.digest().value());
     let failure = drawn.violation().map(|violation| {
         let finding = finding_of(checks(&drawn.run).findings(), violation);
-        Failure { trial: drawn.trial, violation, finding }
+        Failure { seed: drawn.trial.seed, trial: drawn.trial, violation, finding }
     });
     Attempt { failure, faults, steps, digest }
 }
@@ -82,14 +104,40 @@ fn finding_of(findings: &[Finding], violation: Violation) -> Finding {
 }
 
 impl Failure {
-    /// Removes the faults that the failure does not need. The result fails the same check.
+    /// Finds a short run that fails the same check, and removes the faults that it does not need.
     #[must_use]
     pub fn shrunk(self) -> Self {
-        let trial = shrink::shrink(self.trial, self.violation);
+        let seed = self.seed;
+        let Self { trial, violation, .. } = self.shortest();
+        let trial = shrink::shrink(trial, violation);
         let mut run = trial.config.begin(trial.seed, false);
         while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
-        let violation = Violation { moment: trial.end, ..self.violation };
-        Self { finding: finding_of(checks(&run).findings(), violation), trial, violation }
+        let violation = Violation { moment: trial.end, ..violation };
+        Self { seed, finding: finding_of(checks(&run).findings(), violation), trial, violation }
+    }
+
+    /// Tries the following seeds for an earlier failure of the same check, with fewer choices. A
+    /// late failure shrinks badly: removing any early fault changes all that follows.
+    fn shortest(mut self) -> Self {
+        let config = self.trial.config.clone();
+        let Some((challenge, program)) = Challenge::of(&config).zip(config.program()) else {
+            return self;
+        };
+        let (mut seed, mut spent) = (self.seed, 0);
+        while self.trial.choices.len() >= MANY_CHOICES && spent < SHORTER_STEPS {
+            seed = seed.wrapping_add(1);
+            let (choices, end) = (self.trial.choices.len(), self.trial.end);
+            let is_enough = |run: &LabRun| run.applied() >= choices || run.world.moment() > end;
+            let drawn = draw(challenge, program, seed, is_enough);
+            spent += MIN_RUN_STEPS.max(drawn.run.load().work);
+            let is_shorter = |other: &Self| {
+                other.violation.check == self.violation.check && other.trial.choices.len() < choices
+            };
+            if let Some(shorter) = concluded(drawn).failure.filter(is_shorter) {
+                self = shorter;
+            }
+        }
+        self
     }
 
     /// Says in English what happened.
