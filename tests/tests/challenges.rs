@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::search::{DEFAULT_RUNS, attempt};
-use lockstep_core::labs::code::{Challenge, Check, MANIFEST};
+use lockstep_core::labs::code::{Challenge, Check, Finding, MANIFEST};
 use serde::Deserialize;
 
 /// The bugs that need more runs than a test makes by default. The manual names them.
@@ -60,7 +60,13 @@ fn passes_right_and_fails_wrong(challenge: Challenge) {
             source.replace(old, new)
         });
         let failure = attempt(challenge, &Program::new(&source), seed).failure;
-        assert_eq!(failure.map(|it| it.violation.check.name()), Some(&*check), "{name}");
+        let failure = failure.expect(&name);
+        assert_eq!(failure.violation.check.name(), check, "{name}");
+        if let Finding::CommitCanBeLost { loss, term, in_term, .. } = failure.finding {
+            // The finding tells Figure 8 from an entry that was stored and then lost.
+            let is_old_term = loss.is_none() && term < in_term;
+            assert!(is_old_term || name != "commits-old-term", "{}", failure.sentence());
+        }
         assert_eq!(seed >= DEFAULT_RUNS, RARE.contains(&&*name), "{name} at seed {seed}");
     }
 

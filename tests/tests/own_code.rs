@@ -237,6 +237,27 @@ fn a_fault_outside_the_challenge_voids_a_check_instead_of_failing_it() {
 }
 
 #[test]
+fn shrinking_lets_no_other_failure_come_first() {
+    // Without the lost message, the code would throw before its reply is overdue.
+    let source = "on('request', (m) => m.id == 1 && send('n2', { ...m, type: 'echo' }));
+        on('echoed', () => null.x);";
+    let attempt = |seed| search::attempt(Challenge::Echo, &Program::new(source), seed).failure;
+    let is_overdue = |it: &search::Failure| it.violation.check.name() == "code_progress";
+    let shrunk = (0..100).filter_map(attempt).find(is_overdue).unwrap().shrunk();
+    assert_eq!(shrunk.trial.violation(), Some(shrunk.violation));
+}
+
+#[test]
+fn a_removal_from_the_log_is_a_change_even_if_the_length_stays() {
+    let source = "const log = [{ term: 1 }, { term: 1 }]; show(() => ({ log }));
+        setTimeout(() => { log[1] = { term: 2 }; }, 5);";
+    let picture = go(&mut open(1, source), 10);
+    let changes = picture.servers[0].activity.changes.iter();
+    let changes: Vec<_> = changes.map(|it| format!("{} {}>{}", it.field, it.old, it.new)).collect();
+    assert_eq!(changes, ["log.length 2>1", "log.length 1>2"]);
+}
+
+#[test]
 fn a_late_failure_gives_way_to_an_earlier_one_of_another_seed() {
     let source = "const starts = load('starts', 0) + 1; save('starts', starts);
         on('request', () => {}); setTimeout(() => assert(starts < 2 || now() < 1500), 1);";
@@ -257,7 +278,8 @@ fn a_shrunk_failure_is_tried_again_on_the_next_version_of_the_code() {
     let link = Scenario::decode(&Scenario::of_trial(&shrunk.trial).encode()).unwrap();
     let mut session = link.open();
     while !session.work(u64::MAX) {}
-    assert_eq!(session.view(0).picture::<Picture>().unwrap().findings, [shrunk.finding.clone()]);
+    assert_eq!(session.view(0).picture::<Picture>().unwrap().findings[0], shrunk.finding);
+    assert_eq!(link.until_us, shrunk.trial.end.time_us, "playing stops at the failure");
 
     let again = |source: &str| search::attempt_again(&shrunk.trial, &Program::new(source)).unwrap();
     assert_eq!(again(echo.starter()).failure.map(|it| it.finding), Some(shrunk.finding.clone()));

@@ -15,6 +15,10 @@ impl Scenario {
             ..Self::default()
         };
         scenario.until_us = scenario.until_us.max(trial.end.time_us);
+        // A run of the user's code is about its failure, so playing stops there.
+        if trial.config.program().is_some() && trial.end.time_us > 0 {
+            scenario.until_us = trial.end.time_us;
+        }
         let mut session = scenario.open();
         while !session.work(u64::MAX) {}
         scenario.digest = Some(session.digest());

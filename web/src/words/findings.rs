@@ -1,7 +1,7 @@
 //! The findings of the checks on users' code. The core has their sentences in English.
 
 use lockstep_core::lab::Names;
-use lockstep_core::labs::code::{Cause, Exchange, Finding, Halt, Limit, Reason};
+use lockstep_core::labs::code::{Cause, Exchange, Finding, Halt, Limit, Loss, Reason, State};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
@@ -161,14 +161,15 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
             name(first),
             name(second)
         ),
-        Finding::Unserved { client, down } => format!(
-            "{} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan dan {}.",
+        Finding::Unserved { client, down, roles } => format!(
+            "{} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan dan {}.{}",
             name(client),
             if down.is_empty() {
                 "semua server hidup".to_owned()
             } else {
                 format!("hanya {} yang mati", list(down))
-            }
+            },
+            roles_sentence(roles, names)
         ),
         Finding::NeverPosted { node, value } => {
             format!("{} menyerahkan {value}, yang tidak pernah diposting.", name(node))
@@ -212,16 +213,11 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
             if heard.is_empty() { "tidak mendengar siapa pun" } else { "hanya mendengar " },
             list(heard)
         ),
-        Finding::NoStableLeader(servers) => {
-            let states = servers
-                .iter()
-                .map(|(node, role, term)| format!("{} {} di term {term}", name(node), role.name()));
-            format!(
-                "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan semua \
-                 server hidup di term-nya. Sekarang: {}.",
-                states.collect::<Vec<_>>().join(", ")
-            )
-        }
+        Finding::NoStableLeader(roles) => format!(
+            "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan semua \
+             server hidup di term-nya.{}",
+            roles_sentence(roles, names)
+        ),
         Finding::TermBehindLog { node, term, entry_term } => format!(
             "{} berada di term {term}, padahal log-nya sudah memuat entri dari term {entry_term}.",
             name(node)
@@ -240,13 +236,20 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
             "{} bukan leader, tetapi meng-commit entri {index} sebelum leader mana pun.",
             name(node)
         ),
-        Finding::CommitCanBeLost { index, term, by, node, voters } => format!(
-            "{} meng-commit entri {index} dari term {term}. {} tidak punya entri itu, tetapi \
-             log-nya setidaknya semutakhir log {}, jadi ia bisa terpilih tanpa entri itu.",
-            name(by),
-            name(node),
-            list(&voters.without(*node))
-        ),
+        Finding::CommitCanBeLost { index, term, by, in_term, node, voters, loss } => {
+            let loss = loss.map(|Loss { node, time_us, is_restart }| {
+                let verb = if is_restart { "restart tanpa" } else { "menghapus" };
+                format!(" {} {verb} entri itu pada {} ms.", name(&node), time_us / 1_000)
+            });
+            format!(
+                "Di term {in_term}, {} meng-commit entri {index} dari term {term}.{} Sekarang {} \
+                 tidak memilikinya, dan bisa dipilih oleh {}.",
+                name(by),
+                loss.unwrap_or_default(),
+                name(node),
+                list(voters)
+            )
+        }
         Finding::WriteNotCommitted { client, server, request } => format!(
             "{} menjawab {request} dari {}, tetapi nilai itu tidak ada di entri yang sudah \
              di-commit pada log server mana pun.",
@@ -264,6 +267,15 @@ fn clause(exchange: &Exchange, names: Names) -> String {
         (None, Some(ms)) => format!("{asked} ({from}–{ms} ms) selesai"),
         (_, None) => format!("{asked} (sejak {from} ms) tidak dibalas"),
     }
+}
+
+/// Says in Indonesian which roles and terms the servers show, after a space, if they show any.
+fn roles_sentence(roles: &[(NodeId, State, u64)], names: Names) -> String {
+    let clause = |(node, role, term): &(NodeId, State, u64)| {
+        format!("{} {} di term {term}", names.name(*node), role.name())
+    };
+    let clauses = roles.iter().map(clause).collect::<Vec<_>>().join(", ");
+    if roles.is_empty() { clauses } else { format!(" Sekarang: {clauses}.") }
 }
 
 #[cfg(test)]

@@ -54,7 +54,12 @@ impl Trial {
             let (run, steps) = self.play(most_steps, |_| false);
             return (judge_history(&self.config, &run).map(|found| found.moment), steps);
         }
-        let (run, steps) = self.play(most_steps, |run| failure_of(check, run).is_some());
+        // The user is told of a program's first failure, so no other may come before this one.
+        let is_over = |run: &_| match self.config.program() {
+            Some(_) => first_failure(run).is_some(),
+            None => failure_of(check, run).is_some(),
+        };
+        let (run, steps) = self.play(most_steps, is_over);
         (failure_of(check, &run), steps)
     }
 

@@ -237,23 +237,23 @@ impl<'a> Faults<'a> {
         let is_deciding = self.challenge == Challenge::Decision && run.world.now_us() < DECIDING_US;
         // A reply is a promise whether or not the server has saved it.
         let has_promised = has_saved || is_deciding && !activity.sent.is_empty() && !is_request;
-        if now.role.is_none() || old.term < now.term {
+        let (has_risen, can_reboot) = (old.term < now.term, self.challenge.has_restarts());
+        let is_rebootable = has_promised && can_reboot;
+        if now.role.is_none() || has_risen {
             self.voting = self.voting.with(node);
         } else {
             self.voting = self.voting.without(node);
         }
         let soon_us = self.nemesis.rng.between(1, 3 * MS);
         match (now.role, &activity.trigger) {
-            (Some(State::Candidate), Trigger::Timer(name)) if old.term < now.term => {
-                if self.happens(rivals * 2 / 3) {
-                    let rival = self.any_server();
-                    self.fire(run, rival, Some(name), soon_us);
-                }
+            (Some(State::Candidate), Trigger::Timer(name))
+                if has_risen && self.happens(rivals * 2 / 3) =>
+            {
+                let rival = self.any_server();
+                self.fire(run, rival, Some(name), soon_us);
             }
-            (Some(State::Follower), _) if old.term < now.term && self.challenge.has_restarts() => {
-                if self.happens(reboots) {
-                    self.crash(run, node, soon_us, 2 * MS);
-                }
+            (Some(State::Follower), _) if has_risen && can_reboot && self.happens(reboots) => {
+                self.crash(run, node, soon_us, 2 * MS);
             }
             (Some(State::Leader), _) if old.role != now.role => {
                 let within_us = self.nemesis.rng.pick(&[MS, 100 * MS]);
@@ -264,18 +264,17 @@ impl<'a> Faults<'a> {
                     (false, _) => {}
                 }
             }
-            (Some(State::Leader), _) if old.log_length < now.log_length => {
-                if self.happens(strands / 2) {
-                    self.isolate(run, node, soon_us / 3);
-                }
+            (Some(State::Leader), _)
+                if old.log_length < now.log_length && self.happens(strands / 2) =>
+            {
+                self.isolate(run, node, soon_us / 3);
             }
-            (None, _) if has_promised && self.challenge.has_restarts() => {
-                if self.happens(reboots / 2) {
-                    self.crash(run, node, soon_us, 2 * MS);
-                }
+            (None, _) if is_rebootable && self.happens(reboots / 2) => {
+                self.crash(run, node, soon_us, 2 * MS);
             }
             (None, _)
                 if is_request
+                    && !is_rebootable
                     && self.happens(if is_deciding { strands / 2 } else { strands / 5 }) =>
             {
                 let delay_us = self.nemesis.profile.config.network.delay_max_us;

@@ -13,7 +13,7 @@ mod picture;
 pub mod search;
 
 pub use challenge::Challenge;
-pub use checks::{Checks, Exchange, Finding, PROGRESS_US};
+pub use checks::{Checks, Exchange, Finding, Loss, PROGRESS_US};
 pub use names::message_kinds;
 pub use node::{
     Activity, Change, Entry, Halt, LINE_FIELD, Limit, Line, Message, Node, Reason, Trigger,

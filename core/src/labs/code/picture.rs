@@ -38,8 +38,7 @@ pub struct ServerPicture {
     pub console: Rc<VecDeque<Line>>,
     /// The latest values that it has delivered, as JSON.
     pub delivered: Rc<VecDeque<Text>>,
-    /// The last entries of its field `log`, each with its index from 1. All servers show the same
-    /// range of indexes.
+    /// The last entries of its field `log`, each with its index from 1.
     pub log: Vec<(usize, Entry)>,
     /// Its field `commit`.
     pub commit: usize,
@@ -61,11 +60,10 @@ pub struct ClientPicture {
 impl Picture {
     pub(super) fn of(checks: &Checks, world: &Observed<'_, Node>) -> Self {
         let servers = || world.nodes().filter_map(|node| Some((node.id, node.process().server()?)));
-        let longest = servers().map(|(_, server)| server.shown.log.len()).max().unwrap_or(0);
-        let first = longest.saturating_sub(MAX_SHOWN);
         let servers = servers().map(|(node, server)| {
             // Both ends of the keys, since a saved log can fill the middle with its entries.
             let (entries, log) = (&server.disk.entries, &server.shown.log);
+            let first = log.len().saturating_sub(MAX_SHOWN);
             let from_end = entries.len().saturating_sub(MAX_SHOWN / 2).min(MAX_SHOWN / 2);
             let mut keys: Vec<_> = entries.iter().rev().take(from_end).collect();
             keys.extend(entries.iter().take(MAX_SHOWN / 2));
@@ -79,7 +77,7 @@ impl Picture {
                 halt: server.halt.clone(),
                 console: Rc::clone(&server.console),
                 delivered: Rc::clone(&server.delivered),
-                log: (first + 1..).zip(log.iter_from(first.min(log.len())).cloned()).collect(),
+                log: (first + 1..).zip(log.iter_from(first).cloned()).collect(),
                 commit: server.shown.commit.unwrap_or(0) as usize,
                 disk: keys.into_iter().map(shown).collect(),
                 disk_keys: entries.len(),

@@ -4,6 +4,7 @@
 
 use super::faults::{Faults, checks, draw_config};
 use super::{Challenge, Finding};
+use crate::lab::Timed;
 use crate::lab::declared::Program;
 use crate::lab::faults::{Drawn, LabRun, Rng, Trial, Violation, directed, shrink};
 use crate::sim::run::Goal;
@@ -98,6 +99,12 @@ fn concluded(drawn: Drawn) -> Attempt {
     Attempt { failure, faults, steps, digest }
 }
 
+fn played(trial: &Trial) -> LabRun {
+    let mut run = trial.config.begin(trial.seed, false);
+    while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
+    run
+}
+
 fn finding_of(findings: &[Finding], violation: Violation) -> Finding {
     let is_violated = |finding: &&Finding| finding.check().name() == violation.check.name();
     findings.iter().find(is_violated).expect("a failed check has a finding").clone()
@@ -109,11 +116,24 @@ impl Failure {
     pub fn shrunk(self) -> Self {
         let seed = self.seed;
         let Self { trial, violation, .. } = self.shortest();
-        let trial = shrink::shrink(trial, violation);
-        let mut run = trial.config.begin(trial.seed, false);
-        while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
+        let mut trial = shrink::shrink(trial, violation);
+        let run = played(&trial);
+        // A large run may use up the shrinker's budget. Its choices without effect go even then.
+        let is_ignored = |(at, choice): &Timed| {
+            run.world.ignored().iter().any(|it| (it.time_us, &it.choice) == (at.time_us, choice))
+        };
+        let mut lean = trial.clone();
+        lean.choices.retain(|timed| !is_ignored(timed));
+        if let Some(end) = lean.violates(violation.check) {
+            trial = Trial { end, ..lean };
+        }
         let violation = Violation { moment: trial.end, ..violation };
-        Self { seed, finding: finding_of(checks(&run).findings(), violation), trial, violation }
+        Self {
+            seed,
+            finding: finding_of(checks(&played(&trial)).findings(), violation),
+            trial,
+            violation,
+        }
     }
 
     /// Tries the following seeds for an earlier failure of the same check, with fewer choices. A

@@ -20,8 +20,8 @@ use crate::ui::icons::state_class;
 use crate::words::number::{fraction, real, tenths};
 use crate::words::{Language, choose, say};
 
-/// The distance from one cell of a log to the next.
-const PITCH: f64 = 17.0;
+/// The distance from one cell of a log to the next, for terms of one digit and of two.
+const PITCHES: [f64; 2] = [17.0, 23.0];
 
 /// Returns the word below a server: why it does not run, or else the role that it shows.
 fn role(language: Language, node: &NodeView, server: Option<&ServerPicture>) -> Option<String> {
@@ -63,12 +63,14 @@ fn delivered(server: &ServerPicture, width: f64) -> Option<String> {
 }
 
 /// Draws the end of a server's log, up to the index `last` that the longest log has.
-fn log(server: &ServerPicture, last: usize, top: f64, width: f64) -> Html {
-    let room = (1..).take_while(|count| real(*count) * PITCH <= width).count();
+fn log(picture: &Picture, server: &ServerPicture, last: usize, top: f64, width: f64) -> Html {
+    let mut entries = picture.servers.iter().flat_map(|it| &it.log);
+    let pitch = PITCHES[usize::from(entries.any(|(_, entry)| entry.term >= 10))];
+    let room = (1..).take_while(|count| real(*count) * pitch <= width).count();
     let indexes = last.saturating_sub(room) + 1..=last;
-    let left = -real(indexes.clone().count() as u64) * PITCH / 2.0;
+    let left = -real(indexes.clone().count() as u64) * pitch / 2.0;
     let cell = |(place, index): (u64, usize)| {
-        let area = Area::new(left + real(place) * PITCH + 1.0, top, PITCH - 2.0, LINE - 1.0);
+        let area = Area::new(left + real(place) * pitch + 1.0, top, pitch - 2.0, LINE - 1.0);
         let Some((_, entry)) = server.log.iter().find(|(own, _)| *own == index) else {
             return html! { <g key={place}>{ rounded("entry missing", area, 3.0) }</g> };
         };
@@ -99,7 +101,13 @@ pub(super) fn server(
     let role = role(language, node, own).map(|role| ("role", role));
     let fields = fields(node, last.is_some()).map(|field| ("variable", field));
     let room = usize::from(LINES) - usize::from(last.is_some()) - usize::from(delivered.is_some());
-    let lines = role.into_iter().chain(fields).take(room);
+    // The cells are only the end of the longest log, so each server's own numbers stand above them.
+    let lengths = own.filter(|_| last.is_some()).map(|server| {
+        let length = format!("log {}", server.log.last().map_or(0, |(index, _)| *index));
+        let commit = node.fields.get("commit").map(|it| format!(", commit {}", plain(it)));
+        ("variable", length + &commit.unwrap_or_default())
+    });
+    let lines = role.into_iter().chain(lengths).chain(fields).take(room);
     let lines: Vec<_> = lines.chain(delivered.map(|text| ("delivered", text))).collect();
     let top = |line: usize| radius + HALO + LINE * real(line as u64);
     let line = |(index, (class, text)): (usize, &(&'static str, String))| {
@@ -152,7 +160,7 @@ pub(super) fn server(
             </g>
             <g>{ for lines.iter().enumerate().map(line) }</g>
             if let Some((own, last)) = own.zip(last) {
-                { log(own, last, top(lines.len()), width) }
+                { log(picture, own, last, top(lines.len()), width) }
             }
         </g>
     }

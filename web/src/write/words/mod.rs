@@ -91,18 +91,16 @@ pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str)
 pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
     let moves = match left {
         0 => say!(language, "It needs no fault to fail.", "Ini gagal tanpa gangguan."),
-        1 if before > 1 => say!(
-            language,
-            "Shortened from {before} moves to the one below.",
-            "Dipersingkat dari {before} langkah menjadi satu di bawah.",
-        ),
-        1 => say!(language, "Its one move is below.", "Satu-satunya langkahnya ada di bawah."),
         _ if before > left => say!(
             language,
-            "Shortened from {before} moves to the {left} below.",
-            "Dipersingkat dari {before} langkah menjadi {left} di bawah.",
+            "Shortened from {before} faults and repairs to {left}, pinned on the timeline.",
+            "Dipersingkat dari {before} gangguan dan pemulihan menjadi {left}, di lini masa.",
         ),
-        _ => say!(language, "Its {left} moves are below.", "{left} langkahnya ada di bawah."),
+        _ => say!(
+            language,
+            "Its faults and repairs are pinned on the timeline.",
+            "Gangguan dan pemulihannya ditandai di lini masa.",
+        ),
     };
     say!(
         language,

@@ -280,9 +280,9 @@ const fn raft_store(language: Language) -> [&'static str; 3] {
              their `term` and hold the written `value`. A placeholder of term 0 at index 0 is \
              allowed, and does not count.",
             "The replies are linearizable, with each write applied once. No term has two leaders, \
-             and each has heard from a majority. A leader commits first. Committed entries agree, \
-             hold every answered write, and no node could be elected without them. Once the \
-             faults stop, every client gets a reply within 5 s.",
+             and each has heard from a majority. No follower commits an entry before a leader \
+             has. Committed entries agree, hold every answered write, and no node could be \
+             elected without them. Once the faults stop, every client gets a reply within 5 s.",
         ],
         [
             "Kode Anda berjalan di 3 atau 5 node. Tiga klien mengirim \

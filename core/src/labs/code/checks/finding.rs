@@ -26,6 +26,17 @@ pub struct Exchange {
     pub answered_us: Option<u64>,
 }
 
+/// The removal of an entry from a server's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Loss {
+    /// The server.
+    pub node: NodeId,
+    /// The time, in microseconds.
+    pub time_us: u64,
+    /// Whether the entry was gone after a restart.
+    pub is_restart: bool,
+}
+
 /// The facts of a check's failure. Indexes of a log count from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[expect(missing_docs, reason = "each variant's comment names its fields")]
@@ -49,8 +60,9 @@ pub enum Finding {
     NotProposed { client: NodeId, value: Text },
     /// Two servers, or one twice, have answered with these different values.
     TwoDecisions([(NodeId, Text); 2]),
-    /// The `client` gets no answer, while the servers in `down` are down.
-    Unserved { client: NodeId, down: NodeSet },
+    /// The `client` gets no answer, while the servers in `down` are down. The others show these
+    /// `roles` and terms, if any.
+    Unserved { client: NodeId, down: NodeSet, roles: Vec<(NodeId, State, u64)> },
     /// The `node` has delivered a `value` that nobody has posted.
     NeverPosted { node: NodeId, value: Text },
     /// The `node` has delivered `value` again.
@@ -78,9 +90,17 @@ pub enum Finding {
     CommitsDiffer { index: usize, entries: [(NodeId, Text); 2] },
     /// The `node` is the first to commit `index`, and is not the leader.
     CommitWithoutLeader { node: NodeId, index: usize },
-    /// The `node` lacks the entry of `term` at `index`, committed `by` a server, and its log is as
-    /// up to date as those of the `voters`.
-    CommitCanBeLost { index: usize, term: u64, by: NodeId, node: NodeId, voters: NodeSet },
+    /// The `node` lacks the entry of `term` at `index`, committed `by` a server `in_term`, and its
+    /// log is as up to date as those of the `voters`. A server may have had it until a `loss`.
+    CommitCanBeLost {
+        index: usize,
+        term: u64,
+        by: NodeId,
+        in_term: u64,
+        node: NodeId,
+        voters: NodeSet,
+        loss: Option<Loss>,
+    },
     /// The `server` has answered a write `request` of `client` that no committed entry holds.
     WriteNotCommitted { client: NodeId, server: NodeId, request: Text },
 }
@@ -204,13 +224,15 @@ impl Finding {
                 name(first),
                 name(second)
             ),
-            Self::Unserved { client, down } if down.is_empty() => {
-                format!("{} got no reply for 5 s, with no faults and all servers up.", name(client))
-            }
-            Self::Unserved { client, down } => format!(
-                "{} got no reply for 5 s, with no faults and only {} down.",
+            Self::Unserved { client, down, roles } => format!(
+                "{} got no reply for 5 s, with no faults and {}.{}",
                 name(client),
-                list(down)
+                if down.is_empty() {
+                    "all servers up".into()
+                } else {
+                    format!("only {} down", list(down))
+                },
+                roles_sentence(roles, names)
             ),
             Self::NeverPosted { node, value } => {
                 format!("{} delivered {value}, which nobody had posted.", name(node))
@@ -257,16 +279,11 @@ impl Finding {
                     format!("only {}", list(heard))
                 }
             ),
-            Self::NoStableLeader(servers) => {
-                let state = |(node, role, term): &(_, State, _)| {
-                    format!("{} is {} in term {term}", name(node), role.name())
-                };
-                format!(
-                    "For 5 s without faults, no leader lasted a second with all running servers \
-                     in its term. Now {}.",
-                    joined(servers.iter().map(state).collect())
-                )
-            }
+            Self::NoStableLeader(roles) => format!(
+                "For 5 s without faults, no leader lasted a second with all running servers in \
+                 its term.{}",
+                roles_sentence(roles, names)
+            ),
             Self::TermBehindLog { node, term, entry_term } => format!(
                 "{} is in term {term}, but its log already holds an entry of term {entry_term}.",
                 name(node)
@@ -284,13 +301,20 @@ impl Finding {
                 "{} is not the leader, but committed entry {index} before any leader had.",
                 name(node)
             ),
-            Self::CommitCanBeLost { index, term, by, node, voters } => format!(
-                "{0} committed entry {index} of term {term}, which {1} lacks. Yet {1}'s log is at \
-                 least as up to date as that of {2}, so {1} could be elected without that entry.",
-                name(by),
-                name(node),
-                list(&voters.without(*node))
-            ),
+            Self::CommitCanBeLost { index, term, by, in_term, node, voters, loss } => {
+                let loss = loss.map(|Loss { node, time_us, is_restart }| {
+                    let verb = if is_restart { "restarted without" } else { "removed" };
+                    format!(" {} {verb} it at {} ms.", name(&node), time_us / 1_000)
+                });
+                format!(
+                    "In term {in_term}, {} committed entry {index} of term {term}.{} Now {} lacks \
+                     it, and could be elected by {}.",
+                    name(by),
+                    loss.unwrap_or_default(),
+                    name(node),
+                    list(voters)
+                )
+            }
             Self::WriteNotCommitted { client, server, request } => format!(
                 "{} answered {}'s {request}, but no committed entry of any server's log holds \
                  that value.",
@@ -313,6 +337,15 @@ impl Exchange {
             (_, None) => format!("{client}'s {request} (from {asked} ms) had no reply"),
         }
     }
+}
+
+/// Says which roles and terms the servers show, after a space. It is empty if they show none.
+fn roles_sentence(roles: &[(NodeId, State, u64)], names: Names) -> String {
+    let clause = |(node, role, term): &(NodeId, State, u64)| {
+        format!("{} is {} in term {term}", names.name(*node), role.name())
+    };
+    let clauses = joined(roles.iter().map(clause).collect());
+    if roles.is_empty() { clauses } else { format!(" Now {clauses}.") }
 }
 
 /// Joins items as "a, b and c".

@@ -79,8 +79,7 @@ impl Leaders {
 
     /// Returns the time since which there has been no stable leader, if there is none.
     pub(super) fn instability(&self, world: &World<'_>) -> Option<(u64, Finding)> {
-        let states = running(world).filter_map(|(node, it)| Some((node, it.role?, it.term?)));
-        self.unstable_us.map(|since_us| (since_us, Finding::NoStableLeader(states.collect())))
+        self.unstable_us.map(|since_us| (since_us, Finding::NoStableLeader(roles(world))))
     }
 }
 
@@ -88,4 +87,9 @@ impl Leaders {
 fn running<'a>(world: &World<'a>) -> impl Iterator<Item = (NodeId, &'a Shown)> {
     let up = world.nodes().filter(|node| node.up);
     up.filter_map(|node| Some((node.id, &node.process().server()?.shown)))
+}
+
+/// Lists the servers that are up and show a role and a term, with both.
+pub(super) fn roles(world: &World<'_>) -> Vec<(NodeId, State, u64)> {
+    running(world).filter_map(|(node, it)| Some((node, it.role?, it.term?))).collect()
 }

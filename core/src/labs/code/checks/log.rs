@@ -1,8 +1,10 @@
 //! The checks of a replicated log, on the fields `log` and `commit`.
 
-use super::{Finding, World};
-use crate::labs::code::State;
+use std::collections::BTreeMap;
+
+use super::{Finding, Loss, World};
 use crate::labs::code::node::{Call, Entry, Outcome, Shown};
+use crate::labs::code::{State, Trigger};
 use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -12,14 +14,24 @@ use crate::sim::shared_map::SharedSet;
 /// The entries that any server has shown as committed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Committed {
-    /// Each entry, with the server that showed it first.
-    entries: SharedList<(Entry, NodeId)>,
+    /// Each entry, with the server that showed it first, and that server's term then.
+    entries: SharedList<(Entry, NodeId, u64)>,
     writes: SharedSet<Text>,
+    /// Each server's log after its previous event.
+    logs: BTreeMap<NodeId, SharedList<Entry>>,
+    /// Each server's latest removal of entries, with its log before.
+    losses: BTreeMap<NodeId, (Loss, SharedList<Entry>)>,
 }
 
 impl Committed {
     pub(super) fn observe(&mut self, node: NodeId, world: &World<'_>) -> Option<Finding> {
-        let shown = &world.node(node).process().server()?.shown;
+        let server = world.node(node).process().server()?;
+        let shown = &server.shown;
+        let old = self.logs.insert(node, shown.log.clone()).unwrap_or_default();
+        if shown.kept_of(&old) < old.len() {
+            let is_restart = server.activity.trigger == Trigger::Start;
+            self.losses.insert(node, (Loss { node, time_us: world.now_us(), is_restart }, old));
+        }
         let missing = |field| Some(Finding::FieldMissing { node, field });
         let Some(commit) = shown.commit.map(|commit| commit as usize) else {
             return missing("commit");
@@ -39,13 +51,13 @@ impl Committed {
         let shared = commit.min(self.entries.len());
         if shared > 0 && !self.is_in(shared - 1, shown) {
             let index = (0..shared).find(|index| !self.is_in(*index, shown))?;
-            let ((first, by), own) = (self.entries.get(index)?, shown.log.get(index)?);
+            let ((first, by, _), own) = (self.entries.get(index)?, shown.log.get(index)?);
             let entries = [(*by, first.text.clone()), (node, own.text.clone())];
             return Some(Finding::CommitsDiffer { index: index + 1, entries });
         }
         for entry in shown.log.iter_from(shared).take(commit - shared) {
             entry.writes.iter().for_each(|write| self.writes.insert(write.clone()));
-            self.entries.push((entry.clone(), node));
+            self.entries.push((entry.clone(), node, term));
         }
         // The leader decides when an entry is committed (§5.3).
         if commit > shared && shown.role != Some(State::Leader) {
@@ -56,7 +68,7 @@ impl Committed {
 
     /// Tells whether a server's log has the committed entries up to this index, counted from 0.
     fn is_in(&self, index: usize, shown: &Shown) -> bool {
-        let committed = self.entries.get(index).map(|(entry, _)| entry.prefix);
+        let committed = self.entries.get(index).map(|(entry, ..)| entry.prefix);
         shown.log.get(index).map(|entry| entry.prefix) == committed
     }
 
@@ -73,9 +85,13 @@ impl Committed {
                 return None;
             }
             let index = (0..=last).find(|index| !self.is_in(*index, shown))?;
-            let (entry, by) = self.entries.get(index)?;
-            let (index, term, by) = (index + 1, entry.term, *by);
-            Some(Finding::CommitCanBeLost { index, term, by, node, voters })
+            let &(ref entry, by, in_term) = self.entries.get(index)?;
+            let loss = all().filter(|(_, shown)| !self.is_in(index, shown)).find_map(|(id, _)| {
+                let (loss, old) = self.losses.get(&id)?;
+                (old.get(index)?.prefix == entry.prefix).then_some(*loss)
+            });
+            let (index, term) = (index + 1, entry.term);
+            Some(Finding::CommitCanBeLost { index, term, by, in_term, node, voters, loss })
         })
     }
 

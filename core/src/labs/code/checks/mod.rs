@@ -12,7 +12,7 @@ mod leaders;
 mod log;
 mod posts;
 
-pub use finding::{Exchange, Finding};
+pub use finding::{Exchange, Finding, Loss};
 
 use super::node::{Client, ECHO_SERVER, Outcome, Server};
 use super::{Challenge, Check, Node, Trigger};
@@ -191,7 +191,10 @@ impl Checks {
                 let up = clients.filter(|(id, _)| world.node(*id).up);
                 let (client, served) = up.min_by_key(|(_, served)| served.answered_us)?;
                 let down = self.servers().iter().filter(|id| !world.node(*id).up).collect();
-                Some((served.answered_us, Finding::Unserved { client, down }))
+                Some((
+                    served.answered_us,
+                    Finding::Unserved { client, down, roles: leaders::roles(world) },
+                ))
             }
         }
     }

@@ -200,7 +200,12 @@ impl Server {
         is_affordable.map_err(|limit| halt(limit.into()))?;
         let effects = effects.ok_or_else(|| halt(Reason::Sandbox(Cause::Trap)))?;
         self.write(&effects, context).map_err(|limit| halt(limit.into()))?;
+        let old_log = self.shown.log.clone();
         effects.into_iter().try_for_each(|it| self.perform(it, activity, context)).map_err(halt)?;
+        for change in self.shown.log_changes(&old_log) {
+            context.note(|| changed(&change));
+            activity.changes.push(change);
+        }
         Ok(heap)
     }
 

@@ -84,6 +84,23 @@ impl Shown {
         if self.log.len() > MAX_ENTRIES { Err(Limit::Fields) } else { Ok(()) }
     }
 
+    /// Counts the first entries of `old` that the log still has.
+    pub(in crate::labs::code) fn kept_of(&self, old: &SharedList<Entry>) -> usize {
+        let prefix = |log: &SharedList<Entry>, count: usize| log.get(count - 1).map(|it| it.prefix);
+        let mut counts = (1..=old.len().min(self.log.len())).rev();
+        counts.find(|count| prefix(old, *count) == prefix(&self.log, *count)).unwrap_or(0)
+    }
+
+    /// Describes how the log's length has changed from that of `old`: a removal, and then a growth.
+    pub(super) fn log_changes(
+        &self,
+        old: &SharedList<Entry>,
+    ) -> impl Iterator<Item = Change> + use<> {
+        let (text, kept) = (|length: usize| length.to_string().into(), self.kept_of(old));
+        let steps = [(old.len(), kept), (kept, self.log.len())].into_iter().filter(|(a, b)| a != b);
+        steps.map(move |(old, new)| Change { field: "log.length", old: text(old), new: text(new) })
+    }
+
     /// Lists the fields for display. The log stands for the number of its entries.
     pub(super) fn fields(&self) -> Fields {
         self.fields.iter().fold(Fields::new(), |fields, (name, json)| {
