@@ -248,6 +248,14 @@ fn shrinking_lets_no_other_failure_come_first() {
 }
 
 #[test]
+fn work_is_not_called_overdue_before_it_is() {
+    let (broadcast, source) = (Challenge::Broadcast, "on('request', (m) => deliver(m.value));");
+    let trial = search::attempt(broadcast, &Program::new(source), 0).failure.unwrap().trial;
+    let last_fault_us = trial.choices.last().unwrap().0.time_us;
+    assert!(trial.end.time_us >= last_fault_us + 5_000_000, "{:?}", trial.end);
+}
+
+#[test]
 fn a_removal_from_the_log_is_a_change_even_if_the_length_stays() {
     let source = "const log = [{ term: 1 }, { term: 1 }]; show(() => ({ log }));
         setTimeout(() => { log[1] = { term: 2 }; }, 5);";

@@ -19,7 +19,7 @@ use crate::sim::time::{MILLISECOND_US as MS, SECOND_US};
 /// The longest that an aimed crash or isolation lasts.
 const LONGEST_US: u64 = 900 * MS;
 
-/// The longest fault-free period. The check of progress fails before it ends.
+/// The longest fault-free period. Unfinished work is overdue before it ends.
 const MAX_FAULT_FREE_US: u64 = super::PROGRESS_US + 2 * SECOND_US;
 
 /// The most messages of a run that are dropped one by one.
@@ -373,6 +373,10 @@ impl<'a> Faults<'a> {
         }
         let end_us = run.world.now_us() + MAX_FAULT_FREE_US;
         while !checks(run).is_settled() && self.nemesis.step_before(run, end_us).is_some() {}
+        // If the nodes have been silent since the work fell due, the next step judges it.
+        if !checks(run).is_settled() {
+            self.nemesis.step_before(run, u64::MAX);
+        }
     }
 
     /// Picks the server that would be missed most: the leader, the one that has answered last, or

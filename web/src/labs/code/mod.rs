@@ -115,7 +115,10 @@ impl Drawing for CodeDrawing {
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let all = &shown.run.scene.view.messages;
         if let Some(room) = LABEL_LETTERS.get(all.len()) {
-            return Some(message_text(message, *room));
+            // The labels of messages that leave together would cover each other.
+            let batch = |it: &MessageView| (it.from, it.kind_name, it.sent_us);
+            let first = all.iter().find(|other| batch(other) == batch(message))?;
+            return (first.id == message.id).then(|| message_text(message, *room));
         }
         // Types that share a shape share a label, so that a flood of types has few.
         let first = all.iter().find(|other| other.kind == message.kind)?;

@@ -210,8 +210,10 @@ impl Checks {
             self.is_settled = true;
             report.reach(Check::Progress);
         }
+        // In a run that has come to rest, unfinished work stays so, and no later step would say it.
+        let is_at_rest = world.unchanged_until_us() == u64::MAX;
         if let Some((since_us, finding)) = work
-            && world.unchanged_until_us() >= since_us.max(calm_us) + PROGRESS_US
+            && (is_at_rest || world.now_us() >= since_us.max(calm_us) + PROGRESS_US)
         {
             self.report(finding, report);
         }

@@ -1,9 +1,9 @@
-// Any protocol. This file runs from the top on every node, each time the node starts.
-// Test injects faults, and fails at an error or at an assert that does not hold.
+// Any protocol. This file runs from the top on every
+// node, at each start. Test fails at a false assert.
 let highest = load("highest", 0);
 show(() => ({ highest }));
 
-// A request comes from "user": from Test, or from a node's menu.
+// Requests come from Test, or from a node's menu.
 on("request", ({ value }) => learn(value));
 on("gossip", ({ value }) => learn(value));
 

@@ -1,5 +1,5 @@
-// The client gives each value to one node. Every living node must deliver(value) exactly once.
-// Messages can be lost, and one node dies for good. The client needs no reply.
+// Every living node must deliver each value once.
+// Messages can be lost, and one node dies.
 const seen = new Set();
 show(() => ({ seen: seen.size }));
 

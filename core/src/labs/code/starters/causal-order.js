@@ -1,6 +1,5 @@
-// Every node must deliver(value) each post once, and its own posts at once.
-// A post may answer anything that its node had delivered, so that must come first everywhere.
-// Messages can be lost and reordered. No node crashes. The clients need no reply.
+// A post may answer anything that its node had
+// delivered, so that must come first everywhere.
 const seen = new Set();
 const unacked = new Map(peers.map((peer) => [peer, new Set()]));
 show(() => ({ seen: seen.size }));

@@ -1,5 +1,5 @@
-// You are n1. The client c1 sends each request only once.
-// Ask the built-in server n2 for the token of its text, and pass the token back.
+// You are n1. Ask the built-in server n2 for each
+// text's token, and pass the token back to c1.
 // Messages between n1 and n2 can be lost.
 
 on("request", ({ id, text }) => {

@@ -1,5 +1,5 @@
-// Elect a leader, and never two in one term. Nodes restart: only what you save survives.
-// The checks read role ("follower", "candidate" or "leader") and term.
+// Elect a leader, and never two in one term.
+// Nodes restart: only what you save survives.
 let role = "follower";
 let term = 0;
 show(() => ({ role, term }));

@@ -1,6 +1,5 @@
-// Add each request's amount to the total once, and reply with the total after that addition.
-// A client repeats a request, with the same id, until it has the reply. Its ids count up from 1.
-// This file runs from the top after each restart. Only what you save survives.
+// Add each request's amount once, though clients
+// repeat requests. Only what you save survives.
 let total = load("total", 0);
 show(() => ({ total }));
 

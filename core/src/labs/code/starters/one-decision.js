@@ -1,6 +1,5 @@
-// Each client proposes a value. Reply with the one value that all nodes have decided on.
-// A client repeats a request at other nodes until it has a reply, and later asks again.
-// Nodes restart: only what you save survives. In the end, one node stays down.
+// Each client proposes a value. All must be told
+// the same one. Only what you save survives.
 let decided = load("decided", null);
 show(() => ({ decided }));
 

@@ -1,6 +1,5 @@
-// Keep one value. A get must return the latest put, whichever nodes the clients ask.
-// Requests: { id, op: "get" } and { id, op: "put", value }. A client never repeats one.
-// The network can split, and one node dies for good. No node restarts.
+// A get must return the latest put, whichever nodes
+// the clients ask. One node dies.
 let stored = null;
 show(() => ({ stored }));
 
