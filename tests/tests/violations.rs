@@ -103,7 +103,9 @@ fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
     let stories: Vec<_> = told().map(|(bug, scenario)| (bug.name(), expected(&scenario))).collect();
     // A coverage check says that something has happened, and cannot fail.
     let can_fail = |check: &Check| check.kind() != Kind::Sometimes;
-    for check in Check::all().filter(|check| can_fail(check) && check.lab() != Lab::Example) {
+    // The checks of users' code have wrong programs instead: see `challenges`.
+    let has_bugs = |lab: Lab| lab != Lab::Example && !lab.has_program();
+    for check in Check::all().filter(|check| can_fail(check) && has_bugs(check.lab())) {
         let start = format!("| `{}` |", check.name());
         let row = table.lines().find(|row| row.starts_with(&start));
         let row = row.unwrap_or_else(|| panic!("its page in docs/labs needs `{start} … | bug |`"));

@@ -184,7 +184,7 @@ fn a_reload_restores_a_draft_however_unfinished() {
 fn the_editor_stays_open_in_another_lab() {
     let mut model = page();
     edit(&mut model, [Action::MakeOwn]);
-    for lab in Lab::ALL {
+    for lab in Lab::with_protocol() {
         act(&mut model, [PageAction::Open(Open::Lab(lab))]);
         assert_eq!((draft(&model).solved.config.lab(), solution(&model)), (lab, Vec::new()));
         assert!(model.run.captions.is_empty() && model.run.session.choices().is_empty());

@@ -11,7 +11,6 @@ use crate::app::effect::Effect;
 use crate::app::features::interventions::make;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek};
-use crate::labs::first_run;
 use crate::map::layout::Chart;
 use crate::map::view::menu::offered;
 use crate::words::Language;
@@ -48,15 +47,15 @@ fn cheapest(model: &Model) -> Option<usize> {
 #[test]
 fn every_lab_shows_all_its_nodes_on_a_map_and_switches_back() {
     for lab in Lab::ALL {
-        let (mut model, (mut scenario, _)) = (page(), first_run(lab));
+        let mut model = page();
         act(&mut model, [Any::Open(Open::Lab(lab))]);
+        let mut config = model.run.session.config().clone();
         let own = Rc::clone(&model.run.scene.layout);
         assert!(!own.is_map(), "{lab:?}");
-        let names = scenario.config.names();
+        let names = config.names();
         for ((_, node), city) in names.nodes().zip(CITIES.iter().cycle()) {
-            scenario.config.places.put(node, Some(*city));
+            config.places.put(node, Some(*city));
         }
-        let Scenario { config, .. } = scenario;
         let link = Scenario { config, ..Scenario::default() }.encode();
         act(&mut model, [Any::Open(Open::Link(link))]);
         let layout = &model.run.scene.layout;
