@@ -14,7 +14,7 @@ mod tests;
 
 use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::lab::{Lab, LabView, NodeName, Session};
 use lockstep_core::labs::code::{Challenge, ClientPicture, LINE_FIELD, Picture, message_kinds};
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
@@ -118,7 +118,10 @@ impl Drawing for CodeDrawing {
             // The labels of messages that leave together would cover each other.
             let batch = |it: &MessageView| (it.from, it.kind_name, it.sent_us);
             let first = all.iter().find(|other| batch(other) == batch(message))?;
-            return (first.id == message.id).then(|| message_text(message, *room));
+            // A client's card shows its request, and a long label would cover the card.
+            let is_request = matches!(message.from, NodeName::Client(_));
+            let room = if is_request { 0 } else { *room };
+            return (first.id == message.id).then(|| message_text(message, room));
         }
         // Types that share a shape share a label, so that a flood of types has few.
         let first = all.iter().find(|other| other.kind == message.kind)?;

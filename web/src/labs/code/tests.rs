@@ -56,6 +56,19 @@ fn the_users_names_and_values_are_never_translated() {
 }
 
 #[test]
+fn a_clients_request_has_its_fields_in_lists_but_not_on_the_stage() {
+    let mut model = at(Challenge::Echo, "on('request', () => {});", 0);
+    for time_ms in 1..1_000 {
+        if model.run.scene.view.messages.is_empty() {
+            seek(&mut model, time_ms * 1_000);
+        }
+    }
+    let request = &model.run.scene.view.messages[0];
+    assert_eq!(CodeDrawing.label(&model.shown(), request).unwrap(), "request");
+    assert!(CodeDrawing.text(&model.shown(), request).unwrap().starts_with("request id:1 text:"));
+}
+
+#[test]
 fn a_failure_is_told_by_its_finding() {
     let run = at(Challenge::Blank, SOURCE, 60_000).run;
     let [english, indonesian] = [English, Indonesian].map(|it| run.first_failure(it).unwrap());
