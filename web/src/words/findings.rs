@@ -62,11 +62,11 @@ impl Language {
                 ["a value that nobody posted", "nilai yang tidak pernah diposting"]
             }
             Finding::DeliveredTwice { .. } => {
-                ["a value delivered twice", "nilai diserahkan dua kali"]
+                ["a value delivered twice", "nilai disampaikan dua kali"]
             }
             Finding::OutOfOrder { .. } => ["posts out of order", "urutan posting salah"],
             Finding::OwnPostLate { .. } | Finding::NotDelivered { .. } => {
-                ["a value not delivered", "nilai tidak diserahkan"]
+                ["a value not delivered", "nilai tidak disampaikan"]
             }
             Finding::FieldMissing { .. } => ["a field is missing", "ada field yang kurang"],
             Finding::TwoLeaders { .. } => ["two leaders in one term", "dua leader dalam satu term"],
@@ -172,22 +172,26 @@ fn in_indonesian(finding: &Finding, names: Names) -> String {
             roles_sentence(roles, names)
         ),
         Finding::NeverPosted { node, value } => {
-            format!("{} menyerahkan {value}, yang tidak pernah diposting.", name(node))
+            format!("{} menyampaikan {value}, yang tidak pernah diposting.", name(node))
         }
         Finding::DeliveredTwice { node, value } => {
-            format!("{} menyerahkan {value} untuk kedua kalinya.", name(node))
+            format!("{} menyampaikan {value} untuk kedua kalinya.", name(node))
         }
         Finding::OutOfOrder { node, value, origin, earlier } => format!(
-            "{} menyerahkan {value} sebelum {earlier}, padahal {} sudah punya {earlier} saat \
+            "{} menyampaikan {value} sebelum {earlier}, padahal {} sudah punya {earlier} saat \
              {value} diposting di sana.",
             name(node),
             name(origin)
         ),
         Finding::OwnPostLate { node, value } => {
-            format!("{} belum menyerahkan postingnya sendiri, {value}, setelah 100 ms.", name(node))
+            format!(
+                "{} belum menyampaikan postingnya sendiri, {value}, setelah 100 ms.",
+                name(node)
+            )
         }
         Finding::NotDelivered { node, value, origin, has_crashed, by } => format!(
-            "{value} diposting di {}{}. {} belum menyerahkannya 5 s setelah gangguan terakhir{}{}.",
+            "{value} diposting di {}{}. {} belum menyampaikannya 5 s setelah gangguan \
+             terakhir{}{}.",
             name(origin),
             if *has_crashed { ", yang kemudian crash" } else { "" },
             name(node),

@@ -42,7 +42,7 @@ const ENTRIES: &[Entry] = &[
     ),
     entry("code_right_deliveries", "Right deliveries", "Penyerahan benar").about(
         "Posted values are delivered once, in the order that the challenge asks for.",
-        "Nilai yang diposting diserahkan sekali, dalam urutan yang diminta tantangannya.",
+        "Nilai yang diposting disampaikan sekali, dalam urutan yang diminta tantangannya.",
     ),
     entry("code_fields_shown", "Fields shown", "Field ditampilkan").about(
         "The code shows the fields that the challenge asks for.",

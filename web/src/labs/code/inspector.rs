@@ -51,7 +51,7 @@ pub(super) fn details(language: Language, names: Names, server: &ServerPicture) 
             }
             { section(log.to_owned(), server.log.iter().map(entry).collect()) }
             { section(
-                choose!(language, "Delivered", "Diserahkan").to_owned(),
+                choose!(language, "Delivered", "Disampaikan").to_owned(),
                 delivered.into_iter().collect(),
             ) }
             { section(disk, saved.collect()) }

@@ -59,7 +59,7 @@ impl Sentences for CodeSentences {
                 say!(language, "{node} prints “{text}”.", "{node} mencetak “{text}”.")
             }
             "value_delivered" => {
-                say!(language, "{node} delivers {value}.", "{node} menyerahkan {value}.")
+                say!(language, "{node} delivers {value}.", "{node} menyampaikan {value}.")
             }
             "stopped" => {
                 let stop = language.stop(&field("reason"), field("line").parse().ok());
