@@ -104,7 +104,7 @@ struct Aims {
     delays: u64,
 }
 
-/// What a server showed after its previous event.
+/// The fields that a server showed after its previous event.
 #[derive(Clone, Copy, Debug, Default)]
 struct Before {
     event: u64,

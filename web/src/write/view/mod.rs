@@ -20,7 +20,7 @@ use crate::words::{Word, choose, say};
 use crate::write::marks::{Handler, Marks};
 use crate::write::{Action, Problem, Writing, list, words};
 
-/// What other features add.
+/// The parts that other features add to the page.
 #[derive(Debug)]
 pub(crate) struct Additions<'a> {
     /// The timeline, which knows a selected message that has arrived.

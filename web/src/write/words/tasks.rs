@@ -11,7 +11,7 @@ use crate::words::{Language, choose};
 pub(in crate::write) struct Task {
     /// The messages that arrive.
     pub(in crate::write) input: &'static str,
-    /// What the code has to do.
+    /// The required behaviour of the code.
     pub(in crate::write) output: &'static str,
     /// The faults that a test injects.
     pub(in crate::write) faults: &'static str,
