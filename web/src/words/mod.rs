@@ -92,6 +92,24 @@ impl Language {
         if own.is_empty() { other } else { own }
     }
 
+    /// Returns a text in this language.
+    #[must_use]
+    pub fn translate(self, text: Text) -> &'static str {
+        self.pick(text.0, text.1)
+    }
+
+    /// Returns the translation of a text of a built-in story or exercise, if there is one.
+    #[must_use]
+    pub fn look_up(self, _english: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns a caption, note or title that an author has written.
+    #[must_use]
+    pub fn caption<'a>(self, english: &'a str, indonesian: &'a str) -> &'a str {
+        self.pick(english, indonesian)
+    }
+
     /// What an author has written.
     #[must_use]
     pub fn text(self, wording: &Wording) -> &str {
@@ -108,7 +126,7 @@ impl Language {
 /// A sentence in the language of the first argument: `say!(language, "English {x}", "Indonesia
 /// {x}")`.
 macro_rules! say {
-    ($language:expr, $english:literal, $indonesian:literal $(,)?) => {
+    ($language:expr, $english:literal, $indonesian:literal $(, context = $context:literal)? $(,)?) => {
         match $language {
             $crate::words::Language::English => format!($english),
             $crate::words::Language::Indonesian => format!($indonesian),
@@ -119,7 +137,7 @@ pub(crate) use say;
 
 /// One of two texts, by language.
 macro_rules! choose {
-    ($language:expr, $english:expr, $indonesian:expr $(,)?) => {
+    ($language:expr, $english:expr, $indonesian:expr $(, context = $context:literal)? $(,)?) => {
         match $language {
             $crate::words::Language::English => $english,
             $crate::words::Language::Indonesian => $indonesian,
@@ -127,6 +145,66 @@ macro_rules! choose {
     };
 }
 pub(crate) use choose;
+
+/// A text whose language is chosen later, for constants and tables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Text(pub(crate) &'static str, pub(crate) &'static str);
+
+impl Text {
+    /// The empty text.
+    pub const EMPTY: Self = Self("", "");
+}
+
+/// Creates a [`Text`].
+#[allow(unused_macros)]
+macro_rules! text {
+    ($english:literal, $indonesian:literal $(, context = $context:literal)? $(,)?) => {
+        $crate::words::Text($english, $indonesian)
+    };
+}
+#[allow(unused_imports)]
+pub(crate) use text;
+
+/// Formats a sentence whose form depends on a count.
+#[allow(unused_macros)]
+macro_rules! plural {
+    ($language:expr, $count:expr, $one:literal, $many:literal, $indonesian:literal
+        $(, context = $context:literal)? $(,)?) => {
+        match $language {
+            $crate::words::Language::English if $count == 1 => format!($one),
+            $crate::words::Language::English => format!($many),
+            $crate::words::Language::Indonesian => format!($indonesian),
+        }
+    };
+}
+#[allow(unused_imports)]
+pub(crate) use plural;
+
+/// Returns the width of a text in Latin letters. An East Asian character counts as two.
+pub(crate) fn columns(text: &str) -> usize {
+    text.chars().map(|letter| 1 + usize::from(is_wide(letter))).sum()
+}
+
+/// Tells whether a character is Chinese, Japanese or Korean, or one of their punctuation marks.
+/// The full table of Unicode's widths would add several kilobytes to the first chunk.
+pub(crate) const fn is_wide(letter: char) -> bool {
+    matches!(letter, '\u{2e80}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}' | '\u{ff01}'..='\u{ff60}')
+}
+
+/// Joins sentences with spaces, but with none after East Asian punctuation. Skips empty ones.
+pub(crate) fn sentences<S: AsRef<str>>(all: impl IntoIterator<Item = S>) -> String {
+    let mut text = String::new();
+    all.into_iter().for_each(|sentence| append_sentence(&mut text, sentence.as_ref()));
+    text
+}
+
+/// Appends a sentence to a text, as [`sentences`] does.
+pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
+    if !sentence.is_empty() && text.chars().next_back().is_some_and(|last| !is_wide(last)) {
+        text.push(' ');
+    }
+    text.push_str(sentence);
+}
 
 /// Raises the first letter of a label.
 pub(crate) fn capitalised(word: &str) -> String {
