@@ -12,7 +12,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::{StageWord, cell_name};
 use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, choose};
+use crate::words::{LabWords, Language, choose, say};
 
 /// The cache lab's words.
 pub(crate) struct CacheWords;
@@ -112,7 +112,7 @@ impl LabWords for CacheWords {
 
     fn place(&self, language: Language, failure: &Failure) -> Option<String> {
         let line = failure.line()?;
-        Some(format!("{} {line}", choose!(language, "line", "baris")))
+        Some(say!(language, "line {line}", "baris {line}", context = "cache line"))
     }
 
     fn hint(&self, language: Language) -> &'static str {

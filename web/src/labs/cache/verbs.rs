@@ -25,9 +25,19 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     };
     let has_copy = cache.copies.iter().any(|copy| copy.line == line);
     let verbs = [
-        verb(choose!(language, "Read", "Baca"), AccessKind::Read),
-        verb(choose!(language, "Write", "Tulis"), AccessKind::Write),
-        verb(choose!(language, "Evict", "Keluarkan"), AccessKind::Evict).filter(|_| has_copy),
+        verb(
+            choose!(language, "Read", "Baca", context = "button: operation of a processor"),
+            AccessKind::Read,
+        ),
+        verb(
+            choose!(language, "Write", "Tulis", context = "button: operation of a processor"),
+            AccessKind::Write,
+        ),
+        verb(
+            choose!(language, "Evict", "Keluarkan", context = "button: operation of a processor"),
+            AccessKind::Evict,
+        )
+        .filter(|_| has_copy),
     ];
     verbs.into_iter().flatten().collect()
 }

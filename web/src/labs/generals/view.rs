@@ -11,8 +11,8 @@ use crate::run;
 use crate::run::Selection;
 use crate::ui::Page;
 use crate::ui::icons::{state_class, state_icon};
-use crate::words::Language;
 use crate::words::number::tenths;
+use crate::words::{Language, say};
 
 /// What a general's lane is painted with.
 const fn state(general: &GeneralView) -> LaneState {
@@ -34,7 +34,9 @@ pub(super) fn hour(shown: &Shown<'_>, language: Language) -> Html {
     let view = &shown.run.scene.view;
     let remark = shown.run.scene.layout.told.then(|| {
         if own(view).iter().all(|general| general.attacked.is_some()) {
-            language.generals_situation(own(view)).join(". ")
+            let [outcome, remark] = language.generals_situation(own(view));
+            // Translators: joins "Both attack" and "They win."
+            say!(language, "{outcome}. {remark}", "{outcome}. {remark}")
         } else {
             language.generals_now(&language.brief(view.time_us / 10_000 * 10_000))
         }

@@ -26,7 +26,11 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let lock = resources.first().and_then(|resource| {
         // A script releases its locks when it ends, so this one works for as long as a run can be.
         let text = format!("lock {resource} x; write; work 3600s");
-        script(choose!(language, "Lock", "Kunci"), resource.to_string(), text)
+        script(
+            choose!(language, "Lock", "Kunci", context = "button: take a lock"),
+            resource.to_string(),
+            text,
+        )
     });
     let both = resources.first_chunk().and_then(|[one, other]| {
         // Neighbouring clients lock in opposite orders, so two taps can make a deadlock.
@@ -38,8 +42,16 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
         script(label, format!("{first}, …"), snippet.script(&resources))
     });
     let release = (!is_server && !client.script.is_empty()).then(|| {
-        let labels = choose!(language, ["Release", "Give up"], ["Lepaskan", "Batalkan"]);
-        Verb::new(labels[usize::from(client.holds.is_empty())], node, Order::Stop)
+        let label = match client.holds.is_empty() {
+            true => choose!(
+                language,
+                "Give up",
+                "Batalkan",
+                context = "button: stop waiting for a lock"
+            ),
+            false => choose!(language, "Release", "Lepaskan", context = "button: release locks"),
+        };
+        Verb::new(label, node, Order::Stop)
     });
     [release, lock, both].into_iter().flatten().collect()
 }

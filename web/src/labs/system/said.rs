@@ -53,8 +53,8 @@ impl LabWords for SystemWords {
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
         let said = match (setting == AnySetting::Shop(Setting::RingBy), value) {
-            (false, 0) => choose!(language, "off", "mati"),
-            (false, _) => choose!(language, "on", "hidup"),
+            (false, 0) => choose!(language, "off", "mati", context = "value of a setting"),
+            (false, _) => choose!(language, "on", "hidup", context = "value of a setting"),
             (true, 0) => choose!(language, "controller", "pengatur"),
             (true, 1) => "φ accrual",
             (true, 2) => "timeout",
@@ -65,7 +65,7 @@ impl LabWords for SystemWords {
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
         if (setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0) {
-            choose!(language, " “Sold once” no longer applies.", " “Terjual sekali” tidak berlaku.")
+            choose!(language, "“Sold once” no longer applies.", "“Terjual sekali” tidak berlaku.")
         } else {
             ""
         }

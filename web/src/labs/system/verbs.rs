@@ -27,7 +27,11 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let order = |script: Script| {
         let item = script.steps().iter().find_map(|step| step.locks())?.to_string();
         let form = ScriptForm { client: shop, text: script.to_string() };
-        let verb = Verb::new(choose!(language, "Order", "Beli"), shop, Order::Run(script));
+        let verb = Verb::new(
+            choose!(language, "Order", "Beli", context = "button: place an order"),
+            shop,
+            Order::Run(script),
+        );
         Some(verb.changed_by(item, Tool::of_lab(shop, form)))
     };
     orders(&run.session, shop).into_iter().take(1).filter_map(order).collect()

@@ -26,6 +26,7 @@ use crate::stage::drawn::arrow;
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
+use crate::words::{columns, say};
 
 /// The diagram of the chosen line.
 pub(crate) fn diagram(
@@ -109,7 +110,7 @@ fn switch(page: &Page<Action>, of_directory: bool, area: Area, form: Form) -> Ht
     let mut right = area.left + area.width;
     let one = |(word, directory): (StageWord, bool)| {
         let text = page.language.stage(word);
-        let width = (real(text.len() as u64) * 7.0 + 14.0).max(height);
+        let width = (real(columns(text) as u64) * 7.0 + 14.0).max(height);
         right -= width + gap;
         let look = Action::from(Look::Table { of_directory: directory });
         html! {
@@ -245,7 +246,8 @@ fn StateDiagram(props: &Props) -> Html {
     let Props { variant, of_directory, area, line, node, here, current, last, .. } = props;
     let earlier = props.earlier.then_some("earlier");
     let head = format!("{} · {node}: {}", Line(*line), current.name());
-    let label = format!("{} {head}", page.language.stage(StageWord::Timeline));
+    // Translators: {head} is a line, a node and its state, such as "x · n1: M".
+    let label = say!(page.language, "states of {head}", "status {head}");
     let vertices = vertices(*variant, *of_directory);
     let spot = |state: LineState| {
         let (x, y) = place(state);
@@ -279,7 +281,7 @@ fn StateDiagram(props: &Props) -> Html {
     let happened = last.map(|(from, event, to)| {
         let [begin, via, end] = bent((spot(from), half(from)), (spot(to), half(to)));
         let text = props.recovered.unwrap_or(event);
-        let room = real(text.chars().count() as u64) * 3.7;
+        let room = real(columns(text) as u64) * 3.7;
         let tiles = vertices.iter().map(|state| (spot(*state), half(*state)));
         let names = here.iter().map(|(state, names)| {
             let letters = named(names).chars().count() as u64;

@@ -9,8 +9,8 @@ use crate::labs::Action;
 use crate::labs::cache::words::StageWord;
 use crate::stage::drawn::{facts, times};
 use crate::ui::Page;
-use crate::words::Language;
 use crate::words::number::grouped;
+use crate::words::{Language, say};
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
@@ -50,7 +50,10 @@ pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
 /// The same in one list.
 pub(crate) fn all(language: Language, cache: &CacheView) -> Vec<Figure> {
     let mut all: Vec<_> = of_facts(accesses(language, cache)).collect();
-    let miss = |(cause, count)| (format!("miss: {}", language.stage(cause)), grouped(count));
+    let miss = |(cause, count)| {
+        let cause = language.stage(cause);
+        (say!(language, "miss: {cause}", "miss: {cause}"), grouped(count))
+    };
     all.extend(causes(cache).map(miss));
     all.extend(latency(language, cache).iter().flat_map(|it| of_times(language, it.0, it.1)));
     all

@@ -19,7 +19,7 @@ use crate::run;
 use crate::stage::drawn::{fitted, width};
 use crate::ui::Page;
 use crate::words::number::{real, tenths, whole};
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, columns, say};
 
 /// The cards of all homes, or the bus.
 pub(crate) fn cards(
@@ -80,8 +80,8 @@ fn lost(language: Language, home: &HomeView) -> String {
     match home.losses.as_slice() {
         [] => String::new(),
         all => {
-            let all: Vec<String> = all.iter().map(one).collect();
-            format!("{}: {}", language.stage(StageWord::MaybeLost), all.join(", "))
+            let lines = all.iter().map(one).collect::<Vec<_>>().join(", ");
+            say!(language, "possibly lost: {lines}", "mungkin hilang: {lines}")
         }
     }
 }
@@ -90,7 +90,8 @@ fn lost(language: Language, home: &HomeView) -> String {
 fn serving(language: Language, bus: &BusView) -> String {
     match &bus.serving {
         Some((who, what, line)) => {
-            format!("{} {who}: {what} {line}", language.stage(StageWord::Serves))
+            // Translators: {what} is a request, such as GetM.
+            say!(language, "serving {who}: {what} {line}", "melayani {who}: {what} {line}")
         }
         None => language.stage(StageWord::Idle).to_owned(),
     }
@@ -212,7 +213,7 @@ fn HomeCard(props: &Props) -> Html {
 }
 
 /// Where the columns of a wide home begin: who has a copy, what memory holds, who waits.
-fn columns(width: f64) -> [f64; 3] {
+fn column_starts(width: f64) -> [f64; 3] {
     [54.0, width * 0.36, width * 0.72]
 }
 
@@ -220,15 +221,14 @@ fn columns(width: f64) -> [f64; 3] {
 pub(crate) fn holders(language: Language, line: &LineView) -> String {
     let sharers = line.sharers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     match line.owner {
-        Some(owner) if sharers.is_empty() => {
-            format!("{} {owner}", language.stage(StageWord::Owner))
-        }
-        Some(owner) => {
-            let [owns, share] = [StageWord::Owner, StageWord::Sharers].map(|it| language.stage(it));
-            format!("{owns} {owner}, {share} {sharers}")
-        }
+        Some(owner) if sharers.is_empty() => language.line_owner(owner),
+        Some(owner) => say!(
+            language,
+            "owner {owner}, shared by {sharers}",
+            "pemilik {owner}, pembaca {sharers}"
+        ),
         None if sharers.is_empty() => sharers,
-        None => format!("{} {sharers}", language.stage(StageWord::Sharers)),
+        None => say!(language, "shared by {sharers}", "pembaca {sharers}"),
     }
 }
 
@@ -291,9 +291,9 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     };
     let label = format!("{} ", props.labels[usize::from(line.line)]);
     let letters = |room: f64| usize::try_from(whole(room / 7.2)).unwrap_or(4);
-    let [who_x, memory_x, wait_x] = columns(width);
+    let [who_x, memory_x, wait_x] = column_starts(width);
     let memory = |x: f64, y: f64, room: usize| {
-        let room = room.saturating_sub(label.len());
+        let room = room.saturating_sub(columns(&label));
         html! {
             <text key="memory" class="words" x={tenths(x)} y={tenths(y)}>
                 <tspan class="label">{ label.clone() }</tspan>
@@ -309,7 +309,7 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     let who = |room: usize| {
         let names = line.owner.iter().chain(&line.sharers).map(ToString::to_string);
         let names = names.collect::<Vec<_>>().join(" ");
-        shortened(if holders.chars().count() > room { &names } else { &holders }, room)
+        shortened(if columns(&holders) > room { &names } else { &holders }, room)
     };
     if is_wide {
         let base = middle + 4.0;
@@ -320,10 +320,10 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
         ]
     } else {
         let room = letters(width - 58.0);
-        let (y, used) = (middle - 3.0, holders.len() + 2);
+        let (y, used) = (middle - 3.0, columns(&holders) + 2);
         let is_alone = holders.is_empty() && stalled.is_empty();
         let mut all = vec![memory(52.0, middle + if is_alone { 4.0 } else { 11.0 }, room)];
-        if stalled.is_empty() || used + stalled.len() <= room {
+        if stalled.is_empty() || used + columns(&stalled) <= room {
             all.insert(0, text("who", 52.0, y, who(room)));
             all.push(text("waits", 52.0 + real(used as u64) * 7.2, y, stalled));
         } else {

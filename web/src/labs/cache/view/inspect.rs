@@ -17,7 +17,7 @@ use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown, timers};
 use crate::ui::Page;
 use crate::ui::icons::state_icon;
-use crate::words::Word;
+use crate::words::{Word, say};
 
 /// A cache, a home or the bus.
 pub(crate) fn of_node(
@@ -86,7 +86,9 @@ fn of_cache(
                 format!("{} / {}", language.duration(left_us), language.duration(lease.lease_us))
             }
         };
-        let name = format!("{} {}", language.stage(StageWord::Lease), lease.home);
+        let home = lease.home;
+        let name =
+            say!(language, "lease {home}", "lease {home}", context = "the lease from a home");
         html! {
             <div key={name.clone()}>
                 <dt>{ name }</dt><dd>{ format!("{left} · #{}", lease.session) }</dd>
@@ -186,8 +188,7 @@ fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView) -> Html {
 fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>) -> Html {
     let row = |line: &LineView| {
         let choose = page.on::<MouseEvent>(Action::from(Look::Line(line.line)));
-        let owner =
-            line.owner.map(|owner| format!("{} {owner}", page.language.stage(StageWord::Owner)));
+        let owner = line.owner.map(|owner| page.language.line_owner(owner));
         let sharers = line.sharers.iter().map(ToString::to_string);
         let holders: Vec<String> = owner.into_iter().chain(sharers).collect();
         let waits = line.stalled.iter().map(|(who, what)| format!("‖ {who} {what}"));
@@ -215,12 +216,11 @@ fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &Hom
     let language = page.language;
     let state = condition(home.up, home.paused, LaneState::Serving);
     let loss = |loss: &lockstep_core::labs::cache::view::LossView| {
-        let text = format!(
-            "{} {}: {} · {} s",
-            language.stage(StageWord::MaybeLost),
-            loss.line,
-            loss.node,
-            language.seconds(loss.time_us)
+        let (line, node, time) = (&loss.line, loss.node, language.seconds(loss.time_us));
+        let text = say!(
+            language,
+            "possibly lost {line}: {node} · {time} s",
+            "mungkin hilang {line}: {node} · {time} s"
         );
         html! { <li key={text.clone()} class="bad">{ text }</li> }
     };

@@ -53,8 +53,8 @@ use crate::run::{Run, Selection};
 use crate::stage::drawn::shortened;
 use crate::stage::links::line;
 use crate::ui::Page;
-use crate::words::Language;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, columns};
 
 /// Caches, homes or the bus, the state diagram and what is under way.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Html {
@@ -217,8 +217,8 @@ fn worded(sign: &str, words: &[Word], stale: &[bool], room: usize) -> Vec<(Strin
     let is_stale = |nth: usize| stale.get(nth).copied().unwrap_or(false);
     let sign = format!(" ({sign})");
     let first = words.first().map_or(0, |word| word.to_string().len());
-    let says = stale.contains(&true) && first + sign.chars().count() <= room;
-    let mut left = if says { room - sign.chars().count() } else { room };
+    let says = stale.contains(&true) && first + columns(&sign) <= room;
+    let mut left = if says { room - columns(&sign) } else { room };
     let mut parts = Vec::new();
     // The sign goes to the last part that is out of date, or that stands for one which is.
     let mut last = None;
@@ -270,7 +270,7 @@ fn more(page: &Page<Action>, layout: &Layout, left_out: usize, area: Area) -> Op
         return None;
     }
     let (all, short) = page.language.left_out(left_out);
-    let letters = real(all.chars().count() as u64);
+    let letters = real(columns(&all) as u64);
     let text = if letters * 6.7 <= area.width - 18.0 { &all } else { &short };
     Some(html! {
         <text class="more" x="10" y={tenths(area.height - 5.0)}>

@@ -20,7 +20,7 @@ use crate::run;
 use crate::stage::drawn::{fitted, fitted_bold, letters, width};
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, say};
 
 /// The number of accesses from which a card counts hits and misses.
 const MIN_ACCESSES_COUNTED: u64 = 10;
@@ -115,7 +115,7 @@ fn CacheCard(props: &Props) -> Html {
     let trouble = trouble(page.language, cache);
     // The answer stands beside the name; on a slim card, below the operation.
     let usage = usage(page.language, cache, props.lines, room - width(&operation) - 6.0);
-    let rate = hit_rate(cache).filter(|_| is_compact).unwrap_or_default();
+    let rate = hit_rate(page.language, cache).filter(|_| is_compact).unwrap_or_default();
     let usage = if is_compact { None } else { usage };
     let usage = usage.map(|text| fitted("aside usage", Point::new(right, 35.0), &text, room));
     let (beside, below) = match trouble {
@@ -168,9 +168,12 @@ const fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static s
 }
 
 /// Returns the hit rate, once there were enough accesses for it to mean something.
-fn hit_rate(cache: &CacheNodeView) -> Option<String> {
+fn hit_rate(language: Language, cache: &CacheNodeView) -> Option<String> {
     let accesses = cache.hits + cache.misses;
-    (accesses >= MIN_ACCESSES_COUNTED).then(|| format!("{}% hit", cache.hits * 100 / accesses))
+    (accesses >= MIN_ACCESSES_COUNTED).then(|| {
+        let percent = cache.hits * 100 / accesses;
+        say!(language, "{percent}% hit", "{percent}% hit")
+    })
 }
 
 /// Says how a cache is used, if that fits into `room`: its hits and misses, or before there are
@@ -182,7 +185,7 @@ pub(crate) fn usage(
     room: f64,
 ) -> Option<String> {
     let is_full = cache.capacity < lines && taken(cache) >= usize::from(cache.capacity);
-    let rate = hit_rate(cache);
+    let rate = hit_rate(language, cache);
     let counts = rate.is_some().then(|| language.hits_and_misses(cache.hits, cache.misses));
     let slots = is_full.then(|| language.slots_used(taken(cache), cache.capacity));
     [counts, rate, slots].into_iter().flatten().find(|text| width(text) <= room)
@@ -317,8 +320,9 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
 /// Says what a transient copy waits for and which request it stalls, as fully as `room` allows.
 fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
     let bare = language.awaited(copy.status, copy.acks);
-    let awaited = format!("{} {bare}", language.awaits());
-    let last = bare.rsplit(", ").next().unwrap_or_default().to_owned();
+    // Translators: {bare} names messages, such as "2 Acks".
+    let awaited = say!(language, "awaits {bare}", "tunggu {bare}");
+    let last = if copy.status.awaits_data() { "Data".to_owned() } else { bare.clone() };
     let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
         Some(stalls) => [format!("{awaited}; {stalls}"), stalls],
         None => [awaited, bare],
@@ -342,7 +346,12 @@ pub(crate) fn said(
     parts.extend(copy.acks.map(|acks| language.acks_left(acks)));
     if !copy.stalled.is_empty() {
         let stalled = copy.stalled.join(", ");
-        parts.push(format!("{stalled} {}", language.stage(StageWord::Stalled)));
+        parts.push(say!(
+            language,
+            "{stalled} stalled",
+            "{stalled} ditunda",
+            context = "a list of requests"
+        ));
     }
     if copy.age == 0 && taken(cache) >= usize::from(cache.capacity) {
         parts.push(language.stage(StageWord::NextOut).to_owned());

@@ -19,6 +19,7 @@ use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
 use crate::search::followed::hops;
 use crate::ui::Page;
+use crate::words::columns;
 use crate::words::number::{real, tenths, whole};
 
 /// How many of those that have come to their end are listed.
@@ -97,7 +98,7 @@ fn finished(
         return Html::default();
     }
     let head = format!("{}:", page.language.stage(StageWord::Finished));
-    let mut at = (area.left + LETTER * real(head.chars().count() as u64) + 4.0, area.top);
+    let mut at = (area.left + LETTER * real(columns(&head) as u64) + 4.0, area.top);
     let place = |one: &(Transaction, u8)| {
         let text = format!("{} {}", name(shown, one.0), Line(one.1));
         let width = (LETTER * real(text.chars().count() as u64) + 11.0).max(pitch);

@@ -56,7 +56,7 @@ impl Language {
                 ),
             ],
             CacheCheck::LeaseRespected => [
-                choose!(self, "Leases respected", "Lease dipatuhi"),
+                choose!(self, "Leases respected", "Lease dipatuhi", context = "check of caches"),
                 choose!(
                     self,
                     "A cache uses its copies only while its lease is valid, and the home does not \
@@ -84,7 +84,12 @@ impl Language {
                 ),
             ],
             CacheCheck::CacheHistory => [
-                choose!(self, "Coherent history", "Riwayat yang koheren"),
+                choose!(
+                    self,
+                    "Coherent history",
+                    "Riwayat yang koheren",
+                    context = "check of caches"
+                ),
                 choose!(
                     self,
                     "For each address, all reads and writes fit one order that agrees with every \

@@ -6,8 +6,7 @@ use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 
-use crate::labs::cache::words::StageWord;
-use crate::words::{Language, add, choose, say};
+use crate::words::{Language, add, say};
 
 impl Language {
     /// What contradicts what.
@@ -20,14 +19,14 @@ impl Language {
             }
             Evidence::States(copies) => {
                 let copies = self.copies(copies, names);
+                // Translators: {copies} is a list such as "M in n1 and S in n2".
                 say!(self, "{line} is {copies} at once", "{line} sekaligus {copies}")
             }
             Evidence::Directory { home, state, owner, sharers, copies } => {
                 let (home, copies) = (name(*home), self.copies(copies, names));
                 let mut known = state.map_or_else(String::new, |state| state.name().to_owned());
                 if let Some(owner) = owner {
-                    let owner = name(*owner);
-                    add(&mut known, &format!("{} {owner}", self.stage(StageWord::Owner)));
+                    add(&mut known, &self.line_owner(name(*owner)));
                 }
                 for sharer in sharers.iter() {
                     add(&mut known, &name(sharer).to_string());
@@ -35,6 +34,7 @@ impl Language {
                 if known.is_empty() {
                     known.push('–');
                 }
+                // Translators: {known} is like "M, owner n1", and {copies} like "S in n2".
                 say!(
                     self,
                     "{home} lists {line} as {known}, but it is {copies}",
@@ -50,17 +50,24 @@ impl Language {
 
     /// That a word is not what was written last.
     fn value(self, seen: Seen, node: NodeName, found: &str, written: Word) -> String {
-        let (before, says) = match seen {
-            Seen::Read => ("", choose!(self, " read ", " membaca ")),
-            Seen::Copy => {
-                (choose!(self, "", "salinan "), choose!(self, "'s copy says ", " memuat "))
-            }
-            Seen::Memory => {
-                (choose!(self, "memory at ", "memori "), choose!(self, " says ", " memuat "))
-            }
-        };
-        let last = choose!(self, ", the last write was ", ", padahal terakhir ditulis ");
-        [before, &node.to_string(), says, found, last, &written.to_string()].concat()
+        match seen {
+            // Translators: {found} is an address with its value, such as "x = 1".
+            Seen::Read => say!(
+                self,
+                "{node} read {found}, the last write was {written}",
+                "{node} membaca {found}, padahal terakhir ditulis {written}"
+            ),
+            Seen::Copy => say!(
+                self,
+                "{node}'s copy says {found}, the last write was {written}",
+                "salinan {node} memuat {found}, padahal terakhir ditulis {written}"
+            ),
+            Seen::Memory => say!(
+                self,
+                "memory at {node} says {found}, the last write was {written}",
+                "memori {node} memuat {found}, padahal terakhir ditulis {written}"
+            ),
+        }
     }
 
     /// Who has a line in which state.

@@ -3,15 +3,15 @@
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 
 use crate::labs::cache::transitions::{Cause, Transition};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
-/// Returns the name of a stable state, which is English in every language.
-pub(crate) const fn state_name(state: CacheState) -> &'static str {
+/// Returns the name of a stable state.
+pub(crate) const fn state_name(language: Language, state: CacheState) -> &'static str {
     match state {
-        M => "Modified",
-        E => "Exclusive",
-        S => "Shared",
-        _ => "Invalid",
+        M => choose!(language, "Modified", "Modified", context = "MESI state"),
+        E => choose!(language, "Exclusive", "Exclusive", context = "MESI state"),
+        S => choose!(language, "Shared", "Shared", context = "MESI state"),
+        _ => choose!(language, "Invalid", "Invalid", context = "MESI state"),
     }
 }
 
@@ -31,37 +31,77 @@ impl Language {
         self,
         (from, to): (CacheState, CacheState),
         has_exclusive: bool,
-    ) -> [&'static str; 2] {
+    ) -> &'static str {
         match (from, to) {
-            (E, M) => choose!(self, ["write, with", "no message"], ["tulis, tanpa", "pesan"]),
-            (_, M) => choose!(self, ["write", ""], ["tulis", ""]),
-            (I, E) => choose!(self, ["read, no", "other copy"], ["baca, belum", "ada salinan"]),
-            (I, _) if has_exclusive => {
-                choose!(self, ["read, others", "have it"], ["baca, sudah", "ada salinan"])
-            }
-            (I, _) => choose!(self, ["read", ""], ["baca", ""]),
-            (_, S) => choose!(self, ["another", "reads"], ["yang lain", "membaca"]),
-            _ => choose!(self, ["another", "writes"], ["yang lain", "menulis"]),
+            (E, M) => choose!(
+                self,
+                "write, with\nno message",
+                "tulis, tanpa\npesan",
+                context = "MESI arrow, up to two lines"
+            ),
+            (_, M) => choose!(self, "write", "tulis", context = "MESI arrow, up to two lines"),
+            (I, E) => choose!(
+                self,
+                "read, no\nother copy",
+                "baca, belum\nada salinan",
+                context = "MESI arrow, up to two lines"
+            ),
+            (I, _) if has_exclusive => choose!(
+                self,
+                "read, others\nhave it",
+                "baca, sudah\nada salinan",
+                context = "MESI arrow, up to two lines"
+            ),
+            (I, _) => choose!(self, "read", "baca", context = "MESI arrow, up to two lines"),
+            (_, S) => choose!(
+                self,
+                "another\nreads",
+                "yang lain\nmembaca",
+                context = "MESI arrow, up to two lines"
+            ),
+            _ => choose!(
+                self,
+                "another\nwrites",
+                "yang lain\nmenulis",
+                context = "MESI arrow, up to two lines"
+            ),
         }
     }
 
-    /// Returns the verb for caches that take a transition. A short one fits beside an outer arrow.
-    pub(crate) const fn transition_verb(
+    /// Says in two lines that `count` caches take a transition. A short label fits beside an outer
+    /// arrow.
+    pub(crate) fn transition_label(
         self,
         transition: Transition,
-        is_plural: bool,
+        names: &str,
+        count: usize,
         is_short: bool,
-    ) -> &'static str {
-        let ([one, many], indonesian) = match (transition.cause, transition.to) {
-            (Cause::Read, _) => (["reads", "read"], "membaca"),
-            (Cause::Write, _) => (["writes", "write"], "menulis"),
-            (Cause::Eviction, _) => (["evicts", "evict"], "melepas"),
-            (Cause::Lease, _) => (["expires", "expire"], "habis"),
-            (Cause::Other, S) => (["shares", "share"], "berbagi"),
-            (Cause::Other, _) if is_short => (["invalid"; 2], "invalid"),
-            (Cause::Other, _) => (["is invalidated", "are invalidated"], "diinvalidasi"),
-        };
-        choose!(self, if is_plural { many } else { one }, indonesian)
+    ) -> String {
+        match (transition.cause, transition.to) {
+            (Cause::Read, _) => {
+                plural!(self, count, "{names}\nreads", "{names}\nread", "{names}\nmembaca")
+            }
+            (Cause::Write, _) => {
+                plural!(self, count, "{names}\nwrites", "{names}\nwrite", "{names}\nmenulis")
+            }
+            (Cause::Eviction, _) => {
+                plural!(self, count, "{names}\nevicts", "{names}\nevict", "{names}\nmelepas")
+            }
+            (Cause::Lease, _) => {
+                plural!(self, count, "{names}\nexpires", "{names}\nexpire", "{names}\nhabis")
+            }
+            (Cause::Other, S) => {
+                plural!(self, count, "{names}\nshares", "{names}\nshare", "{names}\nberbagi")
+            }
+            (Cause::Other, _) if is_short => say!(self, "{names}\ninvalid", "{names}\ninvalid"),
+            (Cause::Other, _) => plural!(
+                self,
+                count,
+                "{names}\nis invalidated",
+                "{names}\nare invalidated",
+                "{names}\ndiinvalidasi"
+            ),
+        }
     }
 
     /// Counts and lists the messages of an operation. Equal ones are named once.
@@ -75,14 +115,19 @@ impl Language {
         let (count, list) = (messages.len(), list.join(", "));
         match count {
             0 => say!(self, "No messages", "Tanpa pesan"),
-            1 => say!(self, "1 message: {list}", "1 pesan: {list}"),
-            _ => say!(self, "{count} messages: {list}", "{count} pesan: {list}"),
+            _ => plural!(
+                self,
+                count,
+                "{count} message: {list}",
+                "{count} messages: {list}",
+                "{count} pesan: {list}"
+            ),
         }
     }
 
     /// Returns the label of the switch that chooses a line.
     pub(crate) const fn line_switch(self) -> &'static str {
-        choose!(self, "Line", "Baris")
+        choose!(self, "Line", "Baris", context = "cache line")
     }
 
     /// Returns the label of the switch that shows the transient states.
@@ -92,10 +137,9 @@ impl Language {
 
     /// Explains the solid and the dashed arrows.
     pub(crate) const fn arrow_kinds(self) -> [&'static str; 2] {
-        choose!(
-            self,
-            ["this cache acts", "another cache acts"],
-            ["aksi cache ini", "aksi cache lain"],
-        )
+        [
+            choose!(self, "this cache acts", "aksi cache ini"),
+            choose!(self, "another cache acts", "aksi cache lain"),
+        ]
     }
 }

@@ -6,7 +6,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, plural, say};
 
 impl Language {
     pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &Note) -> String {
@@ -54,23 +54,30 @@ impl Language {
             }
             Note::DirectoryMoved { line, from, event, to, transaction } => {
                 let (from, event, to) = (from.name(), event.name(), to.name());
-                let of = match transaction {
-                    Some(transaction) => {
-                        let requester = names.name(transaction.requester);
-                        say!(self, ", for {requester}", ", untuk {requester}")
-                    }
-                    None => String::new(),
-                };
-                match from == to {
-                    true => say!(
+                let requester = transaction.as_ref().map(|it| names.name(it.requester));
+                match (from == to, requester) {
+                    (true, None) => say!(
                         self,
-                        "{node}'s directory: {line} stays in {from} on {event}{of}.",
-                        "Direktori {node}: {line} tetap di {from} setelah {event}{of}.",
+                        "{node}'s directory: {line} stays in {from} on {event}.",
+                        "Direktori {node}: {line} tetap di {from} setelah {event}."
                     ),
-                    false => say!(
+                    (true, Some(requester)) => say!(
                         self,
-                        "{node}'s directory: {line} goes {from} → {to} on {event}{of}.",
-                        "Direktori {node}: {line} berubah {from} → {to} karena {event}{of}.",
+                        "{node}'s directory: {line} stays in {from} on {event}, for {requester}.",
+                        "Direktori {node}: {line} tetap di {from} setelah {event}, untuk \
+                         {requester}."
+                    ),
+                    (false, None) => say!(
+                        self,
+                        "{node}'s directory: {line} goes {from} → {to} on {event}.",
+                        "Direktori {node}: {line} berubah {from} → {to} karena {event}."
+                    ),
+                    (false, Some(requester)) => say!(
+                        self,
+                        "{node}'s directory: {line} goes {from} → {to} on {event}, for \
+                         {requester}.",
+                        "Direktori {node}: {line} berubah {from} → {to} karena {event}, untuk \
+                         {requester}."
                     ),
                 }
             }
@@ -165,14 +172,7 @@ impl Language {
 
     fn failure_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match note {
-            Note::LeaseOver { home, lines } => {
-                let (home, lines) = (names.name(*home), self.lines_counted(*lines));
-                say!(
-                    self,
-                    "{node}'s session with {home} has ended: it drops {lines}.",
-                    "Sesi {node} dengan {home} berakhir: ia membuang {lines}.",
-                )
-            }
+            Note::LeaseOver { home, lines } => self.session_ended(node, names.name(*home), *lines),
             Note::GivenUp { node: given_up } => {
                 let given_up = names.name(*given_up);
                 say!(
@@ -211,17 +211,28 @@ impl Language {
         }
     }
 
-    /// So many lines.
-    fn lines_counted(self, lines: u8) -> String {
+    /// Says that a session has ended, and how many lines the cache drops.
+    fn session_ended(self, node: NodeName, home: NodeName, lines: u8) -> String {
         match lines {
-            0 => choose!(
+            0 => say!(
                 self,
-                "nothing, as it holds no lines from that home",
-                "0 baris, karena tidak menyimpan baris dari home itu",
-            )
-            .to_owned(),
-            1 => choose!(self, "its line", "satu barisnya").to_owned(),
-            _ => say!(self, "its {lines} lines", "{lines} barisnya"),
+                "{node}'s session with {home} has ended: it drops nothing, as it holds no lines \
+                 from that home.",
+                "Sesi {node} dengan {home} berakhir: ia membuang 0 baris, karena tidak menyimpan \
+                 baris dari home itu.",
+            ),
+            1 => say!(
+                self,
+                "{node}'s session with {home} has ended: it drops its line.",
+                "Sesi {node} dengan {home} berakhir: ia membuang satu barisnya."
+            ),
+            _ => plural!(
+                self,
+                lines,
+                "{node}'s session with {home} has ended: it drops its {lines} line.",
+                "{node}'s session with {home} has ended: it drops its {lines} lines.",
+                "Sesi {node} dengan {home} berakhir: ia membuang {lines} barisnya."
+            ),
         }
     }
 }

@@ -3,12 +3,14 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, say};
+use crate::words::{choose, plural, say};
 
 impl Asked<'_> {
     /// A question about caches, and what is answered to it.
     pub(in crate::labs::cache) fn of_caches(&self) -> [String; 2] {
         let Self { language, word, about: [of, line, _], answer } = *self;
+        // A bound such as "at least 5" ends with its number.
+        let count = answer.rsplit(' ').next().and_then(|it| it.parse().ok()).unwrap_or(0_u64);
         match word {
             "state" => [
                 say!(
@@ -56,7 +58,18 @@ impl Asked<'_> {
                     "How many reads and writes have begun?",
                     "Berapa akses baca dan tulis yang sudah dimulai?",
                 ),
-                self.how_many(["access has begun", "accesses have begun", "akses sudah dimulai"]),
+                match answer {
+                    NOTHING => {
+                        say!(language, "no accesses have begun", "tidak ada akses sudah dimulai")
+                    }
+                    _ => plural!(
+                        language,
+                        count,
+                        "{answer} access has begun",
+                        "{answer} accesses have begun",
+                        "{answer} akses sudah dimulai"
+                    ),
+                },
             ],
             _ => [
                 choose!(
@@ -65,11 +78,20 @@ impl Asked<'_> {
                     "Berapa pesan yang sedang dikirim?",
                 )
                 .to_owned(),
-                self.how_many([
-                    "message is in flight",
-                    "messages are in flight",
-                    "pesan sedang dikirim",
-                ]),
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "no messages are in flight",
+                        "tidak ada pesan sedang dikirim"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "{answer} message is in flight",
+                        "{answer} messages are in flight",
+                        "{answer} pesan sedang dikirim"
+                    ),
+                },
             ],
         }
     }

@@ -48,7 +48,7 @@ impl Language {
                 ),
             ],
             CacheBlank::Lines => [
-                choose!(self, "lines", "baris"),
+                choose!(self, "lines", "baris", context = "cache lines"),
                 choose!(
                     self,
                     "Number of lines in memory: x, y, z, w, a, b, …",
@@ -74,7 +74,7 @@ impl Language {
     const fn workload_number(self, blank: CacheBlank) -> [&'static str; 2] {
         match blank {
             CacheBlank::Writes => [
-                choose!(self, "writes", "penulisan"),
+                choose!(self, "writes", "penulisan", context = "number of writes"),
                 choose!(
                     self,
                     "The share of accesses that are writes. The rest are reads.",
@@ -166,7 +166,7 @@ impl Language {
     #[must_use]
     pub const fn pattern(self, pattern: Pattern) -> &'static str {
         match pattern {
-            Pattern::None => choose!(self, "none", "tanpa"),
+            Pattern::None => choose!(self, "none", "tanpa", context = "no workload"),
             Pattern::Uniform => choose!(self, "uniform", "merata"),
             Pattern::Zipf => "Zipf",
             Pattern::ReadMostly => {
@@ -176,7 +176,7 @@ impl Language {
                 choose!(self, "producer and consumers", "produsen dan konsumen")
             }
             Pattern::Migratory => choose!(self, "migratory", "berpindah-pindah"),
-            Pattern::FalseSharing => "false sharing",
+            Pattern::FalseSharing => choose!(self, "false sharing", "false sharing"),
             Pattern::Padded => {
                 choose!(self, "the same, padded", "sama, diberi padding")
             }
@@ -231,13 +231,26 @@ impl Language {
     #[must_use]
     pub const fn access(self, kind: AccessKind) -> &'static str {
         match kind {
-            AccessKind::Read => choose!(self, "read", "read (baca)"),
-            AccessKind::Write => choose!(self, "write", "write (tulis)"),
+            AccessKind::Read => {
+                choose!(self, "read", "read (baca)", context = "operation of a processor")
+            }
+            AccessKind::Write => {
+                choose!(self, "write", "write (tulis)", context = "operation of a processor")
+            }
             AccessKind::CompareAndSwap => "cas",
             AccessKind::Own => choose!(self, "own (read for ownership)", "own (minta kepemilikan)"),
-            AccessKind::Evict => choose!(self, "evict", "evict (keluarkan)"),
-            AccessKind::Flush => choose!(self, "flush", "flush (tulis balik)"),
-            AccessKind::Invalidate => choose!(self, "invalidate", "invalidate (batalkan semua)"),
+            AccessKind::Evict => {
+                choose!(self, "evict", "evict (keluarkan)", context = "operation of a processor")
+            }
+            AccessKind::Flush => {
+                choose!(self, "flush", "flush (tulis balik)", context = "operation of a processor")
+            }
+            AccessKind::Invalidate => choose!(
+                self,
+                "invalidate",
+                "invalidate (batalkan semua)",
+                context = "operation of a processor"
+            ),
         }
     }
 
@@ -256,12 +269,12 @@ impl Language {
     /// Which line.
     #[must_use]
     pub const fn which_line(self) -> &'static str {
-        choose!(self, "Line", "Baris")
+        choose!(self, "Line", "Baris", context = "cache line")
     }
 
     /// Which word of the line.
     #[must_use]
     pub const fn which_word(self) -> &'static str {
-        choose!(self, "Word", "Word")
+        choose!(self, "Word", "Word", context = "part of a cache line")
     }
 }

@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::cache::protocol::setting::Setting;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural};
 
 impl Language {
     pub(crate) const fn cache_setting(self, setting: Setting) -> &'static str {
@@ -69,9 +69,17 @@ impl Language {
             (Setting::AnswerInvalidations, _) => {
                 choose!(self, "answered (IS_D_I)", "dijawab (IS_D_I)").to_owned()
             }
-            (Setting::Capacity, 1) => choose!(self, "1 line", "1 baris").to_owned(),
-            (Setting::Capacity, _) => say!(self, "{value} lines", "{value} baris"),
-            (Setting::Lease, 0) => choose!(self, "none", "tidak ada").to_owned(),
+            (Setting::Capacity, _) => plural!(
+                self,
+                value,
+                "{value} line",
+                "{value} lines",
+                "{value} baris",
+                context = "cache lines"
+            ),
+            (Setting::Lease, 0) => {
+                choose!(self, "none", "tidak ada", context = "no lease").to_owned()
+            }
             (Setting::WriteBackWithin, 0) => choose!(self, "no bound", "tanpa batas").to_owned(),
             (Setting::Lease | Setting::WriteBackWithin, _) => format!("{value} ms"),
         }
@@ -82,8 +90,8 @@ impl Language {
         match (setting, value) {
             (Setting::WriteBackWithin, 0) => choose!(
                 self,
-                " Without a bound, “Losses are bounded” is not reached: nothing is promised.",
-                " Tanpa batas, “Kehilangan terbatas” belum tercapai: tak ada yang dijanjikan.",
+                "Without a bound, “Losses are bounded” is not reached: nothing is promised.",
+                "Tanpa batas, “Kehilangan terbatas” belum tercapai: tak ada yang dijanjikan.",
             ),
             _ => "",
         }

@@ -40,6 +40,7 @@ impl Language {
             Going::Pending { node, operation } => {
                 say!(self, "{node} waits: {operation}", "{node} menunggu: {operation}")
             }
+            // Translators: {says} is the name of a message, such as GetM.
             Going::Travelling { says, line, from, to } => say!(
                 self,
                 "{says} {line} is in flight from {from} to {to}",
@@ -87,11 +88,13 @@ impl Language {
             Going::Handing { from, to, to_write, keeps, .. } => {
                 let asked = self.asked(*to, *to_write);
                 match keeps {
+                    // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some(state) => say!(
                         self,
                         "{asked}: {from} sends the data and keeps a copy in {state}.",
                         "{asked}: {from} mengirim data dan menyimpan salinan berstatus {state}.",
                     ),
+                    // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     None => say!(
                         self,
                         "{asked}: {from} sends the data and drops its copy.",
@@ -102,11 +105,13 @@ impl Language {
             Going::Fetching { node, to_write, message, .. } => {
                 let asked = self.asked(*node, *to_write);
                 match message {
+                    // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some((says, from, to)) => say!(
                         self,
                         "{asked}: {says} is in flight from {from} to {to}.",
                         "{asked}: {says} sedang dikirim dari {from} ke {to}.",
                     ),
+                    // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     None => say!(
                         self,
                         "{asked}: no message is in flight for it.",
@@ -159,11 +164,13 @@ impl Language {
         let late = view.lines.iter().filter(|line| line.stale.contains(&true));
         let late = self.listed(&late.map(|line| line.name.clone()).collect::<Vec<_>>());
         match kept {
+            // Translators: {late} lists cache lines.
             true => say!(
                 self,
                 "Memory lacks the last write to {late}: only a cache has it.",
                 "Nilai terbaru {late} belum ada di memori, hanya di cache.",
             ),
+            // Translators: {late} lists cache lines.
             false => say!(
                 self,
                 "Memory lacks the last write to {late}.",

@@ -7,7 +7,7 @@ use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::labs::cache::view::CacheView;
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, plural, say};
 
 /// A fixed text of the cache lab's stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,8 +16,6 @@ pub enum StageWord {
     Directory,
     /// A head.
     Memory,
-    /// Before those who have a copy to read.
-    Sharers,
     /// Before the requests that the home lets wait.
     Waits,
     /// In the legend.
@@ -32,8 +30,6 @@ pub enum StageWord {
     Transient,
     /// In the legend: a word that somebody has written since.
     Stale,
-    /// The head of the state diagram.
-    Timeline,
     /// The head of the list of transactions.
     Underway,
     /// A head in the list of transactions: those that are over.
@@ -54,8 +50,6 @@ pub enum StageWord {
     Renewal,
     /// A directory entry waits for the former owner's data.
     AwaitsData,
-    /// Who owns the line.
-    Owner,
     /// Something has to wait for another state.
     Stalled,
     /// The next to make room.
@@ -66,8 +60,6 @@ pub enum StageWord {
     Serves,
     /// Not yet heard from.
     Unanswered,
-    /// What may be lost.
-    MaybeLost,
     /// The table of caches.
     OfCaches,
     /// The table of directories.
@@ -152,36 +144,34 @@ impl Language {
         match word {
             W::Directory => choose!(self, "directory", "direktori"),
             W::Memory => choose!(self, "memory", "memori"),
-            W::Sharers => choose!(self, "shared by", "pembaca"),
             W::Waits => choose!(self, "waiting", "menunggu"),
-            W::Modified => choose!(self, "modified", "modified"),
-            W::Exclusive => choose!(self, "exclusive", "exclusive"),
-            W::Shared => choose!(self, "shared", "shared"),
-            W::Invalid => choose!(self, "invalid", "invalid"),
+            W::Modified => choose!(self, "modified", "modified", context = "MESI state"),
+            W::Exclusive => choose!(self, "exclusive", "exclusive", context = "MESI state"),
+            W::Shared => choose!(self, "shared", "shared", context = "MESI state"),
+            W::Invalid => choose!(self, "invalid", "invalid", context = "MESI state"),
             W::Transient => choose!(self, "transient", "transisi"),
             W::Stale => choose!(self, "stale", "usang"),
-            W::Timeline => choose!(self, "states of", "status"),
             W::Underway => choose!(self, "in progress", "sedang berjalan"),
             W::Finished => choose!(self, "finished", "selesai"),
             W::Nothing => choose!(self, "nothing", "tidak ada"),
-            W::Idle => choose!(self, "idle", "diam"),
-            W::Hit => choose!(self, "hit", "hit"),
-            W::Miss => choose!(self, "miss", "miss"),
+            W::Idle => choose!(self, "idle", "diam", context = "a processor or bus"),
+            W::Hit => choose!(self, "hit", "hit", context = "cache access"),
+            W::Miss => choose!(self, "miss", "miss", context = "cache access"),
             W::Differed => choose!(self, "not swapped", "tak ditukar"),
             W::Swapped => choose!(self, "swapped", "ditukar"),
             W::Renewal => choose!(self, "renewal", "perpanjangan"),
             W::AwaitsData => choose!(self, "awaits data", "tunggu data"),
-            W::Owner => choose!(self, "owner", "pemilik"),
             W::Stalled => choose!(self, "stalled", "ditunda"),
             W::NextOut => choose!(self, "next to evict", "di-evict berikutnya"),
             W::LeaseOver => choose!(self, "lease expired", "lease habis"),
             W::Serves => choose!(self, "serving", "melayani"),
             W::Unanswered => choose!(self, "not yet answered", "belum menjawab"),
-            W::MaybeLost => choose!(self, "possibly lost", "mungkin hilang"),
             W::OfCaches => choose!(self, "Cache", "Cache"),
             W::OfDirectories => choose!(self, "Directory", "Direktori"),
             W::State => choose!(self, "state", "status"),
-            W::Seen => choose!(self, "seen", "sudah terlihat"),
+            W::Seen => {
+                choose!(self, "seen", "sudah terlihat", context = "a transition that has occurred")
+            }
             W::Unseen => choose!(self, "not yet seen", "belum terlihat"),
             W::Stall => choose!(self, "stall", "stall"),
             W::Never => choose!(self, "never happens", "tak pernah terjadi"),
@@ -197,10 +187,14 @@ impl Language {
             W::Accesses => choose!(self, "Accesses", "Akses"),
             W::HitRate => choose!(self, "hit rate", "rasio hit"),
             W::Misses => choose!(self, "Misses by cause", "Penyebab miss"),
-            W::Cold => choose!(self, "cold", "pertama kali"),
-            W::Capacity => choose!(self, "capacity", "kapasitas"),
-            W::Dropped => choose!(self, "dropped", "dilepas"),
-            W::Coherence => choose!(self, "coherence", "koherensi"),
+            W::Cold => choose!(self, "cold", "pertama kali", context = "cause of a cache miss"),
+            W::Capacity => {
+                choose!(self, "capacity", "kapasitas", context = "cause of a cache miss")
+            }
+            W::Dropped => choose!(self, "dropped", "dilepas", context = "cause of a cache miss"),
+            W::Coherence => {
+                choose!(self, "coherence", "koherensi", context = "cause of a cache miss")
+            }
             W::FalseSharing => choose!(self, "false sharing", "false sharing"),
             W::SilentUpgrades => choose!(self, "silent upgrades", "silent upgrade"),
             W::Invalidations => choose!(self, "invalidations", "invalidasi"),
@@ -209,7 +203,7 @@ impl Language {
             W::Latency => choose!(self, "Latency", "Latensi"),
             W::AllAccesses => choose!(self, "all accesses", "semua akses"),
             W::Missed => choose!(self, "misses", "miss"),
-            W::Last => choose!(self, "last", "terakhir"),
+            W::Last => choose!(self, "last", "terakhir", context = "the last operation"),
             W::Queued => choose!(self, "queued", "antre"),
             W::Variant => choose!(self, "protocol", "protokol"),
             W::Hint => choose!(
@@ -230,7 +224,7 @@ impl Language {
             Group::Clients => choose!(self, "requests", "permintaan"),
             Group::Votes => choose!(self, "forwards, Inv", "forward, Inv"),
             Group::Entries => choose!(self, "data", "data"),
-            Group::Acks => choose!(self, "acks", "ack"),
+            Group::Acks => choose!(self, "acks", "ack", context = "kind of cache message"),
             Group::Beats => choose!(self, "leases", "lease"),
         }
     }
@@ -238,24 +232,34 @@ impl Language {
     /// How many acknowledgements a copy still waits for.
     #[must_use]
     pub fn acks_left(self, acks: u8) -> String {
-        match acks {
-            1 => say!(self, "1 ack left", "sisa 1 ack"),
-            _ => say!(self, "{acks} acks left", "sisa {acks} ack"),
-        }
+        plural!(self, acks, "{acks} ack left", "{acks} acks left", "sisa {acks} ack")
     }
 
     /// Says how many accesses of a cache hit and how many missed.
     #[must_use]
     pub fn hits_and_misses(self, hits: u64, misses: u64) -> String {
-        let hit = if hits == 1 { "hit" } else { "hits" };
-        let miss = if misses == 1 { "miss" } else { "misses" };
-        say!(self, "{hits} {hit}, {misses} {miss}", "{hits} hit, {misses} miss")
+        let hits = plural!(self, hits, "{hits} hit", "{hits} hits", "{hits} hit");
+        let misses = plural!(self, misses, "{misses} miss", "{misses} misses", "{misses} miss");
+        // Translators: joins "3 hits" and "2 misses".
+        say!(self, "{hits}, {misses}", "{hits}, {misses}")
     }
 
     /// Says how many lines a cache holds, and how many it has room for.
     #[must_use]
     pub fn slots_used(self, used: usize, capacity: u8) -> String {
-        say!(self, "{used} of {capacity} slots", "{used} dari {capacity} slot")
+        plural!(
+            self,
+            capacity,
+            "{used} of {capacity} slot",
+            "{used} of {capacity} slots",
+            "{used} dari {capacity} slot"
+        )
+    }
+
+    /// Names the owner of a line.
+    #[must_use]
+    pub fn line_owner(self, owner: NodeName) -> String {
+        say!(self, "owner {owner}", "pemilik {owner}", context = "of a cache line")
     }
 
     /// Labels the memory of a line that holds the price of an item in the shop.
@@ -294,7 +298,8 @@ impl Language {
     pub fn left_out(self, count: usize) -> (String, String) {
         let short = say!(self, "+{count} more", "+{count} lagi");
         let tab = self.word(Word::Inspect);
-        (say!(self, "{short}, under {tab}", "{short}, di {tab}"), short)
+        // Translators: {tab} is the name of a tab of the side panel.
+        (say!(self, "+{count} more, under {tab}", "+{count} lagi, di {tab}"), short)
     }
 
     /// How a cell looks that another run has shown.

@@ -4,7 +4,7 @@
 
 use lockstep_core::labs::cache::protocol::state::CacheState;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, plural, say};
 
 /// Returns the stable states that a transient state comes from and can lead to. With `exclusive`
 /// (MESI), a read ends in E if no other cache has the line.
@@ -24,16 +24,12 @@ impl Language {
         match (state.awaits_data(), state.awaits_acks(), acks) {
             (true, true, _) => say!(self, "Acks, Data", "Ack, Data"),
             (true, false, _) => "Data".to_owned(),
-            (false, true, Some(1)) => "1 Ack".to_owned(),
-            (false, true, Some(acks)) => say!(self, "{acks} Acks", "{acks} Ack"),
+            (false, true, Some(acks)) => {
+                plural!(self, acks, "{acks} Ack", "{acks} Acks", "{acks} Ack")
+            }
             (false, true, None) => say!(self, "Acks", "Ack"),
             (false, false, _) => "Put-Ack".to_owned(),
         }
-    }
-
-    /// Returns the word before what a line waits for.
-    pub(crate) const fn awaits(self) -> &'static str {
-        choose!(self, "awaits", "tunggu")
     }
 
     /// Says that a copy stalls a request.
@@ -44,13 +40,20 @@ impl Language {
     /// Explains the name of a transient state.
     pub(crate) fn transient_key(self, state: CacheState, exclusive: bool) -> String {
         let (name, (from, to)) = (state.name(), ends(state, exclusive));
-        let to = to.replace('/', choose!(self, " or ", " atau "));
+
         let way = match state {
             CacheState::II_A => say!(self, "copy already gone", "salinan sudah dilepas"),
             CacheState::IS_D_I => say!(self, "already invalidated", "sudah diinvalidasi"),
+            _ if to == "S/E" => {
+                say!(self, "going from {from} to S or E", "dari {from} ke S atau E")
+            }
             _ => say!(self, "going from {from} to {to}", "dari {from} ke {to}"),
         };
-        let awaited = self.awaited(state, None).replace(", ", choose!(self, " and ", " dan "));
+        let awaited = match state.awaits_data() && state.awaits_acks() {
+            true => say!(self, "Acks and Data", "Ack dan Data"),
+            false => self.awaited(state, None),
+        };
+        // Translators: {way} is like "going from I to M", and {awaited} names messages.
         say!(self, "{name}: {way}, awaits {awaited}", "{name}: {way}, menunggu {awaited}")
     }
 }

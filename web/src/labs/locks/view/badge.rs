@@ -27,12 +27,11 @@ pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Ba
     let client = &locks.clients[nth];
     let plain = |text| Badge { class: "badge-note", text, filled: 0.0 };
     lease(language, locks, nth).or_else(|| {
-        let rank = rank(locks, nth).map(|rank| {
-            let suffix = ["st", "nd", "rd"].get(rank - 1).unwrap_or(&"th");
-            match language {
-                Language::English => format!("started {rank}{suffix}"),
-                Language::Indonesian => format!("mulai ke-{rank}"),
-            }
+        let rank = rank(locks, nth).map(|rank| match rank {
+            1 => say!(language, "started 1st", "mulai ke-1"),
+            2 => say!(language, "started 2nd", "mulai ke-2"),
+            3 => say!(language, "started 3rd", "mulai ke-3"),
+            _ => say!(language, "started {rank}th", "mulai ke-{rank}"),
         });
         rank.or_else(|| attempt(language, client)).map(plain)
     })
@@ -40,17 +39,23 @@ pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Ba
 
 /// Returns the badge of a client that is aborted, or is about to be.
 pub(crate) fn victim(language: Language, client: &LockerView) -> Badge {
-    let victim = choose!(language, "victim", "korban");
-    let text = match attempt(language, client) {
-        Some(attempt) => format!("{victim}, {attempt}"),
-        None => victim.to_owned(),
+    let text = match client.attempt {
+        ..=1 => say!(language, "victim", "korban"),
+        attempt => say!(language, "victim, try {attempt}", "korban, upaya {attempt}"),
     };
     Badge { class: "victim-word", text, filled: 0.0 }
 }
 
 fn attempt(language: Language, client: &LockerView) -> Option<String> {
     let attempt = client.attempt;
-    (attempt > 1).then(|| say!(language, "try {attempt}", "upaya {attempt}"))
+    (attempt > 1).then(|| {
+        say!(
+            language,
+            "try {attempt}",
+            "upaya {attempt}",
+            context = "badge: the number of an attempt"
+        )
+    })
 }
 
 /// Shows a lease if the run sets its length, or if the client is not renewing it.
@@ -63,6 +68,7 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
                 (!client.up || client.paused).then_some(())?;
             }
             let left = language.duration(left_us);
+            // Translators: {left} is a duration.
             let text = say!(language, "lease: {left} left", "sisa lease {left}");
             return Some(Badge {
                 class: "badge-note",

@@ -16,7 +16,7 @@ use crate::run;
 use crate::stage::drawn::{fitted, letters, shortened};
 use crate::ui::Page;
 use crate::words::number::tenths;
-use crate::words::{Language, Word, say};
+use crate::words::{Language, Word, columns, say};
 
 /// Draws the card of the `nth` client.
 pub(crate) fn card(
@@ -137,15 +137,17 @@ fn beliefs(
     room: usize,
 ) -> Html {
     // With their tokens where there is room for them all. Their modes are in the table.
-    let full = |held: &BeliefView| format!("{} token {}", held.resource, held.token);
-    let length: usize = client.holds.iter().map(|held| full(held).chars().count() + 1).sum();
+    let full = |BeliefView { resource, token, .. }: &BeliefView| {
+        say!(page.language, "{resource} token {token}", "{resource} token {token}")
+    };
+    let length: usize = client.holds.iter().map(|held| columns(&full(held)) + 1).sum();
     let text =
         |held: &BeliefView| if length <= room + 1 { full(held) } else { held.resource.to_string() };
     let mut left = room;
     let mut parts: Vec<(String, bool)> = Vec::new();
     for (nth, held) in client.holds.iter().enumerate() {
         let whole = text(held);
-        let length = whole.chars().count() + 1;
+        let length = columns(&whole) + 1;
         let rest = client.holds.len() - nth;
         if length > left + 1 && nth > 0 {
             parts.push((format!("+{rest}"), held.valid));
@@ -208,19 +210,24 @@ pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> Stri
         return format!("✕ {}", language.mishap(mishap.why));
     }
     if client.up && client.doing == Doing::Idle && ended > 0 {
-        let done = language.lock(LockWord::Done);
-        let done = if ended > 1 { format!("✓ {ended} {done}") } else { format!("✓ {done}") };
+        let done = match ended {
+            1 => say!(language, "✓ done", "✓ selesai"),
+            _ => say!(language, "✓ {ended} done", "✓ {ended} selesai"),
+        };
+        // Translators: {done} is "✓ done" or "✓ 3 done".
         let full = say!(language, "{done}, aborted {aborted}×", "{done}, batal {aborted}×");
-        return if aborted > 0 && full.chars().count() <= room { full } else { done };
+        return if aborted > 0 && columns(&full) <= room { full } else { done };
     }
     let write = client.writes.as_ref().map(|(name, value)| format!("▸ write {name} = {value}"));
     let next =
+        // Translators: "lock" is a keyword of scripts, and {lock} is its arguments.
         next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}", "▸ lalu lock {lock}"));
     let step = usize::try_from(client.step).ok().and_then(|place| client.script.get(place));
     // A `write` step begins by reading the old value.
     let is_before_write = client.doing == Doing::Reading && step.is_some_and(|it| it == "write");
+    // Translators: "read" and "write" are keywords of scripts.
     let read = is_before_write.then(|| say!(language, "▸ read, then write", "▸ read, lalu write"));
-    write.or(next).or(read).filter(|text| text.chars().count() <= room).unwrap_or_else(|| {
+    write.or(next).or(read).filter(|text| columns(text) <= room).unwrap_or_else(|| {
         let Some(step) = step.map(|step| format!("▸ {step}")) else { return String::new() };
         // A time limit is the part that can be shortened.
         if step.chars().count() > room - room / 8 { step.replace(" within ", " ≤") } else { step }

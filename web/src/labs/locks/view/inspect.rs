@@ -12,14 +12,14 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::inspect::view as inspect;
-use crate::labs::locks::view::{card, mode_name};
+use crate::labs::locks::view::{card, held_lock, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown, timers};
 use crate::run;
 use crate::run::Play;
 use crate::ui::Page;
 use crate::ui::icons::state_icon;
-use crate::words::Word;
+use crate::words::{Word, say};
 
 /// A client, the vault or the collector.
 pub(crate) fn of_node(
@@ -78,20 +78,22 @@ fn of_client(
     let targets: Vec<String> = client.targets.iter().map(ToString::to_string).collect();
     let mut facts = Vec::new();
     if client.transaction > 0 {
-        let text = format!(
-            "{} · {} {}",
-            client.transaction,
-            page.language.lock(LockWord::Attempt),
-            client.attempt
+        let LockerView { transaction, attempt, .. } = client;
+        let text = say!(
+            page.language,
+            "{transaction} · attempt {attempt}",
+            "{transaction} · percobaan {attempt}"
         );
         facts.push(fact(page, LockWord::Transaction, text));
     }
     facts.push(fact(page, LockWord::Session, sessions.join(" · ")));
     if let Some(waits) = &client.waits {
-        let word = page.language.lock(LockWord::Ahead);
-        let ahead = waits.ahead.map_or_else(String::new, |ahead| format!(" · {ahead} {word}"));
+        let ahead = waits.ahead.map(|ahead| {
+            say!(page.language, "{ahead} ahead", "{ahead} di depan", context = "clients in a queue")
+        });
         let since = page.language.duration(now_us.saturating_sub(waits.since_us));
-        let text = format!("{} {}{ahead} · {since}", waits.resource, mode_name(waits.mode));
+        let lock = format!("{} {}", waits.resource, mode_name(page.language, waits.mode));
+        let text = [lock].into_iter().chain(ahead).chain([since]).collect::<Vec<_>>().join(" · ");
         facts.push(fact(page, LockWord::Awaits, text));
     }
     if let Some(mishap) = &client.mishap {
@@ -167,7 +169,7 @@ fn script(page: &Page<Action>, client: &LockerView) -> Html {
 /// What it believes to hold.
 fn held(page: &Page<Action>, client: &LockerView) -> Html {
     let item = |held: &BeliefView| {
-        let text = format!("{} {}, token {}", held.resource, mode_name(held.mode), held.token);
+        let text = held_lock(page.language, &held.resource, held.mode, held.token);
         let class = if held.valid { "valid" } else { "void" };
         html! {
             <li key={held.resource.clone()} {class}>
@@ -301,10 +303,10 @@ fn of_collector(
             format!("{}{}{}", edge.from, if edge.soft { "⇢" } else { "→" }, edge.to)
         };
         let edges = edges.iter().map(arrow).collect::<Vec<_>>().join(" ");
-        let word = page.language.lock(LockWord::GraphOf);
+        let name = say!(page.language, "graph of {server}", "graf dari {server}");
         html! {
             <div key={nth}>
-                <dt>{ format!("{word} {server}") }</dt>
+                <dt>{ name }</dt>
                 <dd>{ if edges.is_empty() { "–".to_owned() } else { edges } }</dd>
                 <dd class="remark">{ age }</dd>
             </div>
@@ -334,12 +336,12 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
         let holders = one
             .holders
             .iter()
-            .map(|held| format!("{} {}, token {}", held.client, mode_name(held.mode), held.token));
+            .map(|held| held_lock(page.language, held.client, held.mode, held.token));
         let queue = one.queue.iter().map(|waiter| {
             format!(
                 "{} {}{}",
                 waiter.client,
-                mode_name(waiter.mode),
+                mode_name(page.language, waiter.mode),
                 if waiter.upgrade {
                     format!(" ({})", page.language.lock(LockWord::Upgrade))
                 } else {

@@ -18,6 +18,7 @@ pub(crate) mod script;
 pub(crate) mod table;
 pub(crate) mod vault;
 
+use std::fmt::Display;
 use std::rc::Rc;
 
 use lockstep_core::labs::locks::LocksView;
@@ -31,6 +32,7 @@ pub(crate) use crate::labs::locks::view::legend::legend;
 use crate::labs::{Action, Shown};
 use crate::run::Selection;
 use crate::ui::Page;
+use crate::words::{Language, choose, say};
 use lockstep_core::sim::process::NodeId;
 
 /// What lies below servers and messages: the table, and who waits for whom.
@@ -69,7 +71,17 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) ->
     }
 }
 
-/// What a mode is called: in every language, and in the style sheet.
-pub(crate) fn mode_name(mode: &str) -> &'static str {
-    if mode == "x" { "exclusive" } else { "shared" }
+/// Returns the name of a mode.
+pub(crate) fn mode_name(language: Language, mode: &str) -> &'static str {
+    match mode {
+        "x" => choose!(language, "exclusive", "exclusive", context = "lock mode"),
+        _ => choose!(language, "shared", "shared", context = "lock mode"),
+    }
+}
+
+/// Describes a lock that is held, after the name of its holder or of its resource.
+pub(crate) fn held_lock(language: Language, name: impl Display, mode: &str, token: u64) -> String {
+    let mode = mode_name(language, mode);
+    // Translators: {name} is a client or a resource, and {mode} is "shared" or "exclusive".
+    say!(language, "{name} {mode}, token {token}", "{name} {mode}, token {token}")
 }

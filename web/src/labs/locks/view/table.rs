@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::geometry::Point;
 use crate::labs::locks::geometry::{LockPlaces, TABLE_HEAD};
-use crate::labs::locks::view::mode_name;
+use crate::labs::locks::view::{held_lock, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::run;
@@ -16,7 +16,7 @@ use crate::stage::drawn::{fitted, letters, shortened, word};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, columns, say};
 
 /// The height of a pill, and of a line of pills.
 const PILL: f64 = 21.0;
@@ -43,12 +43,14 @@ pub(crate) fn table(
     let heads = [LockWord::Resource, LockWord::HeldBy, LockWord::WaitingInOrder];
     let head = |(word, x): (LockWord, f64)| {
         let text = page.language.lock(word);
-        // Where a pill has no room for the word, this explains its number.
-        let token = if word == LockWord::HeldBy { ", #token" } else { "" };
-        let said = format!("{text}{token} ");
+        let said = match word {
+            // Translators: "#token" explains the number in "c1 #4".
+            LockWord::HeldBy => say!(page.language, "Held by, #token", "Dipegang, #token"),
+            _ => text.to_owned(),
+        };
         let y = tenths(area.top + 29.0);
         html! {
-            <text key={text} class="column-head" x={tenths(x)} {y}>{ said }</text>
+            <text key={text} class="column-head" x={tenths(x)} {y}>{ said + " " }</text>
         }
     };
     let names = shown.run.session.names();
@@ -178,6 +180,7 @@ impl Row<'_> {
     /// All holders have the same mode: where room is short, only the first one says it.
     fn holder(&self, one: &HolderView, names_mode: bool) -> Pill {
         let HolderView { client, mode, token, believed } = one;
+        let name = mode_name(self.page.language, mode);
         let on_cycle = self.locks.edges.iter().any(|edge| {
             edge.on_cycle && edge.to == *client && !edge.soft && self.is_awaited_by(edge.from)
         });
@@ -186,22 +189,22 @@ impl Row<'_> {
         let title = unaware.map_or("", doubt);
         let brief = match unaware {
             Some(_) => format!("{client} #{token} {title}"),
-            None if names_mode => format!("{client} {} #{token}", mode_name(mode)),
+            None if names_mode => format!("{client} {name} #{token}"),
             None => format!("{client} #{token}"),
         };
         Pill {
             client: *client,
             texts: [
-                format!("{client} {}, token {token}{}", mode_name(mode), remark(title)),
+                held_lock(self.page.language, client, mode, *token) + &remark(title),
                 brief,
                 match unaware {
                     Some(_) => format!("{client} {title}"),
-                    None if names_mode => format!("{client} {}", mode_name(mode)),
+                    None if names_mode => format!("{client} {name}"),
                     None => client.to_string(),
                 },
                 client.to_string(),
             ],
-            class: classes!("pill", "holds", mode_name(mode), on_cycle.then_some("lit"), unaware),
+            class: classes!("pill", "holds", mode_class(mode), on_cycle.then_some("lit"), unaware),
         }
     }
 
@@ -211,18 +214,28 @@ impl Row<'_> {
 
     fn waiter(&self, one: &WaiterView) -> Pill {
         let WaiterView { client, mode, upgrade } = one;
+        let name = mode_name(self.page.language, mode);
         let title = if *upgrade { self.page.language.lock(LockWord::Upgrade) } else { "" };
         let on_cycle = self.locks.cycle.contains(client).then_some("lit");
         Pill {
             client: *client,
             texts: [
-                format!("{client} {}{}", mode_name(mode), remark(title)),
-                format!("{client} {}", if *upgrade { title } else { mode_name(mode) }),
+                format!("{client} {name}{}", remark(title)),
+                format!("{client} {}", if *upgrade { title } else { name }),
                 // Only who would keep others out says so.
-                if *mode == "x" { format!("{client} excl.") } else { client.to_string() },
+                if *mode == "x" {
+                    say!(
+                        self.page.language,
+                        "{client} excl.",
+                        "{client} excl.",
+                        context = "short for exclusive"
+                    )
+                } else {
+                    client.to_string()
+                },
                 client.to_string(),
             ],
-            class: classes!("pill", "waits", mode_name(mode), on_cycle),
+            class: classes!("pill", "waits", mode_class(mode), on_cycle),
         }
     }
 
@@ -246,13 +259,18 @@ impl Row<'_> {
     }
 }
 
+/// Returns the class of a mode in the style sheet.
+fn mode_class(mode: &str) -> &'static str {
+    if mode == "x" { "exclusive" } else { "shared" }
+}
+
 /// What follows the other words in a pill, if there is anything.
 fn remark(text: &str) -> String {
     if text.is_empty() { String::new() } else { format!(", {text}") }
 }
 
 fn width(text: &str) -> f64 {
-    real(text.chars().count() as u64) * LETTER + SIDES
+    real(columns(text) as u64) * LETTER + SIDES
 }
 
 /// Lays pills out in lines: in full where there is room for all, else shortly, and where there is

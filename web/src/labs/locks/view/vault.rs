@@ -16,7 +16,7 @@ use crate::stage::drawn::{fitted, letters, shortened};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, columns, say};
 
 /// The vault, selected or not, part of an intervention or not.
 pub(crate) fn card(
@@ -66,6 +66,7 @@ fn VaultCard(props: &Props) -> Html {
     let loses = (lost > 0 || refusal.is_some()).then_some("alarming");
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"), loses);
     let class = classes!("client", "vault", state.map(|(class, _)| class), unfenced, flags);
+    let name = choose!(page.language, "Store", "Penyimpanan", context = "noun: the fenced store");
     let width = (area.width - 16.0) / real(vault.shelves.len().max(1) as u64);
     let shelf = |(nth, one): (u32, &ShelfView)| {
         let left = area.left + 12.0 + width * f64::from(nth);
@@ -90,7 +91,7 @@ fn VaultCard(props: &Props) -> Html {
                 rx="8"
             />
             <text class="name" x={tenths(area.left + 12.0)} y={tenths(area.top + 18.0)}>
-                { format!("{} ", choose!(page.language, "Store", "Penyimpanan")) }
+                { format!("{name} ") }
             </text>
             { fitted(status_class, status_at, &status, area.width - 130.0) }
             <g>{ for (0..).zip(&vault.shelves).map(shelf) }</g>
@@ -102,7 +103,9 @@ fn VaultCard(props: &Props) -> Html {
 pub(crate) fn refused(language: Language, refusal: RefusalView) -> String {
     let RefusalView { client, token, verdict } = refusal;
     let why = match verdict {
-        Verdict::Stale { seen } if token < seen => format!("token {token} < {seen}"),
+        Verdict::Stale { seen } if token < seen => {
+            say!(language, "token {token} < {seen}", "token {token} < {seen}")
+        }
         _ => language.mishap(Why::Judged(verdict)).to_owned(),
     };
     say!(language, "✕ refused {client}: {why}", "✕ {client} ditolak: {why}")
@@ -122,11 +125,14 @@ fn shelf(
         }
         (0, _) => (
             say!(language, "highest token seen: {seen}", "token tertinggi: {seen}"),
-            format!("token {seen}"),
+            say!(language, "token {seen}", "token {seen}"),
         ),
-        _ => (language.updates_lost(*lost), format!("{lost} {}", language.lock(LockWord::Lost))),
+        _ => (
+            language.updates_lost(*lost),
+            say!(language, "{lost} lost", "{lost} hilang", context = "number of lost updates"),
+        ),
     };
-    let remark = if full.chars().count() > letters(room * 1.15) { short } else { full };
+    let remark = if columns(&full) > letters(room * 1.15) { short } else { full };
     let name = shortened(&one.resource, letters(room).saturating_sub(1));
     let is_long = name.chars().count() + 5 > letters(room);
     let value = match (is_sales, one.value) {
@@ -192,6 +198,7 @@ fn CollectorCard(props: &CollectorProps) -> Html {
     };
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
     let word = page.language.lock(LockWord::Collector);
+    let status = say!(page.language, "edges: {edges}", "sisi: {edges}", context = "of a graph");
     html! {
         <g
             class={classes!("client", "collector", state, flags)}
@@ -206,7 +213,7 @@ fn CollectorCard(props: &CollectorProps) -> Html {
             <rect class="body" x="-46" y="-18" width="92" height="36" rx="8" />
             <text class="name" x="0" y="-2">{ format!("{word} ") }</text>
             <text class="status" x="0" y="12">
-                { format!("{}: {edges} ", page.language.lock(LockWord::Edges)) }
+                { format!("{status} ") }
             </text>
         </g>
     }

@@ -57,8 +57,6 @@ pub enum LockWord {
     Session,
     /// Its transaction.
     Transaction,
-    /// Which try.
-    Attempt,
     /// What went wrong last.
     Mishap,
     /// Scripts that wait.
@@ -101,16 +99,10 @@ pub enum LockWord {
     Refused,
     /// Its value.
     Value,
-    /// What the collector knows of a table.
-    GraphOf,
     /// On the card of a client that holds no lock.
     NoLocks,
     /// Nothing.
     Nothing,
-    /// After how many wait before somebody.
-    Ahead,
-    /// After how many edges somebody knows of.
-    Edges,
 }
 
 impl Language {
@@ -127,14 +119,14 @@ impl Language {
             LockWord::FencingOff => choose!(self, "fencing off", "fencing mati"),
             LockWord::Upgrade => choose!(self, "upgrade", "upgrade"),
             LockWord::Servers => choose!(self, "Servers", "Server"),
-            LockWord::Free => choose!(self, "free", "bebas"),
-            LockWord::Writes => choose!(self, "writes", "penulisan"),
-            LockWord::Lost => choose!(self, "lost", "hilang"),
-            LockWord::Seen => choose!(self, "seen", "terlihat"),
-            LockWord::Told => choose!(self, "announced", "diumumkan"),
+            LockWord::Free => choose!(self, "free", "bebas", context = "a lock that nobody holds"),
+            LockWord::Writes => choose!(self, "writes", "penulisan", context = "number of writes"),
+            LockWord::Lost => choose!(self, "lost", "hilang", context = "number of lost updates"),
+            LockWord::Seen => choose!(self, "seen", "terlihat", context = "highest token"),
+            LockWord::Told => choose!(self, "announced", "diumumkan", context = "highest token"),
             LockWord::Collector => choose!(self, "collector", "kolektor"),
-            LockWord::Holds => choose!(self, "holds", "memegang"),
-            LockWord::Waits => choose!(self, "waits", "menunggu"),
+            LockWord::Holds => choose!(self, "holds", "memegang", context = "legend of locks"),
+            LockWord::Waits => choose!(self, "waits", "menunggu", context = "legend of locks"),
             LockWord::HardEdge => choose!(self, "waits for a holder", "menunggu pemegang"),
             LockWord::SoftEdge => choose!(self, "queued behind", "antre di belakang"),
             LockWord::Cycle => choose!(self, "deadlock", "deadlock"),
@@ -144,33 +136,37 @@ impl Language {
             LockWord::Awaits => choose!(self, "waits for", "menunggu"),
             LockWord::Session => choose!(self, "session", "sesi"),
             LockWord::Transaction => choose!(self, "transaction", "transaksi"),
-            LockWord::Attempt => choose!(self, "attempt", "percobaan"),
             LockWord::Mishap => choose!(self, "last failure", "gagal terakhir"),
             LockWord::Queued => choose!(self, "queued scripts", "skrip berikutnya"),
             LockWord::Done => choose!(self, "done", "selesai"),
             LockWord::GivenUp => choose!(self, "given up", "menyerah"),
-            LockWord::Aborted => choose!(self, "aborted", "dibatalkan"),
+            LockWord::Aborted => {
+                choose!(self, "aborted", "dibatalkan", context = "a lock client's transaction")
+            }
             LockWord::LostLocks => choose!(self, "locks lost", "lock hilang"),
             LockWord::Figures => choose!(self, "Time to grant", "Waktu sampai dapat"),
             LockWord::Transactions => choose!(self, "Transactions", "Transaksi"),
             LockWord::FreeLock => choose!(self, "free lock", "lock bebas"),
             LockWord::ContendedLock => choose!(self, "after waiting", "setelah menunggu"),
             LockWord::Detection => choose!(self, "deadlock broken", "deadlock diputus"),
-            LockWord::Grants => choose!(self, "grants", "pemberian"),
+            LockWord::Grants => {
+                choose!(self, "grants", "pemberian", context = "number of locks granted")
+            }
             LockWord::WaitingNow => choose!(self, "waiting now", "kini menunggu"),
             LockWord::LongestQueue => choose!(self, "longest queue now", "antrean terpanjang"),
             LockWord::Expired => choose!(self, "sessions expired", "sesi kedaluwarsa"),
             LockWord::Overtakes => choose!(self, "reordered, no victim", "disalip, tanpa korban"),
             LockWord::Aborts => choose!(self, "Aborts by cause", "Pembatalan menurut sebab"),
             LockWord::Table => choose!(self, "Lock table", "Tabel lock"),
-            LockWord::Accepted => choose!(self, "accepted", "diterima"),
-            LockWord::Refused => choose!(self, "refused", "ditolak"),
+            LockWord::Accepted => {
+                choose!(self, "accepted", "diterima", context = "operations at the fenced store")
+            }
+            LockWord::Refused => {
+                choose!(self, "refused", "ditolak", context = "operations at the fenced store")
+            }
             LockWord::Value => choose!(self, "value", "nilai"),
-            LockWord::GraphOf => choose!(self, "graph of", "graf dari"),
             LockWord::NoLocks => choose!(self, "no locks", "tanpa lock"),
             LockWord::Nothing => choose!(self, "nothing", "tidak ada"),
-            LockWord::Ahead => choose!(self, "ahead", "di depan"),
-            LockWord::Edges => choose!(self, "edges", "sisi"),
         }
     }
 }

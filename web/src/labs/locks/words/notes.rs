@@ -40,8 +40,8 @@ impl Language {
     /// A mode, before the word for a lock.
     const fn mode(self, mode: Mode) -> &'static str {
         match mode {
-            Mode::Shared => choose!(self, "shared", "shared"),
-            Mode::Exclusive => choose!(self, "exclusive", "exclusive"),
+            Mode::Shared => choose!(self, "shared", "shared", context = "lock mode"),
+            Mode::Exclusive => choose!(self, "exclusive", "exclusive", context = "lock mode"),
         }
     }
 
@@ -88,6 +88,7 @@ impl Language {
             }
             Note::Refused { owner, refusal } => {
                 let (owner, why) = (owner_name(*owner, names), self.lock_refusal(*refusal));
+                // Translators: {why} is a few words, such as "not held".
                 say!(self, "{node} refuses {owner}: {why}.", "{node} menolak {owner}: {why}.")
             }
             _ => String::new(),
@@ -106,6 +107,7 @@ impl Language {
             }
             Note::Aborted { owner, cause } => {
                 let (owner, why) = (owner_name(*owner, names), self.abort_cause(*cause));
+                // Translators: {why} is a few words, such as "deadlock".
                 say!(
                     self,
                     "{owner}'s transaction is aborted: {why}.",

@@ -63,6 +63,7 @@ impl Language {
                 };
                 let circle: Vec<String> = waits.iter().map(wait).collect();
                 let circle = circle.join(", ");
+                // Translators: {circle} lists clauses such as "c1 waited for x, which c2 held".
                 say!(
                     self,
                     "Aborted to break a deadlock: {circle}.",

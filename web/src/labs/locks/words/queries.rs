@@ -3,20 +3,41 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, say};
+use crate::words::{choose, plural, say};
 
 impl Asked<'_> {
     /// A question about locks, and what is answered to it.
     pub(in crate::labs::locks) fn of_locks(&self) -> [String; 2] {
         let Self { language, word, about: [of, ..], answer } = *self;
+        // A bound such as "at least 5" ends with its number.
+        let count = answer.rsplit(' ').next().and_then(|it| it.parse().ok()).unwrap_or(0_u64);
+        let (who, named) = (language.named(answer), answer.split(' ').count());
         match word {
             "holder" => [
                 say!(language, "Who holds {of}?", "Siapa yang memegang {of}?"),
-                format!("{} {of}", self.who(["holds", "hold", "memegang"])),
+                match who {
+                    None => say!(language, "nobody holds {of}", "tak ada yang memegang {of}"),
+                    Some(who) => plural!(
+                        language,
+                        named,
+                        "{who} holds {of}",
+                        "{who} hold {of}",
+                        "{who} memegang {of}"
+                    ),
+                },
             ],
             "queue" => [
                 say!(language, "Who waits for {of}?", "Siapa yang menunggu {of}?"),
-                format!("{} {of}", self.who(["waits for", "wait for", "menunggu"])),
+                match who {
+                    None => say!(language, "nobody waits for {of}", "tak ada yang menunggu {of}"),
+                    Some(who) => plural!(
+                        language,
+                        named,
+                        "{who} waits for {of}",
+                        "{who} wait for {of}",
+                        "{who} menunggu {of}"
+                    ),
+                },
             ],
             "token" => [
                 say!(
@@ -39,7 +60,16 @@ impl Asked<'_> {
             ],
             "victim" => [
                 choose!(language, "Who is aborted?", "Siapa yang dibatalkan?").to_owned(),
-                self.who(["is aborted", "are aborted", "dibatalkan"]),
+                match who {
+                    None => say!(language, "nobody is aborted", "tak ada yang dibatalkan"),
+                    Some(who) => plural!(
+                        language,
+                        named,
+                        "{who} is aborted",
+                        "{who} are aborted",
+                        "{who} dibatalkan"
+                    ),
+                },
             ],
             "refused" => [
                 choose!(
@@ -77,10 +107,19 @@ impl Asked<'_> {
                     "How many updates of {of} are lost?",
                     "Berapa pembaruan {of} yang hilang?",
                 ),
-                {
-                    let updates = self.how_many(["update", "updates", "pembaruan"]);
-                    let are = if updates.ends_with('s') { "are" } else { "is" };
-                    say!(language, "{updates} of {of} {are} lost", "{updates} {of} hilang")
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "no updates of {of} are lost",
+                        "tidak ada pembaruan {of} hilang"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "{answer} update of {of} is lost",
+                        "{answer} updates of {of} are lost",
+                        "{answer} pembaruan {of} hilang"
+                    ),
                 },
             ],
             "cycle" => [
@@ -91,14 +130,18 @@ impl Asked<'_> {
                 ),
                 match answer {
                     "0" => say!(language, "there has been no deadlock", "belum ada deadlock"),
-                    _ => {
-                        let clients = self.how_many(["client", "clients", "klien"]);
-                        say!(
-                            language,
-                            "the longest deadlock involved {clients}",
-                            "deadlock terpanjang melibatkan {clients}",
-                        )
-                    }
+                    NOTHING => say!(
+                        language,
+                        "the longest deadlock involved no clients",
+                        "deadlock terpanjang melibatkan tidak ada klien"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "the longest deadlock involved {answer} client",
+                        "the longest deadlock involved {answer} clients",
+                        "deadlock terpanjang melibatkan {answer} klien"
+                    ),
                 },
             ],
             _ => self.of_servers(),

@@ -123,6 +123,7 @@ impl Language {
     /// What a client does from the beginning.
     #[must_use]
     pub fn script_of(self, client: &str) -> String {
+        // Translators: labels the field that holds the script of this client.
         say!(self, "{client} runs", "skrip {client}")
     }
 
@@ -157,19 +158,19 @@ impl Language {
     /// Begins a script at once.
     #[must_use]
     pub const fn run_script(self) -> &'static str {
-        choose!(self, "Run", "Jalankan")
+        choose!(self, "Run", "Jalankan", context = "button: start a script")
     }
 
     /// Begins a script when what is under way is done.
     #[must_use]
     pub const fn run_after(self) -> &'static str {
-        choose!(self, "Run after", "Jalankan sesudahnya")
+        choose!(self, "Run after", "Jalankan sesudahnya", context = "button: start a script")
     }
 
     /// Gives up what is under way.
     #[must_use]
     pub const fn stop_script(self) -> &'static str {
-        choose!(self, "Stop", "Hentikan")
+        choose!(self, "Stop", "Hentikan", context = "button: stop a script")
     }
 
     /// Where a script to begin with is chosen.

@@ -84,8 +84,12 @@ impl Language {
             }
             (Setting::DetectEvery, _) => say!(self, "every {value} ms", "tiap {value} ms"),
             (Setting::Lease | Setting::LongestWait, _) => format!("{value} ms"),
-            (Setting::Overtaking | Setting::Fencing, 0) => choose!(self, "off", "mati").to_owned(),
-            (Setting::Overtaking | Setting::Fencing, _) => choose!(self, "on", "hidup").to_owned(),
+            (Setting::Overtaking | Setting::Fencing, 0) => {
+                choose!(self, "off", "mati", context = "value of a setting").to_owned()
+            }
+            (Setting::Overtaking | Setting::Fencing, _) => {
+                choose!(self, "on", "hidup", context = "value of a setting").to_owned()
+            }
         }
     }
 
@@ -115,13 +119,13 @@ impl Language {
         match (setting, value) {
             (Setting::Fencing, 0) => choose!(
                 self,
-                " ∅ With fencing off, “Mutual exclusion” is not applicable.",
-                " ∅ Tanpa fencing, uji “Mutual exclusion” tidak berlaku.",
+                "∅ With fencing off, “Mutual exclusion” is not applicable.",
+                "∅ Tanpa fencing, uji “Mutual exclusion” tidak berlaku.",
             ),
             (Setting::Policy, 1..) => choose!(
                 self,
-                " ∅ Without detection, “Deadlocks are broken” is not applicable.",
-                " ∅ Tanpa deteksi, uji “Deadlock diputus” tidak berlaku.",
+                "∅ Without detection, “Deadlocks are broken” is not applicable.",
+                "∅ Tanpa deteksi, uji “Deadlock diputus” tidak berlaku.",
             ),
             _ => "",
         }

@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::policy::Victim;
 use lockstep_core::labs::locks::situation::{Going, LockSituation};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say, sentences};
 
 impl Language {
     /// The headline of the lock lab.
@@ -32,6 +32,7 @@ impl Language {
             .to_owned(),
             Going::Deadlock { cycle, .. } => {
                 let way = circle(cycle);
+                // Translators: {way} is a cycle such as "c1 → c2 → c1".
                 say!(self, "Deadlock: {way}", "Deadlock: {way}")
             }
             Going::Aborted { client, phantom: true, claimed: true, .. } => say!(
@@ -70,11 +71,13 @@ impl Language {
             },
             Going::Queueing => {
                 let held = self.locks_held(*held);
+                // Translators: {held} is a phrase such as "2 locks held".
                 say!(self, "{held}, {waiting} waiting", "{held}, {waiting} menunggu")
             }
             Going::LostUpdates => self.updates_lost(*lost),
             Going::Held => {
                 let held = self.locks_held(*held);
+                // Translators: {held} is a phrase such as "2 locks held".
                 say!(self, "{held}, none waiting", "{held}, tak ada yang menunggu")
             }
             Going::Idle => choose!(
@@ -89,16 +92,23 @@ impl Language {
     fn locks_held(self, held: u64) -> String {
         match held {
             0 => choose!(self, "No lock held", "Tak ada lock dipegang").to_owned(),
-            1 => choose!(self, "1 lock held", "1 lock dipegang").to_owned(),
-            _ => say!(self, "{held} locks held", "{held} lock dipegang"),
+            _ => {
+                plural!(self, held, "{held} lock held", "{held} locks held", "{held} lock dipegang")
+            }
         }
     }
 
     /// Says how many updates are lost.
     pub(crate) fn updates_lost(self, lost: u64) -> String {
         match lost {
-            1 => choose!(self, "An update is lost", "Satu pembaruan hilang").to_owned(),
-            _ => say!(self, "{lost} updates are lost", "{lost} pembaruan hilang"),
+            1 => say!(self, "An update is lost", "Satu pembaruan hilang"),
+            _ => plural!(
+                self,
+                lost,
+                "{lost} update is lost",
+                "{lost} updates are lost",
+                "{lost} pembaruan hilang"
+            ),
         }
     }
 
@@ -146,6 +156,7 @@ impl Language {
                 let end = match (victim, unattended) {
                     (Some(victim), _) => {
                         let victim = self.yielder(*victim, features.victim, *by_rule);
+                        // Translators: {victim} is "c2" or "c2, the youngest,".
                         say!(
                             self,
                             "{victim} will be aborted once the decision is committed.",
@@ -167,7 +178,7 @@ impl Language {
                     .to_owned(),
                     (None, None) => String::new(),
                 };
-                format!("{waits} {end}")
+                sentences([waits, end])
             }
             Going::Aborted { client, keeps: Some(resource), .. } => say!(
                 self,
@@ -195,6 +206,7 @@ impl Language {
             ),
             Going::Asleep { .. } => {
                 let lease = self.duration(features.lease_us);
+                // Translators: {lease} is a duration.
                 say!(
                     self,
                     "It cannot renew its {lease} lease, and will not notice if the lease expires.",
@@ -210,43 +222,58 @@ impl Language {
             .to_owned(),
             Going::Waiting { .. } | Going::Queueing | Going::Held | Going::Idle => {
                 let raft = view.tables.first().map(|table| &table.raft);
-                raft.map_or_else(String::new, |raft| format!("{}.", self.headline(raft)))
+                raft.map_or_else(String::new, |raft| {
+                    let sentence = self.headline(raft);
+                    say!(self, "{sentence}.", "{sentence}.")
+                })
             }
         }
     }
 
     /// "c1 waits for c2, c2 for c1."
     fn waits_in_circle(self, cycle: &[NodeName]) -> String {
-        let mut text = String::new();
+        let mut sentence = String::new();
         for (place, one) in cycle.iter().enumerate() {
             let next = cycle[(place + 1) % cycle.len()];
-            text.push_str(&match place {
+            sentence = match place {
                 0 => say!(self, "{one} waits for {next}", "{one} menunggu {next}"),
-                _ => say!(self, ", {one} for {next}", ", {one} menunggu {next}"),
-            });
+                _ => {
+                    // Translators: continues "c1 waits for c2" with the next client that waits.
+                    say!(self, "{sentence}, {one} for {next}", "{sentence}, {one} menunggu {next}")
+                }
+            };
         }
-        text.push('.');
-        text
+        say!(self, "{sentence}.", "{sentence}.")
     }
 
     /// Who gives way, and by which rule it was chosen, if by one: "c2, the youngest,".
     fn yielder(self, victim: NodeName, rule: Victim, by_rule: bool) -> String {
-        match by_rule {
-            true => format!("{victim}, {},", self.victim_rule(rule)),
-            false => victim.to_string(),
-        }
-    }
-
-    const fn victim_rule(self, rule: Victim) -> &'static str {
         match rule {
-            Victim::Youngest => choose!(self, "the youngest", "yang termuda"),
-            Victim::Oldest => choose!(self, "the oldest", "yang tertua"),
-            Victim::FewestLocks => {
-                choose!(self, "with the fewest locks", "dengan lock paling sedikit")
-            }
-            Victim::LeastWork => {
-                choose!(self, "with the least work", "dengan kerja paling sedikit")
-            }
+            _ if !by_rule => victim.to_string(),
+            Victim::Youngest => say!(
+                self,
+                "{victim}, the youngest,",
+                "{victim}, yang termuda,",
+                context = "subject of a sentence"
+            ),
+            Victim::Oldest => say!(
+                self,
+                "{victim}, the oldest,",
+                "{victim}, yang tertua,",
+                context = "subject of a sentence"
+            ),
+            Victim::FewestLocks => say!(
+                self,
+                "{victim}, with the fewest locks,",
+                "{victim}, dengan lock paling sedikit,",
+                context = "subject of a sentence"
+            ),
+            Victim::LeastWork => say!(
+                self,
+                "{victim}, with the least work,",
+                "{victim}, dengan kerja paling sedikit,",
+                context = "subject of a sentence"
+            ),
         }
     }
 
@@ -258,6 +285,7 @@ impl Language {
                 "Kolektor menggabungkan graf dari saat yang berbeda: siklus itu tak pernah ada.",
             )
             .to_owned(),
+            // Translators: {victim} is "c2" or "c2, the youngest,".
             Cause::Deadlock => say!(
                 self,
                 "{victim} is the victim. It loses its locks and must start over.",
@@ -294,15 +322,29 @@ impl Language {
     #[must_use]
     pub const fn doing(self, doing: Doing) -> &'static str {
         match doing {
-            Doing::Idle => choose!(self, "idle", "diam"),
-            Doing::Asking => choose!(self, "asks", "meminta"),
-            Doing::Waiting => choose!(self, "waits", "menunggu"),
-            Doing::Reading => choose!(self, "reads", "membaca"),
-            Doing::Writing => choose!(self, "writes", "menulis"),
-            Doing::Working => choose!(self, "works", "bekerja"),
-            Doing::LettingGo => choose!(self, "releases", "melepas"),
+            Doing::Idle => choose!(self, "idle", "diam", context = "what a lock client is doing"),
+            Doing::Asking => {
+                choose!(self, "asks", "meminta", context = "what a lock client is doing")
+            }
+            Doing::Waiting => {
+                choose!(self, "waits", "menunggu", context = "what a lock client is doing")
+            }
+            Doing::Reading => {
+                choose!(self, "reads", "membaca", context = "what a lock client is doing")
+            }
+            Doing::Writing => {
+                choose!(self, "writes", "menulis", context = "what a lock client is doing")
+            }
+            Doing::Working => {
+                choose!(self, "works", "bekerja", context = "what a lock client is doing")
+            }
+            Doing::LettingGo => {
+                choose!(self, "releases", "melepas", context = "what a lock client is doing")
+            }
             Doing::BackingOff => choose!(self, "backs off", "mundur"),
-            Doing::Resting => choose!(self, "rests", "rehat"),
+            Doing::Resting => {
+                choose!(self, "rests", "rehat", context = "what a lock client is doing")
+            }
         }
     }
 
@@ -311,7 +353,9 @@ impl Language {
     pub const fn mishap(self, why: Why) -> &'static str {
         match why {
             Why::Refused(refusal) => self.lock_refusal(refusal),
-            Why::TimedOut => choose!(self, "timed out", "timeout"),
+            Why::TimedOut => {
+                choose!(self, "timed out", "timeout", context = "why an attempt failed")
+            }
             Why::Judged(Verdict::Stale { .. }) => choose!(self, "stale token", "token usang"),
             Why::Judged(Verdict::Unheard { .. }) => {
                 choose!(self, "unknown token", "token tak dikenal")
@@ -324,8 +368,10 @@ impl Language {
                 choose!(self, "done", "selesai")
             }
             Why::Aborted(Some(cause)) => self.abort_cause(cause),
-            Why::Aborted(None) => choose!(self, "aborted", "dibatalkan"),
-            Why::SoldOut => choose!(self, "sold out", "habis"),
+            Why::Aborted(None) => {
+                choose!(self, "aborted", "dibatalkan", context = "a lock client's transaction")
+            }
+            Why::SoldOut => choose!(self, "sold out", "habis", context = "why an attempt failed"),
             Why::LostSession => choose!(self, "session ended", "sesi berakhir"),
         }
     }
@@ -336,8 +382,12 @@ impl Language {
         match cause {
             Cause::Deadlock => choose!(self, "deadlock", "deadlock"),
             Cause::Died => choose!(self, "died (wait-die)", "mati (wait-die)"),
-            Cause::Wounded => choose!(self, "wounded", "dilukai"),
-            Cause::NoWait => choose!(self, "no waiting", "dilarang menunggu"),
+            Cause::Wounded => {
+                choose!(self, "wounded", "dilukai", context = "why an attempt failed")
+            }
+            Cause::NoWait => {
+                choose!(self, "no waiting", "dilarang menunggu", context = "why an attempt failed")
+            }
             Cause::WaitedTooLong => choose!(self, "waited too long", "terlalu lama"),
         }
     }
@@ -346,7 +396,9 @@ impl Language {
     #[must_use]
     pub const fn lock_refusal(self, refusal: Refusal) -> &'static str {
         match refusal {
-            Refusal::NotHeld => choose!(self, "not held", "tidak dipegang"),
+            Refusal::NotHeld => {
+                choose!(self, "not held", "tidak dipegang", context = "why an attempt failed")
+            }
             Refusal::NothingToUpgrade => {
                 choose!(self, "nothing to upgrade", "tak bisa di-upgrade")
             }
@@ -356,7 +408,9 @@ impl Language {
             Refusal::SessionOver => choose!(self, "session ended", "sesi berakhir"),
             Refusal::AttemptOver => choose!(self, "attempt ended", "percobaan berakhir"),
             Refusal::Waiting => choose!(self, "already waiting", "sudah menunggu"),
-            Refusal::Overtaken => choose!(self, "superseded", "sudah digantikan"),
+            Refusal::Overtaken => {
+                choose!(self, "superseded", "sudah digantikan", context = "why an attempt failed")
+            }
         }
     }
 
@@ -373,8 +427,10 @@ impl Language {
     /// Whose table is shown, and how many have the same.
     #[must_use]
     pub fn table_of(self, server: NodeName, applied: u64, agree: u8, all: usize) -> String {
-        say!(
+        plural!(
             self,
+            all,
+            "{server}'s table · entry {applied} applied on {agree} of {all} server",
             "{server}'s table · entry {applied} applied on {agree} of {all} servers",
             "Tabel {server} · entri {applied} diterapkan {agree} dari {all} server",
         )

@@ -14,7 +14,7 @@ use crate::labs::system::geometry::{self, LINE};
 use crate::labs::system::view::table::{rectangle, text};
 use crate::labs::system::{orders, own};
 use crate::words::number::{fraction, tenths};
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, say};
 
 /// The height of a bar, and the least width of one that is not empty.
 const BAR: f64 = 8.0;
@@ -65,8 +65,8 @@ fn status(shown: &Shown<'_>, order: &OrderView, area: Area) -> Html {
     let cause = language.order_cause(&scene.view, order);
     let is_wide = scene.layout.form == Form::Wide;
     let (beside, beneath) = match cause {
-        Some(cause) if is_wide => (format!("{state}: {cause}"), None),
-        Some(cause) => (format!("{state}:"), Some(cause)),
+        Some(cause) if is_wide => (say!(language, "{state}: {cause}", "{state}: {cause}"), None),
+        Some(cause) => (say!(language, "{state}:", "{state}:"), Some(cause)),
         None => (state, None),
     };
     html! {

@@ -10,7 +10,7 @@ use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Shown};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
-use crate::words::Word;
+use crate::words::{Word, say};
 
 /// Its name, as a button that follows it.
 pub(super) fn button(shown: &Shown<'_>, page: &Page<Action>, order: &OrderView) -> Html {
@@ -46,8 +46,11 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
         html! { <div key={name}><dt>{ name }</dt><dd>{ language.duration(time) }</dd></div> }
     };
     let cause = language.order_cause(&shown.run.scene.view, order);
-    let state =
-        language.order_state(order).1 + &cause.map(|it| format!(": {it}")).unwrap_or_default();
+    let (_, state) = language.order_state(order);
+    let state = match cause {
+        Some(cause) => say!(language, "{state}: {cause}", "{state}: {cause}"),
+        None => state,
+    };
     let fact = |(word, value): (SystemWord, Option<String>)| {
         let (name, value) = (language.system(word), value.unwrap_or_else(|| "–".to_owned()));
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }

@@ -34,14 +34,14 @@ impl Language {
     /// A fixed text of the whole system.
     pub(crate) const fn system(self, word: SystemWord) -> &'static str {
         match word {
-            SystemWord::All => choose!(self, "all", "semua"),
+            SystemWord::All => choose!(self, "all", "semua", context = "all layers"),
             SystemWord::Layers => choose!(self, "Layer", "Lapisan"),
             SystemWord::Shop => choose!(self, "Shop", "Toko"),
             SystemWord::Item => choose!(self, "Item", "Barang"),
             SystemWord::Line => choose!(self, "Cache line", "Baris cache"),
             SystemWord::Price => choose!(self, "Price", "Harga"),
             SystemWord::Sold => choose!(self, "Sold", "Terjual"),
-            SystemWord::Order => choose!(self, "Order", "Pesanan"),
+            SystemWord::Order => choose!(self, "Order", "Pesanan", context = "noun: a purchase"),
             SystemWord::State => choose!(self, "State", "Status"),
             SystemWord::Follow => choose!(self, "Follow this order", "Ikuti pesanan ini"),
             SystemWord::Began => choose!(self, "Started", "Dimulai"),

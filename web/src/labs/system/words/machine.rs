@@ -10,7 +10,7 @@ use crate::labs::system::layers::order_in;
 use crate::labs::system::words::cell::Line::Text;
 use crate::labs::system::words::cell::{Card, Line, listed, tiles};
 use crate::stage::server::role_word;
-use crate::words::say;
+use crate::words::{plural, say};
 
 /// How many of a log's last entries are shown.
 const ENTRIES: usize = 9;
@@ -19,7 +19,8 @@ impl Card<'_> {
     /// Role and term; then the end of the log.
     pub(super) fn raft(&self, server: &ServerView) -> Vec<Line> {
         let Self { language, view, .. } = *self;
-        let term = Text("", format!("term {}", server.current_term));
+        let (term, commit) = (server.current_term, server.commit_index);
+        let term = Text("", say!(language, "term {term}", "term {term}"));
         let tone = match server.role {
             RoleView::Leader => "good",
             RoleView::Follower => "calm",
@@ -36,7 +37,7 @@ impl Card<'_> {
         let log: Vec<_> = last
             .map(|entry| (if entry.committed { "good" } else { "" }, entry.index.to_string()))
             .collect();
-        lines.push(Text("", format!("commit {}", server.commit_index)));
+        lines.push(Text("", say!(language, "commit {commit}", "commit {commit}")));
         lines.extend(tiles(3, &log));
         lines
     }
@@ -48,18 +49,35 @@ impl Card<'_> {
         if !server.up {
             let others =
                 listed(view.servers.iter().filter(|other| other.up).map(|other| other.name));
-            let place = if others.is_empty() { "disk" } else { &others };
+            let place = match others.is_empty() {
+                true => say!(language, "on disk", "di disk"),
+                false => say!(
+                    language,
+                    "on {others}",
+                    "di {others}",
+                    context = "locks kept on these machines"
+                ),
+            };
             return Some(vec![
                 Text("", say!(language, "locks kept", "lock aman")),
-                Text("good", say!(language, "on {place}", "di {place}")),
+                Text("good", place),
             ]);
         }
         let entry = Text("", say!(language, "entry {applied}", "entri {applied}"));
         if applied < table.applied {
-            return Some(vec![Text("", say!(language, "behind", "tertinggal")), entry]);
+            return Some(vec![
+                Text(
+                    "",
+                    say!(language, "behind", "tertinggal", context = "a machine's lock table"),
+                ),
+                entry,
+            ]);
         }
         if applied > table.applied {
-            return Some(vec![Text("", say!(language, "ahead", "lebih maju")), entry]);
+            return Some(vec![
+                Text("", say!(language, "ahead", "lebih maju", context = "a machine's lock table")),
+                entry,
+            ]);
         }
         if table.server != name && !is_open {
             return Some(vec![Text("", say!(language, "same locks", "lock sama")), entry]);
@@ -71,7 +89,15 @@ impl Card<'_> {
             if !holders.is_empty() {
                 lines.push(Text("", format!("{item}: {holders}")));
             } else if is_open {
-                lines.push(Text("", say!(language, "{item}: free", "{item}: bebas")));
+                lines.push(Text(
+                    "",
+                    say!(
+                        language,
+                        "{item}: free",
+                        "{item}: bebas",
+                        context = "a machine's lock table"
+                    ),
+                ));
             }
             let waiters = listed(resource.queue.iter().map(|one| one.client));
             if !waiters.is_empty() {
@@ -79,7 +105,10 @@ impl Card<'_> {
             }
         }
         if lines.is_empty() {
-            lines.push(Text("", say!(language, "all free", "bebas")));
+            lines.push(Text(
+                "",
+                say!(language, "all free", "bebas", context = "a machine's lock table"),
+            ));
         }
         lines.push(entry);
         Some(lines)
@@ -141,7 +170,10 @@ impl Card<'_> {
             .map(|item| Text("bad", say!(language, "{item}: lost?", "{item}: hilang?")))
             .collect();
         if lines.is_empty() {
-            lines.push(Text("", say!(language, "no copies", "kosong")));
+            lines.push(Text(
+                "",
+                say!(language, "no copies", "kosong", context = "a machine's cache"),
+            ));
         }
         lines.extend(
             self.homed().map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
@@ -165,19 +197,33 @@ impl Card<'_> {
         let is_on_ring = queue.ring.shares.iter().any(|(member, _)| *member == name);
         let first = match own().count() {
             _ if !is_on_ring => say!(language, "off the ring", "di luar ring"),
-            0 => say!(language, "empty", "kosong"),
-            1 => say!(language, "1 message", "1 pesan"),
-            count => say!(language, "{count} messages", "{count} pesan"),
+            0 => say!(language, "empty", "kosong", context = "a machine's queue"),
+            count => {
+                plural!(language, count, "{count} message", "{count} messages", "{count} pesan")
+            }
         };
         let workers = listed(own().flat_map(|one| one.holders.iter().copied()));
         let ring = listed(queue.ring.shares.iter().map(|(member, _)| *member));
         let second = match kept().count() {
-            _ if !is_on_ring => Text("good", say!(language, "now {ring}", "kini {ring}")),
+            _ if !is_on_ring => Text(
+                "good",
+                say!(language, "now {ring}", "kini {ring}", context = "the machines on the ring"),
+            ),
             _ if !broker.up => Text("busy", say!(language, "still on ring", "masih di ring")),
-            _ if !workers.is_empty() => Text("", say!(language, "with {workers}", "di {workers}")),
+            _ if !workers.is_empty() => Text(
+                "",
+                say!(
+                    language,
+                    "with {workers}",
+                    "di {workers}",
+                    context = "messages held by workers"
+                ),
+            ),
             0 => Text("", String::new()),
-            1 => Text("", say!(language, "1 copy", "1 salinan")),
-            count => Text("", say!(language, "{count} copies", "{count} salinan")),
+            count => Text(
+                "",
+                plural!(language, count, "{count} copy", "{count} copies", "{count} salinan"),
+            ),
         };
         let toned = own().map(|one| (if one.holders.is_empty() { "calm" } else { "busy" }, one));
         let all: Vec<_> = toned
@@ -211,7 +257,18 @@ impl Card<'_> {
         } else {
             Text("busy", say!(language, "{who} failed?", "{who} gagal?"))
         };
-        Some(vec![verdict, Text("", say!(language, "{bad} of {all} agree", "{bad}/{all} sepakat"))])
+        Some(vec![
+            verdict,
+            Text(
+                "",
+                say!(
+                    language,
+                    "{bad} of {all} agree",
+                    "{bad}/{all} sepakat",
+                    context = "failure detectors"
+                ),
+            ),
+        ])
     }
 }
 

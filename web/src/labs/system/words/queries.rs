@@ -3,7 +3,7 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::say;
+use crate::words::{choose, say};
 
 impl Asked<'_> {
     /// A question about the shop, and what is answered to it.
@@ -34,31 +34,52 @@ impl Asked<'_> {
 
     fn shop_statement(&self) -> String {
         let Self { language, word, about: [of, ..], answer } = *self;
-        let often = match answer {
-            "1" => say!(language, "once", "sekali"),
-            "more" => say!(language, "more than twice", "lebih dari dua kali"),
-            _ => say!(language, "{answer} times", "{answer} kali"),
+        let number = match answer {
+            NOTHING => {
+                choose!(language, "unknown", "belum diketahui", context = "a price or a stock")
+            }
+            _ => answer,
         };
-        let (how, number) = (
-            language.node_condition(answer),
-            if answer == NOTHING { language.pick("unknown", "belum diketahui") } else { answer },
-        );
-        match word {
-            "served" if answer == "yes" => say!(language, "{of} is served", "{of} dilayani"),
-            "served" => say!(language, "{of} is not served", "{of} tidak dilayani"),
-            "sales" => {
-                say!(language, "{of}'s order is sold {often}", "pesanan {of} terjual {often}")
+        match (word, answer) {
+            ("served", "yes") => say!(language, "{of} is served", "{of} dilayani"),
+            ("served", _) => say!(language, "{of} is not served", "{of} tidak dilayani"),
+            ("sales", "1") => {
+                say!(language, "{of}'s order is sold once", "pesanan {of} terjual sekali")
             }
-            "shipped" => {
-                say!(language, "{of}'s order is shipped {often}", "pesanan {of} dikirim {often}")
+            ("sales", "more") => say!(
+                language,
+                "{of}'s order is sold more than twice",
+                "pesanan {of} terjual lebih dari dua kali"
+            ),
+            ("sales", _) => say!(
+                language,
+                "{of}'s order is sold {answer} times",
+                "pesanan {of} terjual {answer} kali"
+            ),
+            ("shipped", "1") => {
+                say!(language, "{of}'s order is shipped once", "pesanan {of} dikirim sekali")
             }
-            "condition" => say!(language, "{of} is {how}", "{of} {how}"),
-            "paid" => say!(
+            ("shipped", "more") => say!(
+                language,
+                "{of}'s order is shipped more than twice",
+                "pesanan {of} dikirim lebih dari dua kali"
+            ),
+            ("shipped", _) => say!(
+                language,
+                "{of}'s order is shipped {answer} times",
+                "pesanan {of} dikirim {answer} kali"
+            ),
+            ("condition", _) => {
+                let how = language.node_condition(answer);
+                // Translators: {how} is "up", "down", "paused" or "cut off".
+                say!(language, "{of} is {how}", "{of} {how}")
+            }
+            ("paid", _) => say!(
                 language,
                 "the price of {of}'s order is {number}",
                 "harga pesanan {of} {number}"
             ),
-            "price" => say!(language, "the price of {of} is {number}", "harga {of} {number}"),
+            ("price", _) => say!(language, "the price of {of} is {number}", "harga {of} {number}"),
             _ => say!(language, "the stock of {of} is {number}", "stok {of} {number}"),
         }
     }

@@ -18,11 +18,13 @@ impl Language {
     /// Names a stage of an order.
     pub(crate) const fn order_stage(self, stage: Stage) -> &'static str {
         match stage {
-            Stage::Lock => "lock",
-            Stage::Price => choose!(self, "price", "harga"),
-            Stage::Sale => choose!(self, "sale", "penjualan"),
-            Stage::Queue => choose!(self, "queue", "antrean"),
-            Stage::Worker => choose!(self, "worker", "pekerja"),
+            Stage::Lock => choose!(self, "lock", "lock", context = "stage of an order"),
+            Stage::Price => choose!(self, "price", "harga", context = "stage of an order"),
+            Stage::Sale => choose!(self, "sale", "penjualan", context = "stage of an order"),
+            Stage::Queue => choose!(self, "queue", "antrean", context = "stage of an order"),
+            Stage::Worker => {
+                choose!(self, "worker", "pekerja", context = "packs orders in the shop")
+            }
         }
     }
 
@@ -43,23 +45,34 @@ impl Language {
             let prefix = format!("{}/", order.name);
             let numbers = own(view).shop.numbered_sales.iter().filter(|it| it.starts_with(&prefix));
             let numbers = numbers.cloned().collect::<Vec<_>>().join(", ");
-            return (!numbers.is_empty()).then(|| say!(self, "as {numbers}", "sebagai {numbers}"));
+            return (!numbers.is_empty()).then(|| {
+                say!(
+                    self,
+                    "as {numbers}",
+                    "sebagai {numbers}",
+                    context = "sold under these order numbers"
+                )
+            });
         }
         let cause = cause(view, order)?;
         let how = self.node_condition(cause.condition());
         Some(match cause {
+            // Translators: {how} is "down", "paused" or "cut off".
             Cause::Node(node, _) => say!(self, "{node} is {how}", "{node} {how}"),
             Cause::StoreLink => say!(self, "the link to the store is cut", "jalur ke store putus"),
             Cause::HeldBy(client) => say!(self, "{client} holds it", "dipegang {client}"),
             Cause::NoLeader => say!(self, "there is no leader", "tidak ada leader"),
+            // Translators: {how} is "down", "paused" or "cut off".
             Cause::OldLeader(node, _) => say!(
                 self,
                 "the shop is asking {node}, which is {how}",
                 "toko menghubungi {node}, yang {how}"
             ),
             Cause::Home(node, _) => {
+                // Translators: {how} is "down", "paused" or "cut off".
                 say!(self, "its home, {node}, is {how}", "home-nya, {node}, {how}")
             }
+            // Translators: {how} is "down", "paused" or "cut off".
             Cause::Broker(node, _) => say!(
                 self,
                 "{node} is {how}, but still on the ring",
@@ -84,8 +97,14 @@ impl Language {
     /// Names an order, with its item and price.
     pub(crate) fn order_title(self, order: &OrderView) -> String {
         let (name, item) = (&order.name, order.item.as_deref().unwrap_or(""));
-        let price = order.price.map(|price| say!(self, ", price {price}", ", harga {price}"));
-        say!(self, "Order {name}: {item}", "Pesanan {name}: {item}") + &price.unwrap_or_default()
+        match order.price {
+            Some(price) => say!(
+                self,
+                "Order {name}: {item}, price {price}",
+                "Pesanan {name}: {item}, harga {price}"
+            ),
+            None => say!(self, "Order {name}: {item}", "Pesanan {name}: {item}"),
+        }
     }
 
     /// Says how many pieces of the first items are left.

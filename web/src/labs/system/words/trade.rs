@@ -6,27 +6,33 @@ use lockstep_core::labs::system::view::{OrderView, ShopView};
 use crate::labs::system::layers::{ROWS, order_in};
 use crate::labs::system::words::cell::Line::Text;
 use crate::labs::system::words::cell::{Card, Line, Toned, listed, tiles};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 impl Language {
     /// What a node is there for.
-    pub(crate) const fn trade(self, name: NodeName) -> &'static str {
+    pub(crate) fn trade(self, name: NodeName) -> &'static str {
+        // A word that only repeats the node's name is left out.
+        let gloss = |name: &str, word: &'static str| if word == name { "" } else { word };
         match name {
             NodeName::Server(_) => choose!(self, "machine", "mesin"),
             NodeName::Client(_) => choose!(self, "shop", "toko"),
-            NodeName::Worker(_) => choose!(self, "worker", "pekerja"),
-            NodeName::Store => choose!(self, "", "gudang"),
-            _ => choose!(self, "", "pos"),
+            NodeName::Worker(_) => {
+                choose!(self, "worker", "pekerja", context = "packs orders in the shop")
+            }
+            NodeName::Store => {
+                gloss("store", choose!(self, "store", "gudang", context = "the shop's warehouse"))
+            }
+            _ => gloss("post", choose!(self, "post", "pos", context = "post office")),
         }
     }
 
     /// How a node is, by the core's word for it.
     pub(crate) fn node_condition(self, how: &str) -> &str {
         match how {
-            "up" => choose!(self, "up", "hidup"),
-            "down" => choose!(self, "down", "mati"),
-            "paused" => choose!(self, "paused", "dijeda"),
-            "cut off" => choose!(self, "cut off", "terputus"),
+            "up" => choose!(self, "up", "hidup", context = "condition of a node"),
+            "down" => choose!(self, "down", "mati", context = "condition of a node"),
+            "paused" => choose!(self, "paused", "dijeda", context = "condition of a node"),
+            "cut off" => choose!(self, "cut off", "terputus", context = "condition of a node"),
             other => other,
         }
     }
@@ -41,13 +47,23 @@ impl Language {
             _ if sales > 1 => ("bad", say!(self, "sold {sales} times", "terjual {sales} kali")),
             _ if parcels > 1 => ("bad", say!(self, "{parcels} parcels", "{parcels} paket")),
             _ if parcels > sales => ("bad", say!(self, "shipped unsold", "kirim tanpa jual")),
-            _ if parcels == 1 => ("good", say!(self, "shipped", "dikirim")),
-            Some("sold_out") => ("busy", say!(self, "sold out", "habis")),
-            Some("given_up") => ("bad", say!(self, "abandoned", "dibatalkan")),
-            Some("forgotten") => ("bad", say!(self, "forgotten", "terlupakan")),
-            _ if sales == 1 => ("good", say!(self, "sold", "terjual")),
-            Some(_) => ("", say!(self, "ended", "selesai")),
-            None => ("busy", say!(self, "in progress", "diproses")),
+            _ if parcels == 1 => {
+                ("good", say!(self, "shipped", "dikirim", context = "state of an order"))
+            }
+            Some("sold_out") => {
+                ("busy", say!(self, "sold out", "habis", context = "state of an order"))
+            }
+            Some("given_up") => {
+                ("bad", say!(self, "abandoned", "dibatalkan", context = "state of an order"))
+            }
+            Some("forgotten") => {
+                ("bad", say!(self, "forgotten", "terlupakan", context = "state of an order"))
+            }
+            _ if sales == 1 => {
+                ("good", say!(self, "sold", "terjual", context = "state of an order"))
+            }
+            Some(_) => ("", say!(self, "ended", "selesai", context = "state of an order")),
+            None => ("busy", say!(self, "in progress", "diproses", context = "state of an order")),
         }
     }
 
@@ -62,10 +78,12 @@ impl Language {
         for how in ["down", "paused", "cut off"] {
             let who = listed(shop.nodes.iter().filter(|(_, is)| *is == how).map(|(name, _)| *name));
             if !who.is_empty() {
-                said.push(format!("{who}: {}.", self.node_condition(how)));
+                let how = self.node_condition(how);
+                // Translators: {how} is "down", "paused" or "cut off".
+                said.push(say!(self, "{who}: {how}.", "{who}: {how}."));
             }
         }
-        said.join(" ")
+        sentences(said)
     }
 }
 
@@ -121,16 +139,19 @@ impl Card<'_> {
     fn locked(&self) -> Option<Vec<Line>> {
         let client =
             self.system.locks.clients.iter().find(|one| one.node == self.node && one.up)?;
-        let mut lines: Vec<_> = client
-            .waits
-            .iter()
-            .map(|wait| Text("busy", format!("lock {} …", wait.resource)))
-            .collect();
+        let language = self.language;
+        let mut lines = Vec::new();
+        if let Some(wait) = &client.waits {
+            let resource = &wait.resource;
+            lines.push(Text("busy", say!(language, "lock {resource} …", "lock {resource} …")));
+        }
         for held in &client.holds {
             let (tone, sign) = if held.valid { ("good", '✓') } else { ("bad", '×') };
+            let (resource, token) = (&held.resource, held.token);
             lines.extend([
-                Text(tone, format!("lock {} {sign}", held.resource)),
-                Text("", format!("token {}", held.token)),
+                // Translators: {sign} is ✓ or ×.
+                Text(tone, say!(language, "lock {resource} {sign}", "lock {resource} {sign}")),
+                Text("", say!(language, "token {token}", "token {token}")),
             ]);
         }
         Some(lines)
@@ -163,7 +184,10 @@ impl Card<'_> {
             .collect();
         lines.extend(self.locked().unwrap_or_default());
         if lines.is_empty() {
-            lines.push(Text("minor", say!(language, "idle", "senggang")));
+            lines.push(Text(
+                "minor",
+                say!(language, "idle", "senggang", context = "a worker in the shop"),
+            ));
         }
         let works = worker.works;
         lines.push(Text("", say!(language, "{works} packed", "{works} dikemas")));
@@ -179,18 +203,27 @@ impl Card<'_> {
             lines.push(Text("bad", say!(language, "{refused} refused", "{refused} ditolak")));
         }
         let numbers = self.system.shop.numbered_sales.iter();
-        lines.extend(
-            numbers
-                .rev()
-                .take(2)
-                .rev()
-                .map(|it| Text("", say!(language, "as {it}", "sebagai {it}"))),
-        );
+        lines.extend(numbers.rev().take(2).rev().map(|numbers| {
+            Text(
+                "",
+                say!(
+                    language,
+                    "as {numbers}",
+                    "sebagai {numbers}",
+                    context = "sold under these order numbers"
+                ),
+            )
+        }));
         for item in stock {
             let (name, left) = (&item.name, i64::from(item.pieces) - i64::from(item.sold));
             lines.push(Text(
                 if left < 0 { "bad" } else { "" },
-                say!(language, "{name}: {left} left", "{name}: sisa {left}"),
+                say!(
+                    language,
+                    "{name}: {left} left",
+                    "{name}: sisa {left}",
+                    context = "items in stock"
+                ),
             ));
         }
         lines

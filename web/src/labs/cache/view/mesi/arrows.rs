@@ -8,8 +8,8 @@ use crate::labs::cache::transitions::{Cause, Transition};
 use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
 use crate::stage::drawn::{arrow, word};
-use crate::words::Language;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, choose, say, sentences};
 
 /// The height of a line of a label.
 const LINE: f64 = 13.0;
@@ -43,13 +43,13 @@ impl Takers {
         takers
     }
 
-    /// Says who does what, in two parts.
-    fn label(&self, language: Language, is_short: bool) -> [String; 2] {
+    /// Says who does what, in two lines.
+    fn label(&self, language: Language, is_short: bool) -> String {
         let names = match self.names.len() {
             ..=MAX_NAMED => self.names.join(", "),
             count => format!("{} +{}", self.names[0], count - 1),
         };
-        [names, language.transition_verb(self.transition, self.names.len() > 1, is_short).into()]
+        language.transition_label(self.transition, &names, self.names.len(), is_short)
     }
 }
 
@@ -82,9 +82,9 @@ pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusiv
     html! { <><g>{ for plain }</g><g>{ for lit }</g></> }
 }
 
-fn plain_arrow(plan: Plan, ends: Ends, text: Option<[&str; 2]>) -> Html {
+fn plain_arrow(plan: Plan, ends: Ends, text: Option<&str>) -> Html {
     let is_of_other = ends.0 != I && ends.1 != M;
-    let label = text.map(|it| label(plan, ends, it.map(str::to_owned), 0.0)).unwrap_or_default();
+    let label = text.map(|it| label(plan, ends, it, 0.0)).unwrap_or_default();
     let class = classes!("mesi-arrow", is_of_other.then_some("other"));
     drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (8.0, 3.5), label)
 }
@@ -94,7 +94,7 @@ fn lit_arrow(language: Language, plan: Plan, ends: Ends, takers: &Takers) -> Htm
     let clearance = if takers.is_occupied { plan.seat(I, 0).1 + 2.0 } else { 2.0 };
     let is_of_other = takers.transition.cause == Cause::Other;
     let class = classes!("mesi-arrow", "lit", is_of_other.then_some("other"));
-    let label = label(plan, ends, text, clearance);
+    let label = label(plan, ends, &text, clearance);
     drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (12.0, 6.0), label)
 }
 
@@ -105,13 +105,16 @@ fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> Ht
     let middle = area.top + if state == S { 14.0 } else { area.height - 18.0 };
     let points = [(3.0, -11.0), (44.0, 0.0), (3.0, 11.0)];
     let points = points.map(|(across, down)| Point::new(x + ahead * across, middle + down));
-    let [names, verb] = takers.label(language, true);
+    let action = sentences(takers.label(language, true).lines());
+    // Translators: {action} is a clause such as "n1 reads". The next line says "hit".
+    let action = say!(language, "{action}:", "{action}:");
+    let hit = choose!(language, "hit", "hit", context = "cache access");
     let class = if state == E { "label end" } else { "label start" };
     let at = |down: f64| Point::new(x + ahead * 29.0, middle + down);
     let label = html! {
         <>
-            { word(class, at(-2.0), &format!("{names} {verb}:")) }
-            { word(class, at(LINE - 2.0), "hit") }
+            { word(class, at(-2.0), &action) }
+            { word(class, at(LINE - 2.0), hit) }
         </>
     };
     drawn(classes!("mesi-arrow", "lit"), (state, state), points, (10.0, 5.0), label)
@@ -133,14 +136,13 @@ fn drawn(class: Classes, ends: Ends, points: [Point; 3], head: (f64, f64), label
 }
 
 /// Draws a label beside its arrow, `clearance` further away than usual.
-fn label(plan: Plan, ends: Ends, [first, second]: [String; 2], clearance: f64) -> Html {
+fn label(plan: Plan, ends: Ends, text: &str, clearance: f64) -> Html {
     let lane = plan.arrow(ends.0, ends.1);
     let is_upright = matches!(ends, (M, S) | (S, M) | (E, I) | (I, E));
     let is_diagonal = DIAGONALS.contains(&ends);
-    let lines = match second.is_empty() {
-        true => vec![first],
-        false if is_diagonal || plan.is_roomy() && !is_upright => vec![format!("{first} {second}")],
-        false => vec![first, second],
+    let lines = match is_diagonal || plan.is_roomy() && !is_upright {
+        true => vec![sentences(text.lines())],
+        false => text.lines().map(str::to_owned).collect(),
     };
     let below_first = LINE * real(lines.len() as u64 - 1);
     let (above, below) = (-6.0 - clearance - below_first, LINE + 1.0 + clearance);

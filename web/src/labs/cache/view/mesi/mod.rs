@@ -104,7 +104,7 @@ fn state_box(props: &Props, plan: Plan, state: CacheState) -> Html {
                     state.name(),
                 )
             }
-            { word("state-name", name, state_name(state)) }
+            { word("state-name", name, state_name(page.language, state)) }
             { fitted("meaning", meaning, meaning_text, area.width - meaning.x - 4.0) }
         </g>
     }
