@@ -7,10 +7,10 @@ use crate::geometry::{Area, Point};
 use crate::labs::Shown;
 use crate::labs::code::geometry::{CALLOUT_LINES, LINE};
 use crate::labs::code::sentences::trigger;
-use crate::labs::declared::shapes::rounded;
+use crate::labs::declared::shapes::{packed, rounded, wrapped};
 use crate::stage::drawn::{fitted, letters, shortened};
 use crate::words::number::real;
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, say};
 
 /// The distance from the callout's edge to its text.
 const INSET: f64 = 9.0;
@@ -23,7 +23,7 @@ pub(super) fn lines(
 ) -> Vec<(&'static str, String)> {
     let most = usize::from(CALLOUT_LINES) - 1;
     if let Some(halt) = &server.halt {
-        let lines = wrapped(language.halt(halt).split_whitespace(), " ", room, most);
+        let lines = wrapped(&language.halt(halt), room, most);
         return lines.into_iter().map(|line| ("halt", line)).collect();
     }
     let bare = |json: &str| json.trim_matches('"').to_owned();
@@ -35,30 +35,15 @@ pub(super) fn lines(
     let (short, long): (Vec<_>, Vec<_>) = server.disk.iter().partition(|(_, it)| it.len() <= 12);
     let saved = short.into_iter().chain(long).map(|(key, value)| format!("{key} {}", bare(value)));
     let mut saved: Vec<_> = saved.collect();
-    saved.extend(saved.is_empty().then(|| choose!(language, "nothing", "kosong").to_owned()));
-    saved[0].insert_str(0, choose!(language, "on disk: ", "di disk: "));
-    let saved = wrapped(saved.iter().map(String::as_str), ", ", room, (most - lines.len()).min(2));
+    saved.extend(saved.is_empty().then(|| {
+        choose!(language, "nothing", "kosong", context = "no value is stored").to_owned()
+    }));
+    let first = &saved[0];
+    // Translators: {first} is the first of the saved keys, with its value. The others follow.
+    saved[0] = say!(language, "on disk: {first}", "di disk: {first}");
+    let saved =
+        packed(saved.iter().map(|it| (", ", it.as_str())), room, (most - lines.len()).min(2));
     lines.extend(saved.into_iter().map(|line| ("disk", line)));
-    lines
-}
-
-/// Joins words into at most `most` lines of `room` letters. The last line takes the rest.
-fn wrapped<'a>(
-    words: impl Iterator<Item = &'a str>,
-    gap: &str,
-    room: usize,
-    most: usize,
-) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in words {
-        let is_last = lines.len() == most;
-        match lines.last_mut() {
-            Some(line) if is_last || line.chars().count() + word.chars().count() < room => {
-                line.extend([gap, word]);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
     lines
 }
 

@@ -4,6 +4,7 @@ use lockstep_core::lab::Names;
 use lockstep_core::labs::code::{Entry, ServerPicture};
 use yew::prelude::*;
 
+use crate::labs::code::sentences::stopped;
 use crate::words::{Language, choose, say};
 
 /// The most rows of a list that is unfolded at first. A longer one would hide the timers.
@@ -46,7 +47,7 @@ pub(super) fn details(language: Language, names: Names, server: &ServerPicture) 
         <div class="code-details">
             if let Some(halt) = &server.halt {
                 <p class="failure">
-                    { format!("{} {}.", names.name(server.node), language.halt(halt)) }
+                    { stopped(language, names.name(server.node), &language.halt(halt)) }
                 </p>
             }
             { section(log.to_owned(), server.log.iter().map(entry).collect()) }

@@ -32,7 +32,7 @@ use crate::run::Run;
 use crate::stage::drawn::shortened;
 use crate::stage::links::line;
 use crate::ui::Page;
-use crate::words::{Language, words};
+use crate::words::{Language, columns, words};
 
 /// The most letters of a message's text in a list.
 const LISTED_LETTERS: usize = 48;
@@ -51,7 +51,7 @@ fn message_text(message: &MessageView, room: usize) -> AttrValue {
     let Some(OwnMessageView::Fields(fields)) = &message.own else { return text.into() };
     for (name, value) in fields.iter().filter(|(name, _)| *name != LINE_FIELD) {
         let field = format!(" {name}:{}", plain(value));
-        if text.chars().count() + field.chars().count() <= room {
+        if columns(&text) + columns(&field) <= room {
             text.push_str(&field);
         }
     }

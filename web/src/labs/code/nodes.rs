@@ -18,7 +18,7 @@ use crate::stage::server::{Share, ring, term_class};
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::{fraction, real, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, columns, say};
 
 /// The distance from one cell of a log to the next, for terms of one digit and of two.
 const PITCHES: [f64; 2] = [17.0, 23.0];
@@ -54,7 +54,7 @@ fn delivered(server: &ServerPicture, width: f64) -> Option<String> {
     let mut values = server.delivered.iter().rev().map(|value| value.trim_matches('"'));
     let mut text = values.next()?.to_owned();
     for value in values {
-        if text.chars().count() + value.chars().count() + 5 > letters(width) {
+        if columns(&text) + columns(value) + 5 > letters(width) {
             return Some(format!("✓ … {text}"));
         }
         text = format!("{value} {text}");

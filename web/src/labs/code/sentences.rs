@@ -23,14 +23,23 @@ pub(super) fn plain(value: &Value) -> String {
 /// Names the event that a server has handled.
 pub(super) fn trigger(language: Language, names: Names, trigger: &Trigger) -> String {
     match trigger {
-        Trigger::Start => choose!(language, "start", "mulai").to_owned(),
-        Trigger::Timer(name) => format!("timer {name}"),
+        Trigger::Start => {
+            choose!(language, "start", "mulai", context = "noun: a server starts").to_owned()
+        }
+        Trigger::Timer(name) => say!(language, "timer {name}", "timer {name}"),
         Trigger::Message(from, message) => {
-            let from = from.map_or_else(|| "user".to_owned(), |it| names.name(it).to_string());
+            let from = from
+                .map_or_else(|| say!(language, "user", "user"), |it| names.name(it).to_string());
             let kind = message.label().name;
             say!(language, "{kind} from {from}", "{kind} dari {from}")
         }
     }
+}
+
+/// Says that a server has stopped. `stop` is the predicate of the sentence.
+pub(super) fn stopped(language: Language, node: NodeName, stop: &str) -> String {
+    // Translators: {stop} says how the code of {node} has stopped, from the verb on.
+    say!(language, "{node} {stop}.", "{node} {stop}.")
 }
 
 impl Sentences for CodeSentences {
@@ -63,7 +72,7 @@ impl Sentences for CodeSentences {
             }
             "stopped" => {
                 let stop = language.stop(&field("reason"), field("line").parse().ok());
-                format!("{node} {stop}.")
+                stopped(language, node, &stop)
             }
             "client_asks" => {
                 say!(language, "{node} asks: {request}.", "{node} meminta: {request}.")

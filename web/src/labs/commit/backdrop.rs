@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::geometry::{Area, Form, Layout, Point};
 use crate::labs::commit::geometry::places;
 use crate::labs::commit::situation::{Explanation, Situation};
+use crate::labs::declared::shapes::wrapped;
 use crate::stage::drawn::{fitted, letters, pressed, width, word};
 use crate::stage::links::line;
 
@@ -48,7 +49,7 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
 fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Html {
     let at = |row: u8| Point::new(area.middle(), area.top + 16.0 + LINE * f64::from(row));
     let head = Point::new(area.middle(), area.top + 14.0);
-    let lines = wrapped(&answer, letters(area.width));
+    let lines = wrapped(&answer, letters(area.width), usize::MAX);
     let text = |(text, row): (&String, u8)| word("small quiet middle", at(row), text);
     html! {
         <g key={question.clone()}>
@@ -56,19 +57,4 @@ fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -
             <g>{ for lines.iter().zip(1..).map(text) }</g>
         </g>
     }
-}
-
-/// Breaks a text into lines of at most `room` letters.
-fn wrapped(text: &str, room: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < room => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

@@ -98,10 +98,11 @@ fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) ->
     let texts = lines.iter().zip(rows).map(|((_, class, text), y)| {
         snug(class, Point::new(INSET, y), text, area.width - INSET - 2.0)
     });
-    let role = if is_wordy { choose!(language, " · client", " · klien") } else { "" };
+    let name = title(node);
+    let name = if is_wordy { say!(language, "{name} · client", "{name} · klien") } else { name };
     let content = html! {
         <>
-            { word("small strong", Point::new(INSET, 13.5), &(title(node) + role)) }
+            { word("small strong", Point::new(INSET, 13.5), &name) }
             <g>{ for texts }</g>
         </>
     };
@@ -115,27 +116,36 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
     let (state, status) = match (view.memory, view.round) {
         _ if !node.up => (None, choose!(language, "✕ crashed", "✕ crash")),
         _ if node.paused => (Some(State::Idle), choose!(language, "paused", "dijeda")),
-        (Some(outcome), _) => (Some(outcome.into()), decision(outcome)),
-        (_, Some((Phase::PreCommitting, _))) => (Some(State::Waiting), "pre-commit"),
+        (Some(outcome), _) => (Some(outcome.into()), decision(language, outcome)),
+        (_, Some((Phase::PreCommitting, _))) => {
+            (Some(State::Waiting), choose!(language, "pre-commit", "pre-commit"))
+        }
         (_, Some((Phase::Proposing, _))) => {
             (Some(State::Waiting), choose!(language, "proposing", "usulan"))
         }
-        (_, Some(_)) => (Some(State::Waiting), "voting"),
+        (_, Some(_)) => (Some(State::Waiting), choose!(language, "voting", "voting")),
         (None, None) => (Some(State::Idle), term(language, State::Idle.name())),
     };
     let voters = scene.focus.map_or(0, |focus| focus.transaction.participants().len() as usize);
     let replies = view.round.map(|(phase, replies)| {
-        let (kind, all) = match phase {
-            Phase::Voting => (choose!(language, "received", "masuk"), voters),
-            Phase::Proposing => ("accepted", scene.acceptors.len()),
-            Phase::PreCommitting | Phase::Committing => ("ack", voters),
-        };
-        let count = replies.len();
-        say!(language, "{kind}: {count} of {all}", "{kind}: {count} dari {all}")
+        let (count, acceptors) = (replies.len(), scene.acceptors.len());
+        match phase {
+            Phase::Voting => {
+                say!(language, "received: {count} of {voters}", "masuk: {count} dari {voters}")
+            }
+            Phase::Proposing => say!(
+                language,
+                "accepted: {count} of {acceptors}",
+                "accepted: {count} dari {acceptors}"
+            ),
+            Phase::PreCommitting | Phase::Committing => {
+                say!(language, "ack: {count} of {voters}", "ack: {count} dari {voters}")
+            }
+        }
     });
     let disk = match (scene.variant, view.is_logged) {
         (Variant::Replicated, _) => choose!(language, "disk: unused", "disk: tak dipakai"),
-        (_, true) => "disk: commit",
+        (_, true) => choose!(language, "disk: commit", "disk: commit"),
         (_, false) => choose!(language, "disk: no record", "disk: kosong"),
     };
     let class = if node.up { "large tone middle" } else { "large bad middle" };
@@ -156,15 +166,24 @@ fn acceptor(language: Language, node: &NodeView, view: &AcceptorView, area: Area
     let (vote, promised) = (view.disk.vote, view.disk.promised);
     let ballot = promised.map(|ballot| {
         let is_voted = vote.is_some_and(|vote| vote.ballot == ballot);
-        let kind = if is_voted { "ballot" } else { term(language, "promise") };
+        let kind = if is_voted {
+            choose!(language, "ballot", "ballot")
+        } else {
+            term(language, "promise")
+        };
         format!("{kind} {}", ballot_text(ballot))
     });
-    let value = vote.map_or(choose!(language, "no vote", "kosong"), |vote| decision(vote.value));
+    let value = vote.map_or(
+        choose!(language, "no vote", "kosong", context = "an acceptor has not voted"),
+        |vote| decision(language, vote.value),
+    );
     let at = |row: f64| Point::new(area.width / 2.0, 13.0 + row * LINE);
-    let role = if area.width >= WORDY_CARD + 10.0 { " · acceptor" } else { "" };
+    let (name, is_wordy) = (title(node), area.width >= WORDY_CARD + 10.0);
+    let name =
+        if is_wordy { say!(language, "{name} · acceptor", "{name} · acceptor") } else { name };
     let content = html! {
         <>
-            { snug("small strong middle", at(0.0), &(title(node) + role), area.width - 4.0) }
+            { snug("small strong middle", at(0.0), &name, area.width - 4.0) }
             { word("medium tone middle", at(1.05), value) }
             { snug("small quiet middle", at(2.0), &ballot.unwrap_or_default(), area.width - 4.0) }
         </>

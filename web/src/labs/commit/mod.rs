@@ -52,11 +52,11 @@ fn term(language: Language, name: &'static str) -> &'static str {
     words(Lab::Commit).term(language, name)
 }
 
-/// Names a decision. Both languages use the English words.
-const fn decision(outcome: Outcome) -> &'static str {
+/// Names a decision.
+const fn decision(language: Language, outcome: Outcome) -> &'static str {
     match outcome {
-        Outcome::Committed => "commit",
-        Outcome::Aborted => "abort",
+        Outcome::Committed => choose!(language, "commit", "commit", context = "a decision"),
+        Outcome::Aborted => choose!(language, "abort", "abort", context = "a decision"),
     }
 }
 
@@ -112,7 +112,7 @@ impl Drawing for Accounts {
             text("outcome").or_else(|| text("vote")) == Some(State::from(*outcome).name())
         });
         let own = MessageKind::ALL.into_iter().find(|own| own.name() == message.kind_name)?;
-        Some(match (own, outcome.map(decision)) {
+        Some(match (own, outcome.map(|it| decision(language, it))) {
             (MessageKind::Prepared, _) => choose!(language, "yes", "ya").into(),
             (MessageKind::Refused, _) => choose!(language, "no", "tidak").into(),
             (MessageKind::Transfer | MessageKind::Read | MessageKind::Answer, _) => {

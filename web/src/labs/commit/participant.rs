@@ -105,7 +105,11 @@ pub(super) fn card(
 
 /// Returns a state's name in a form that fits on a narrow card.
 fn short_name(language: Language, state: State) -> &'static str {
-    if state == State::PreCommitted { "pre-commit" } else { term(language, state.name()) }
+    if state == State::PreCommitted {
+        choose!(language, "pre-commit", "pre-commit")
+    } else {
+        term(language, state.name())
+    }
 }
 
 /// Names the transfer that holds the lock, or the last one that has ended, with its change.
@@ -125,7 +129,10 @@ fn change(language: Language, account: &ParticipantView, is_wide: bool) -> Strin
 fn stores(language: Language, account: &ParticipantView) -> [(&'static str, &'static str); 2] {
     let lost = choose!(language, "lost", "hilang");
     let memory = account.memory.map_or(lost, |state| short_name(language, state));
-    [(choose!(language, "memory", "memori"), memory), ("disk", short_name(language, account.disk))]
+    [
+        (choose!(language, "memory", "memori"), memory),
+        (choose!(language, "disk", "disk"), short_name(language, account.disk)),
+    ]
 }
 
 /// Says what a participant in doubt is doing about it. Returns nothing while it only waits.
@@ -146,7 +153,7 @@ fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
             say!(language, "starts ballot {ballot}", "memulai ballot {ballot}")
         }
         Step::Proposing(vote) => {
-            let value = decision(vote.value);
+            let value = decision(language, vote.value);
             say!(language, "proposes {value}", "mengusulkan {value}")
         }
     }
@@ -156,8 +163,8 @@ fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
 fn refused(language: Language, doubt: &DoubtView, card: Area) -> Html {
     let (all, y) = (&doubt.refused, card.height + 16.5);
     let Some(last) = all.last.back() else { return Html::default() };
-    let label =
-        if card.width >= WIDE_CARD { choose!(language, "refused: ", "ditolak: ") } else { "" };
+    let label = choose!(language, "refused:", "ditolak:");
+    let label = &if card.width >= WIDE_CARD { format!("{label} ") } else { String::new() };
     let chip_letters = last.to_string().len() + CHIP_LETTERS;
     let fitting = letters(card.width - width(label) - width("+99")) / chip_letters;
     let shown = all.last.len().min(fitting);

@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::{LabView, Names, NodeName};
-use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{DoubtView, Focus, Money, Scene};
 use lockstep_core::labs::commit::protocol::termination::Step;
 use lockstep_core::labs::commit::protocol::{Outcome, Variant};
@@ -11,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::branches::figures::Figure;
 use crate::labs::commit::{decision, term};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// The number of nodes from which a sentence counts them instead of naming them.
 const MANY: u32 = 4;
@@ -104,7 +103,7 @@ impl<'a> Situation<'a> {
                 "{id} di-commit di {committed}, tetapi di-abort di {aborted}",
             );
         }
-        match (doubters.is_empty(), focus.decision.map(decision)) {
+        match (doubters.is_empty(), focus.decision.map(|it| decision(language, it))) {
             (true, _) if !committed.is_empty() => {
                 say!(language, "{id} has committed", "{id} sudah di-commit")
             }
@@ -169,8 +168,10 @@ impl<'a> Situation<'a> {
                         "Why does {name} wait?",
                         "Mengapa {name} menunggu?"
                     ),
-                    answer: say!(
+                    answer: plural!(
                         self.language,
+                        needed,
+                        "It needs a promise from {needed} acceptor, and has {count}.",
                         "It needs promises from {needed} acceptors, and has {count}.",
                         "Ia butuh janji dari {needed} acceptor, dan baru punya {count}.",
                     ),
@@ -187,26 +188,34 @@ impl<'a> Situation<'a> {
             Outcome::Committed => (Outcome::Aborted, focus.aborted),
             Outcome::Aborted => (Outcome::Committed, focus.committed),
         };
-        let (wish, fear) = (decision(outcome), decision(other));
-        let state = term(language, State::from(other).name());
+        let decision = decision(language, other);
         let answer = match ended.iter().next().map(|id| self.node(id).name) {
+            Some(name) if other == Outcome::Committed => say!(
+                language,
+                "Unknown to them, {name} has committed.",
+                "Tanpa mereka tahu, {name} sudah commit."
+            ),
             Some(name) => say!(
                 language,
-                "Unknown to them, {name} has {state}.",
-                "Tanpa mereka tahu, {name} sudah {fear}.",
+                "Unknown to them, {name} has aborted.",
+                "Tanpa mereka tahu, {name} sudah abort."
             ),
             None if focus.decision == Some(other) => say!(
                 language,
-                "Unknown to them, the decision was {fear}.",
-                "Tanpa mereka tahu, keputusannya {fear}.",
+                "Unknown to them, the decision was {decision}.",
+                "Tanpa mereka tahu, keputusannya {decision}.",
             ),
             None => say!(
                 language,
-                "The decision may have been {fear}.",
-                "Bisa saja keputusannya {fear}.",
+                "The decision may have been {decision}.",
+                "Bisa saja keputusannya {decision}.",
             ),
         };
-        Explanation { question: say!(language, "Why not {wish}?", "Kenapa tidak {wish}?"), answer }
+        let question = match outcome {
+            Outcome::Committed => say!(language, "Why not commit?", "Kenapa tidak commit?"),
+            Outcome::Aborted => say!(language, "Why not abort?", "Kenapa tidak abort?"),
+        };
+        Explanation { question, answer }
     }
 
     /// States the rules by which the participants of three-phase commit decide alone.
@@ -250,7 +259,7 @@ impl<'a> Situation<'a> {
                 (true, say!(language, "both are chosen", "keduanya terpilih"))
             }
             Some(outcome) => {
-                let value = decision(outcome);
+                let value = decision(language, outcome);
                 (true, say!(language, "{value} is chosen", "{value} terpilih"))
             }
         }
@@ -262,18 +271,23 @@ impl<'a> Situation<'a> {
         let balances = self.scene.participants.iter().map(|it| it.balance.to_string());
         let terms = balances.collect::<Vec<_>>().join(" + ");
         let (sign, size) = (if pending < 0 { '−' } else { '+' }, pending.unsigned_abs());
-        let locked = match size {
-            0 => String::new(),
-            _ => say!(language, " {sign} {size} behind locks", " {sign} {size} di balik lock"),
+        let terms = match size {
+            0 => terms,
+            // Translators: {terms} is a sum of balances, and {sign} is + or −.
+            _ => say!(
+                language,
+                "{terms} {sign} {size} behind locks",
+                "{terms} {sign} {size} di balik lock"
+            ),
         };
         let sum = total.saturating_add_signed(pending);
         if self.scene.money.adds_up() {
-            say!(language, "money: {terms}{locked} = {sum} ✓", "uang: {terms}{locked} = {sum} ✓")
+            say!(language, "money: {terms} = {sum} ✓", "uang: {terms} = {sum} ✓")
         } else {
             say!(
                 language,
-                "✕ {terms}{locked} = {sum}, but there was {initial}",
-                "✕ {terms}{locked} = {sum}, padahal tadinya {initial}",
+                "✕ {terms} = {sum}, but there was {initial}",
+                "✕ {terms} = {sum}, padahal tadinya {initial}",
             )
         }
     }

@@ -25,6 +25,9 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let account = if node.0 < run.session.names().servers { node.0.into() } else { 0 };
     let transfer = RequestForm::with(Lab::Commit, client, SPREAD, &[account, AMOUNT]);
     let read = RequestForm::with(Lab::Commit, client, READ, &[account]);
-    let verbs = [transfer.into_verb("Transfer"), read.into_verb(choose!(language, "Read", "Baca"))];
+    let verbs = [
+        transfer.into_verb(choose!(language, "Transfer", "Transfer", context = "verb: move money")),
+        read.into_verb(choose!(language, "Read", "Baca", context = "verb")),
+    ];
     verbs.into_iter().flatten().collect()
 }

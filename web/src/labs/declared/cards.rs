@@ -10,6 +10,7 @@ use crate::inspect::view as inspect;
 use crate::labs::declared::geometry::{LINE, MAX_FIELDS, TITLE};
 use crate::labs::{Action, Shown, timers};
 use crate::run::{self, Selection};
+use crate::stage::drawn::shortened;
 use crate::ui::Page;
 use crate::ui::icons::{message_icon, state_class, state_icon};
 use crate::words::number::{tenths, whole};
@@ -52,6 +53,7 @@ pub(super) fn states_in_words(language: Language, lab: Lab, nodes: &[NodeView]) 
     }
     let group = |(label, names): (_, Vec<String>)| match names.len() {
         ..=MAX_NAMED => format!("{label}: {}", names.join(", ")),
+        // Translators: {label} is a state, such as "down".
         count => say!(language, "{label}: {count} nodes", "{label}: {count} node"),
     };
     groups.into_iter().map(group).collect::<Vec<_>>().join(" · ")
@@ -60,10 +62,7 @@ pub(super) fn states_in_words(language: Language, lab: Lab, nodes: &[NodeView]) 
 /// Shortens a text to the width of a card. The trailing space keeps texts apart for screen readers.
 fn fitted(text: &str, card_width: f64) -> String {
     let room = usize::try_from(whole((card_width - 2.0 * INSET) / LETTER)).unwrap_or(usize::MAX);
-    if text.chars().count() <= room {
-        return format!("{text} ");
-    }
-    text.chars().take(room - 1).chain("… ".chars()).collect()
+    format!("{} ", shortened(text, room))
 }
 
 /// Makes `content` a node that can be selected, by pointer and by keyboard. Its origin is the upper

@@ -1,9 +1,6 @@
-//! The words of a declared lab, in English and in Indonesian.
+//! The words of a declared lab.
 
-use crate::words::Language;
-
-/// A text in English and in Indonesian.
-type Text = [&'static str; 2];
+use crate::words::{Language, Text};
 
 /// The words of a declared lab. A name without an entry is shown as it is.
 #[derive(Clone, Copy, Debug)]
@@ -45,54 +42,46 @@ pub(super) enum Kind {
 
 /// Creates the entry for `name`, with its label. A story's label is its title.
 #[must_use]
-pub const fn entry(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { name, kind: Kind::Term, texts: [[english, indonesian], [""; 2], [""; 2]] }
+pub const fn entry(name: &'static str, text: Text) -> Entry {
+    Entry { name, kind: Kind::Term, texts: [text, Text::EMPTY, Text::EMPTY] }
 }
 
 /// Creates the question for the query `word`. `{1}` and `{2}` stand for the query's arguments.
 #[must_use]
-pub const fn question(
-    word: &'static str,
-    english: &'static str,
-    indonesian: &'static str,
-) -> Entry {
-    Entry { kind: Kind::Question, ..entry(word, english, indonesian) }
+pub const fn question(word: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Question, ..entry(word, text) }
 }
 
 /// Creates the statement of a query's answer, without a full stop. It can also use `{answer}`.
 /// `name` is the query's word, or the word and one particular answer: `"chosen nothing"`.
 #[must_use]
-pub const fn statement(
-    name: &'static str,
-    english: &'static str,
-    indonesian: &'static str,
-) -> Entry {
-    Entry { kind: Kind::Statement, ..entry(name, english, indonesian) }
+pub const fn statement(name: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Statement, ..entry(name, text) }
 }
 
 /// Creates the sentence for a trace event or a request. It can use `{node}`, and the name of each
 /// field or argument in braces. A sentence under the name of a trace event's rule takes precedence.
 #[must_use]
-pub const fn event(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { kind: Kind::Event, ..entry(name, english, indonesian) }
+pub const fn event(name: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Event, ..entry(name, text) }
 }
 
 /// Creates the label of a request on the timeline, with the same placeholders as its [`event`].
 #[must_use]
-pub const fn brief(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { kind: Kind::Brief, ..entry(name, english, indonesian) }
+pub const fn brief(name: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Brief, ..entry(name, text) }
 }
 
 /// Creates the text of a [rule](lockstep_core::lab::declared::Rule), as one sentence.
 #[must_use]
-pub const fn rule(name: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { kind: Kind::Rule, ..entry(name, english, indonesian) }
+pub const fn rule(name: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Rule, ..entry(name, text) }
 }
 
 /// Creates the heading of the rules that `file` implements.
 #[must_use]
-pub const fn heading(file: &'static str, english: &'static str, indonesian: &'static str) -> Entry {
-    Entry { kind: Kind::Heading, ..entry(file, english, indonesian) }
+pub const fn heading(file: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Heading, ..entry(file, text) }
 }
 
 /// Joins the entries of several files.
@@ -102,7 +91,7 @@ pub const fn heading(file: &'static str, english: &'static str, indonesian: &'st
 /// Panics, at compile time in a constant, unless the parts have `N` entries in all.
 #[must_use]
 pub const fn joined<const N: usize>(mut parts: &[&[Entry]]) -> [Entry; N] {
-    let (mut all, mut count) = ([entry("", "", ""); N], 0);
+    let (mut all, mut count) = ([entry("", Text::EMPTY); N], 0);
     while let [part, later @ ..] = parts {
         let (_, free) = all.split_at_mut(count);
         free.split_at_mut(part.len()).0.copy_from_slice(part);
@@ -116,22 +105,22 @@ pub const fn joined<const N: usize>(mut parts: &[&[Entry]]) -> [Entry; N] {
 impl Entry {
     /// Adds the explanation of a parameter, setting, bug or check, or the question of a story.
     #[must_use]
-    pub const fn about(mut self, english: &'static str, indonesian: &'static str) -> Self {
-        self.texts[1] = [english, indonesian];
+    pub const fn about(mut self, text: Text) -> Self {
+        self.texts[1] = text;
         self
     }
 
     /// Adds what a story's reader should try next.
     #[must_use]
-    pub const fn guide(mut self, english: &'static str, indonesian: &'static str) -> Self {
-        self.texts[2] = [english, indonesian];
+    pub const fn guide(mut self, text: Text) -> Self {
+        self.texts[2] = text;
         self
     }
 
     /// Adds a bug's area, which is the hint in “Find the planted bug”.
     #[must_use]
-    pub const fn area(self, [english, indonesian]: Text) -> Self {
-        self.guide(english, indonesian)
+    pub const fn area(self, text: Text) -> Self {
+        self.guide(text)
     }
 }
 
@@ -148,21 +137,43 @@ impl Dictionary {
         (kind, name): (Kind, &str),
         values: &[(&str, &str)],
     ) -> Option<String> {
-        let [english, indonesian] = self.entry(kind, name)?.texts[0];
-        let fill = |text: String, (name, value): &(&str, &str)| {
-            text.replace(&format!("{{{name}}}"), value)
-        };
-        Some(values.iter().fold(language.pick(english, indonesian).to_owned(), fill))
+        Some(fill(language.translate(self.entry(kind, name)?.texts[0]), values))
     }
 
     /// Returns the label, the explanation and the guide for `name`, if it has an entry.
     pub(super) fn find(&self, language: Language, name: &str) -> Option<[&'static str; 3]> {
         let entry = self.entry(Kind::Term, name)?;
-        Some(entry.texts.map(|[english, indonesian]| language.pick(english, indonesian)))
+        Some(entry.texts.map(|text| language.translate(text)))
     }
 
     /// Returns the same, with the name itself as the label if it has no entry.
     pub(super) fn texts(&self, language: Language, name: &'static str) -> [&'static str; 3] {
         self.find(language, name).unwrap_or([name, "", ""])
+    }
+}
+
+/// Replaces the placeholders of a text in one pass, so that braces in a value stay as they are.
+/// Keeps a placeholder that has no value.
+fn fill(text: &str, values: &[(&str, &str)]) -> String {
+    let mut parts = text.split('{');
+    let mut filled = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let known = part.split_once('}').and_then(|(name, rest)| {
+            values.iter().find(|(other, _)| *other == name).map(|(_, value)| [*value, rest])
+        });
+        filled.extend(known.unwrap_or(["{", part]));
+    }
+    filled
+}
+
+#[cfg(test)]
+mod tests {
+    use super::fill;
+
+    #[test]
+    fn a_value_is_not_searched_for_placeholders() {
+        let values = [("value", "{node}"), ("node", "n1")];
+        assert_eq!(fill("{node} writes {value}.", &values), "n1 writes {node}.");
+        assert_eq!(fill("{other} {node} {", &values), "{other} n1 {");
     }
 }

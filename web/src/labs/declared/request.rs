@@ -136,7 +136,7 @@ pub(super) fn bar(
     };
     let fields = html! {
         <>
-            { asking::choice("Node", form.node.0, nodes, set_node) }
+            { asking::choice(choose!(language, "Node", "Node"), form.node.0, nodes, set_node) }
             { asking::choice(page.word(Word::Operation), form.kind, kinds, set_kind) }
             <span class="pair numbers">{ for pairs().enumerate().map(argument) }</span>
         </>

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::geometry::{Area, Point};
 use crate::stage::drawn::{BOLD, fitted, width};
 use crate::words::number::tenths;
+use crate::words::{columns, is_wide};
 
 /// The smallest font size on the stage.
 pub(crate) const SMALL: f64 = 12.0;
@@ -68,5 +69,66 @@ pub(crate) fn two_lines(area: Area, title: &str, (class, below): (&'static str, 
             { centred("strong", line(-7.5), title, size) }
             { centred(class, line(0.56 * size), below, SMALL) }
         </g>
+    }
+}
+
+/// Breaks a text into at most `most` lines of `room` columns, at spaces and beside wide characters.
+/// The last line takes the rest.
+pub(crate) fn wrapped(text: &str, room: usize, most: usize) -> Vec<String> {
+    let pieces = text.split_whitespace().flat_map(|word| {
+        let gaps = [" "].into_iter().chain(std::iter::repeat(""));
+        gaps.zip(unbreakable(word))
+    });
+    packed(pieces, room, most)
+}
+
+/// Splits a word beside its wide characters. Punctuation stays with the character it belongs to.
+fn unbreakable(word: &str) -> Vec<&str> {
+    const OPENING: &str = "（《「“‘(";
+    const CLOSING: &str = "，。、；：！？）》」”’…,.;:!?)";
+    let (mut pieces, mut start) = (Vec::new(), 0);
+    for (before, (index, after)) in word.chars().zip(word.char_indices().skip(1)) {
+        let is_bound = OPENING.contains(before) || CLOSING.contains(after);
+        if (is_wide(before) || is_wide(after)) && !is_bound {
+            pieces.push(&word[start..index]);
+            start = index;
+        }
+    }
+    pieces.push(&word[start..]);
+    pieces
+}
+
+/// Joins pieces into at most `most` lines of `room` columns. The last line takes the rest. Each
+/// piece comes after its separator, which is left out at the start of a line.
+pub(crate) fn packed<'a>(
+    pieces: impl Iterator<Item = (&'a str, &'a str)>,
+    room: usize,
+    most: usize,
+) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for (gap, piece) in pieces {
+        let is_last = lines.len() == most;
+        match lines.last_mut() {
+            Some(line) if is_last || columns(line) + columns(piece) < room => {
+                line.extend([gap, piece]);
+            }
+            _ => lines.push(piece.to_owned()),
+        }
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::wrapped;
+
+    #[test]
+    fn a_text_breaks_at_spaces_and_between_wide_characters() {
+        assert_eq!(wrapped("one two three four", 8, 9), ["one two", "three", "four"]);
+        assert_eq!(wrapped("one two three four", 8, 2), ["one two", "three four"]);
+        assert_eq!(
+            wrapped("节点已经提交。n1 不知道", 7, 9),
+            ["节点已", "经提", "交。n1", "不知道"]
+        );
     }
 }

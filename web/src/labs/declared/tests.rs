@@ -20,7 +20,7 @@ use crate::labs::register::dictionary;
 use crate::labs::{self, Request, first_story};
 use crate::new_run::NewRun;
 use crate::run::{Reason, Selection};
-use crate::words::{Language, words};
+use crate::words::{Language, Text, words};
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -139,7 +139,7 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
 }
 
 #[test]
-fn every_name_of_a_declared_lab_has_words_in_both_languages() {
+fn every_name_of_a_declared_lab_has_words() {
     for lab in Lab::manifests().map(|manifest| manifest.lab) {
         let (table, dictionary) = (manifest(lab), dictionary(lab));
         let numbers = || table.parameters.iter().chain(table.settings);
@@ -157,7 +157,7 @@ fn every_name_of_a_declared_lab_has_words_in_both_languages() {
         let needs = needs.chain(table.stories.questions.iter().map(|name| (*name, 3)));
         let is_missing = |(name, texts): &(&str, usize)| {
             let entry = dictionary.entry(Kind::Term, name);
-            entry.is_none_or(|entry| entry.texts[..*texts].as_flattened().contains(&""))
+            entry.is_none_or(|entry| entry.texts[..*texts].contains(&Text::EMPTY))
         };
         let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();
         assert_eq!(missing, [""; 0], "these lack a label, `about` or `guide` in {lab:?}");

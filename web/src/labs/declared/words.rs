@@ -76,7 +76,10 @@ impl DeclaredUi {
         } else {
             let name = format!("{field} {subject}");
             let name = name.trim_end();
-            [say!(language, "What is “{name}”?", "Apa “{name}”?"), format!("“{name}”: {answer}")]
+            [
+                say!(language, "What is “{name}”?", "Apa “{name}”?"),
+                say!(language, "“{name}”: {answer}", "“{name}”: {answer}"),
+            ]
         }
     }
 
@@ -229,16 +232,19 @@ impl LabWords for DeclaredUi {
         let fields: Vec<String> = fields.map(field).collect();
         let label = self.term(language, event.name);
         if fields.is_empty() {
-            format!("{node}: {label}.")
+            // Translators: {label} is the name of an event.
+            say!(language, "{node}: {label}.", "{node}: {label}.")
         } else {
-            format!("{node}: {label} ({}).", fields.join(", "))
+            let fields = fields.join(", ");
+            // Translators: {label} is the name of an event, and {fields} lists its data.
+            say!(language, "{node}: {label} ({fields}).", "{node}: {label} ({fields}).")
         }
     }
 
     fn rule(&self, language: Language, rule: &Rule) -> [&'static str; 2] {
         [(Kind::Rule, rule.name), (Kind::Heading, rule.file)].map(|(kind, name)| {
             let texts = self.dictionary.entry(kind, name).map(|entry| entry.texts[0]);
-            texts.map_or(name, |[english, indonesian]| language.pick(english, indonesian))
+            texts.map_or(name, |text| language.translate(text))
         })
     }
 

@@ -147,7 +147,7 @@ impl Scene<'_> {
     fn notes(self, row: Area, name: &Note, note: &Note) -> Html {
         if !self.is_wide() {
             let at = Point::new(4.0, row.top - CAPTION / 2.0 + 2.0);
-            let dot = if name.title.ends_with('?') { "" } else { " ·" };
+            let dot = if name.title.ends_with(['?', '？']) { "" } else { " ·" };
             let line = format!("{}{dot} {}", name.title, note.title);
             let line = text("strong", at, &line, 13.0, row.width);
             return html! { <g class={classes!("start", note.class)}>{ line }</g> };
@@ -180,13 +180,17 @@ impl Scene<'_> {
                 Some(value) if is_lost => ("lost", value),
                 Some(value) => (if row.is_chosen { "chosen" } else { "vote" }, value),
                 None if is_lost => ("lost", choose!(language, "promise", "janji")),
-                None if row.too_late.contains(server) => {
-                    ("late", choose!(language, "too late", "telat"))
-                }
+                None if row.too_late.contains(server) => (
+                    "late",
+                    choose!(language, "too late", "telat", context = "a narrow cell of a ballot"),
+                ),
                 None if row.promised.contains(server) => {
                     ("promised", choose!(language, "promise", "janji"))
                 }
-                None => ("empty", choose!(language, "no vote", "belum")),
+                None => (
+                    "empty",
+                    choose!(language, "no vote", "belum", context = "a narrow cell of a ballot"),
+                ),
             };
             let label = match vote {
                 Some(_) => centred("strong", area, words, (0.62 * area.height).min(26.0)),

@@ -46,7 +46,7 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
     let rule = Area::new(card.left, rows.bottom() - pitch, rows.left + rows.width - card.left, 1.0);
     html! {
         <g class="paxos">
-            { centred("quiet", header, "slot", SMALL) }
+            { centred("quiet", header, choose!(language, "slot", "slot"), SMALL) }
             { rounded("rule", rule, 0.0) }
             <g class="good">
                 { centred("strong", line(servers), choose!(language, "Chosen", "Terpilih"), 15.0) }

@@ -119,7 +119,7 @@ impl Drawing for PaxosDrawing {
             (icon, label)
         };
         let items = [
-            ("vote", choose!(language, "vote", "suara")),
+            ("vote", choose!(language, "vote", "suara", context = "noun: a server's vote")),
             ("chosen", choose!(language, "chosen value", "nilai terpilih")),
             ("learned", choose!(language, "learned", "diketahui")),
         ];
@@ -167,17 +167,18 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
     let (radius, title, below) = if let Some(Board::Decree(decree)) = scene.view.picture() {
         let below = match label {
             _ if is_running && decree.overlap().contains(node.node) => {
-                choose!(language, "in both", "irisan")
+                choose!(language, "in both", "irisan", context = "in both quorums")
             }
             _ if is_in(State::Idle) => "",
             label => label,
         };
         (area.height / 2.0, node.name.to_string(), below.to_owned())
     } else {
+        let name = node.name;
         let title = match label {
-            _ if is_in(State::Idle) => node.name.to_string(),
-            _ if is_in(State::Leading) => format!("{} · leader", node.name),
-            label => format!("{} · {label}", node.name),
+            _ if is_in(State::Idle) => name.to_string(),
+            _ if is_in(State::Leading) => say!(language, "{name} · leader", "{name} · leader"),
+            label => format!("{name} · {label}"),
         };
         let promised =
             node.fields.get("promised").and_then(|it| it.text(shown.run.session.names()));
@@ -186,7 +187,7 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
             Some(Board::Log(log))
                 if let Some(Some(value)) = log.diverged.get(node.node.index()) =>
             {
-                Some(format!("store: {value}"))
+                Some(say!(language, "store: {value}", "store: {value}"))
             }
             _ => promised,
         };

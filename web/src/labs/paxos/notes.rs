@@ -6,7 +6,7 @@ use lockstep_core::labs::paxos::picture::{BallotRow, Decree, Log};
 use lockstep_core::labs::paxos::protocol::{Command, Letter};
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// The most servers that a note names. More are counted.
 const MAX_NAMED: usize = 2;
@@ -24,6 +24,12 @@ impl Note {
     pub(super) const fn new(class: &'static str, title: String, detail: String) -> Self {
         Self { class, title, detail }
     }
+
+    /// Creates a note from one phrase with a line break.
+    fn of_lines(class: &'static str, phrase: &str) -> Self {
+        let (title, detail) = phrase.split_once('\n').unwrap_or((phrase, ""));
+        Self::new(class, title.to_owned(), detail.to_owned())
+    }
 }
 
 const fn server(node: NodeId) -> NodeName {
@@ -35,37 +41,52 @@ pub(super) fn proposed(row: &BallotRow) -> String {
     row.proposed.as_ref().map(Command::to_string).unwrap_or_default()
 }
 
-/// Returns "The majority" for a quorum of that size, and otherwise "The quorum".
-fn quorum(language: Language, decree: &Decree, size: u32) -> String {
-    match usize::try_from(size) == Ok(decree.learned.len() / 2 + 1) {
-        true => say!(language, "The majority", "Mayoritas"),
-        false => say!(language, "The quorum", "Kuorum"),
-    }
+/// Tells whether a quorum of this size is the smallest majority.
+fn is_majority(decree: &Decree, size: u32) -> bool {
+    usize::try_from(size) == Ok(decree.learned.len() / 2 + 1)
 }
 
 /// Names the servers whose votes chose a value.
 pub(super) fn voters(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let value = proposed(row);
-    let detail = say!(language, "that voted for {value}", "yang memilih {value}");
-    Note::new("good", quorum(language, decree, decree.quorums.phase2), detail)
+    let phrase = if is_majority(decree, decree.quorums.phase2) {
+        say!(language, "The majority\nthat voted for {value}", "Mayoritas\nyang memilih {value}")
+    } else {
+        say!(language, "The quorum\nthat voted for {value}", "Kuorum\nyang memilih {value}")
+    };
+    Note::of_lines("good", &phrase)
 }
 
 /// Names the servers whose promises let a proposer propose.
 pub(super) fn answerers(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let proposer = server(row.ballot.server);
-    let detail = say!(language, "that answered {proposer}", "yang menjawab {proposer}");
     if !decree.chosen.is_empty() && decree.overlap().is_empty() {
-        let title = say!(language, "No overlap with those", "Tak beririsan dengan");
-        return Note::new("bad", title, detail);
+        let phrase = say!(
+            language,
+            "No overlap with those\nthat answered {proposer}",
+            "Tak beririsan dengan\nyang menjawab {proposer}"
+        );
+        return Note::of_lines("bad", &phrase);
     }
-    Note::new("forced", quorum(language, decree, decree.quorums.phase1), detail)
+    let phrase = if is_majority(decree, decree.quorums.phase1) {
+        say!(
+            language,
+            "The majority\nthat answered {proposer}",
+            "Mayoritas\nyang menjawab {proposer}"
+        )
+    } else {
+        say!(language, "The quorum\nthat answered {proposer}", "Kuorum\nyang menjawab {proposer}")
+    };
+    Note::of_lines("forced", &phrase)
 }
 
 /// Names a ballot, and the value that its proposer wants.
 pub(super) fn name(language: Language, row: &BallotRow) -> Note {
     let (proposer, wanted) = (server(row.ballot.server), row.wanted.map(Letter::name));
-    let wish = wanted.map(|it| say!(language, "{proposer} wants {it}", "{proposer} ingin {it}"));
-    Note::new("", format!("Ballot {}", row.ballot), wish.unwrap_or_default())
+    let wish =
+        wanted.map(|value| say!(language, "{proposer} wants {value}", "{proposer} ingin {value}"));
+    let ballot = row.ballot;
+    Note::new("", say!(language, "Ballot {ballot}", "Ballot {ballot}"), wish.unwrap_or_default())
 }
 
 /// Says how far a ballot has come.
@@ -105,18 +126,21 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
         return Note::new("good", title, detail);
     }
     let title = if row.proposed.is_some() {
-        match decree.quorums.phase2.saturating_sub(row.voted.len()) {
-            1 => say!(language, "{value} is 1 vote short", "{value} kurang 1 suara"),
-            count => {
-                say!(language, "{value} is {count} votes short", "{value} kurang {count} suara")
-            }
-        }
+        let count = decree.quorums.phase2.saturating_sub(row.voted.len());
+        plural!(
+            language,
+            count,
+            "{value} is {count} vote short",
+            "{value} is {count} votes short",
+            "{value} kurang {count} suara"
+        )
     } else {
         match decree.quorums.phase1.saturating_sub(row.promised.len()) {
             0 => say!(language, "A quorum promised", "Kuorum sudah berjanji"),
-            1 => say!(language, "{proposer} is 1 promise short", "{proposer} kurang 1 janji"),
-            count => say!(
+            count => plural!(
                 language,
+                count,
+                "{proposer} is {count} promise short",
                 "{proposer} is {count} promises short",
                 "{proposer} kurang {count} janji",
             ),
@@ -197,13 +221,18 @@ pub(super) fn decree_head(language: Language, decree: &Decree) -> (String, Strin
         _ => say!(language, "{values} are chosen", "{values} sama-sama terpilih"),
     };
     let remark = match decree.ballots.last() {
-        None => say!(language, "Ask a server to propose one", "Minta server mengusulkan nilai"),
+        None => say!(language, "Ask a server to propose one.", "Minta server mengusulkan nilai."),
         Some(row) if decree.chosen.is_empty() => {
-            format!("Ballot {}: {}", row.ballot, ballot(language, decree, row).title)
+            let (progress, ballot) = (ballot(language, decree, row).title, row.ballot);
+            // Translators: {progress} is a clause, such as "X is 1 vote short".
+            say!(language, "Ballot {ballot}: {progress}.", "Ballot {ballot}: {progress}.")
         }
-        Some(_) => learners(language, decree).title,
+        Some(_) => {
+            let clause = learners(language, decree).title;
+            say!(language, "{clause}.", "{clause}.")
+        }
     };
-    (headline, remark + ".")
+    (headline, remark)
 }
 
 /// Returns the headline of a log, and a remark.

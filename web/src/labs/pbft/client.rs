@@ -31,9 +31,10 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
         (Some(card), Some(last)) if !client.paused => {
             let (matching, needed) = (card.matching, card.needed);
             let (class, verdict) = match (last.outcome, language.outcome(last)) {
-                (OutcomeView::Ok, it) => {
-                    ("strong good start", say!(language, "✓ accepts: {it}", "✓ menerima: {it}"))
-                }
+                (OutcomeView::Ok, result) => (
+                    "strong good start",
+                    say!(language, "✓ accepts: {result}", "✓ menerima: {result}"),
+                ),
                 (OutcomeView::Unknown, it) => ("strong bad start", it),
                 (OutcomeView::Pending, _) => (
                     "quiet start",
@@ -62,7 +63,7 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
                 (_, true) => Word::Paused,
                 _ => Word::Idle,
             };
-            let title = format!("{} {name}", language.word(Word::Client));
+            let title = say!(language, "client {name}", "klien {name}");
             html! {
                 <>
                     { line("strong start", 0.0, 19.0, &title) }

@@ -70,11 +70,15 @@ fn title(
         _ if is_running && own.is_changing => choose!(language, "waiting", "menunggu"),
         role => role,
     };
-    let is_behind = is_running && !own.is_changing && own.view != situation.view_number();
+    let view = own.view;
+    let is_behind = is_running && !own.is_changing && view != situation.view_number();
     let (class, note) = match (is_lying, card.is_faulty) {
-        (true, _) => ("strong bad end", choose!(language, "lies", "bohong").to_owned()),
+        (true, _) => (
+            "strong bad end",
+            choose!(language, "lies", "bohong", context = "verb, on a narrow card").to_owned(),
+        ),
         (_, true) => ("bad end", choose!(language, "faulty", "cacat").to_owned()),
-        _ if is_behind => ("quiet end", format!("view {}", own.view)),
+        _ if is_behind => ("quiet end", say!(language, "view {view}", "view {view}")),
         _ => ("end", String::new()),
     };
     let size = (0.72 * area.height).min(area.width / 10.0);
@@ -134,7 +138,11 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
             </g>
         }
     };
-    let from = if is_inline { choose!(language, "from", "dari") } else { "" };
+    let from = if is_inline {
+        choose!(language, "from", "dari", context = "before a list of senders")
+    } else {
+        ""
+    };
     let start = Point::new(area.left, area.top + header / 2.0);
     html! {
         <g>
@@ -170,7 +178,7 @@ fn outcome(
 /// a number that its stable checkpoint covers.
 fn log(situation: Situation<'_>, state: &ReplicaState, area: Area) -> Html {
     let is_wide = area.width > 150.0;
-    let label = if is_wide { "log" } else { "" };
+    let label = if is_wide { choose!(situation.language, "log", "log") } else { "" };
     let start = if is_wide { 26.0 } else { 0.0 };
     let row = Area { left: area.left + start, width: area.width - start, ..area };
     let entry = |(round, column): (&Round, u8)| {

@@ -5,7 +5,7 @@ use lockstep_core::labs::pbft::picture::{Board, ReplicaCard, ReplicaState, Round
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::pbft::request::name;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// A run at one moment, and the sequence number that the picture shows.
 #[derive(Clone, Copy)]
@@ -69,6 +69,7 @@ impl<'a> Situation<'a> {
         let [one, other] = sides.map(|(node, _)| self.replica(*node));
         let [first, second] = sides.map(|(_, tag)| name(language, tag));
         let number = fork.number;
+        // Translators: {first} and {second} are requests, such as "A" or "a forgery".
         Some(say!(
             language,
             "Number {number} is {first} at {one}, but {second} at {other}",
@@ -97,8 +98,8 @@ impl<'a> Situation<'a> {
     /// Says how far the number in focus has come.
     pub(super) fn remark(self) -> String {
         let language = self.language;
-        if let Some(fork) = self.fork() {
-            return format!("{fork}.");
+        if let Some(clause) = self.fork() {
+            return say!(language, "{clause}.", "{clause}.");
         }
         let Some(number) = self.board.numbers.get(self.focus) else {
             let text = choose!(language, "No request has a number yet.", "Belum ada nomor urut.");
@@ -127,7 +128,7 @@ impl<'a> Situation<'a> {
             Some(number) => {
                 say!(language, "Number {number} in view {view}", "Nomor {number} di view {view}")
             }
-            None => format!("View {view}"),
+            None => say!(language, "View {view}", "View {view}"),
         }
     }
 
@@ -142,8 +143,13 @@ impl<'a> Situation<'a> {
         let language = self.language;
         match self.board.tolerated {
             0 => say!(language, "tolerates no liar", "tak tahan pembohong"),
-            1 => say!(language, "tolerates 1 liar", "tahan 1 pembohong"),
-            count => say!(language, "tolerates {count} liars", "tahan {count} pembohong"),
+            count => plural!(
+                language,
+                count,
+                "tolerates {count} liar",
+                "tolerates {count} liars",
+                "tahan {count} pembohong"
+            ),
         }
     }
 
@@ -174,13 +180,17 @@ impl<'a> Situation<'a> {
                 let (class, tag) = (if is_forked { "untrue" } else { "done" }, name(language, tag));
                 (class, say!(language, "executed {tag}", "menjalankan {tag}"))
             }
-            (Stage::Executed(_) | Stage::Checkpointed, _) => ("done", "checkpoint".to_owned()),
+            (Stage::Executed(_) | Stage::Checkpointed, _) => {
+                ("done", say!(language, "checkpoint", "checkpoint"))
+            }
             (Stage::Decided(tag), _) => {
                 let tag = name(language, tag);
                 ("waits", say!(language, "{tag} is queued", "{tag} antre"))
             }
             (_, None) => ("undecided", choose!(language, "no proposal", "tanpa usulan").to_owned()),
-            (Stage::Prepared, Some(tag)) => ("undecided", format!("{tag} prepared")),
+            (Stage::Prepared, Some(tag)) => {
+                ("undecided", say!(language, "{tag} prepared", "{tag} prepared"))
+            }
             (Stage::Open, Some(tag)) if self.is_outvoted(round) => {
                 ("waits", say!(language, "stuck with {tag}", "macet di {tag}"))
             }

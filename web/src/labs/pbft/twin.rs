@@ -69,7 +69,7 @@ fn copy(
     let at = |y: f64| Point::new(area.middle(), area.top + y);
     let (lead, tag) = match peers {
         [] => (choose!(language, "silent", "diam"), None),
-        _ => (choose!(language, "to", "ke"), tag),
+        _ => (choose!(language, "to", "ke", context = "before a list of receivers"), tag),
     };
     let title = match tag {
         Some(_) if room > 70.0 => say!(language, "{name} says", "{name} bilang"),

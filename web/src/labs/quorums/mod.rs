@@ -186,11 +186,11 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
 
 /// Draws a client. Its operations are in the rows.
 fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
-    let area = card(shown, client.node);
+    let (area, name) = (card(shown, client.node), client.name);
     let title = match (client.up, client.paused) {
-        (false, _) => format!("{} · {}", client.name, shown.language.word(Word::Down)),
-        (_, true) => format!("{} · {}", client.name, shown.language.word(Word::Paused)),
-        _ => format!("{} {}", shown.language.word(Word::Client), client.name),
+        (false, _) => format!("{name} · {}", shown.language.word(Word::Down)),
+        (_, true) => format!("{name} · {}", shown.language.word(Word::Paused)),
+        _ => say!(shown.language, "client {name}", "klien {name}"),
     };
     html! { <>{ rounded("body", area, area.height / 2.0) }{ centred("", area, &title, 13.0) }</> }
 }

@@ -45,6 +45,7 @@ pub(super) fn request(language: Language, board: &Board, row: &Row) -> Note {
         Some(value) => say!(language, "c{client} writes {value}", "c{client} menulis {value}"),
         None => say!(language, "c{client} reads", "c{client} membaca"),
     };
+    // Translators: stands below or after "c1 reads", and names the coordinating server.
     Note::new(title, say!(language, "at n{server}", "di n{server}"))
 }
 
@@ -108,7 +109,12 @@ fn written(language: Language, row: &Row) -> Note {
 
 fn read(language: Language, row: &Row, object: &Object) -> Note {
     let value = object.value().map(|value| shortened(&value, MAX_LETTERS));
-    let value = value.as_deref().unwrap_or(choose!(language, "nothing", "kosong"));
+    let value = value.as_deref().unwrap_or(choose!(
+        language,
+        "nothing",
+        "kosong",
+        context = "no value is stored"
+    ));
     let count = object.siblings().len();
     let returns = say!(language, "Returns {value}", "Hasil {value}");
     match row.anomaly {

@@ -64,63 +64,96 @@ pub(crate) fn opening(lab: Lab) -> Story {
 
 /// Returns a lab's subject in a word or two, and as a question. A declared lab without a line here
 /// shows the subject from its dictionary for both.
-pub(crate) const fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
+pub(crate) fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
     match lab {
-        Lab::Raft => choose!(
-            language,
-            ["Consensus", "How do servers elect a leader and keep one log?"],
-            ["Konsensus", "Bagaimana server memilih leader dan menjaga satu log?"],
-        ),
-        Lab::Paxos => choose!(
-            language,
-            ["Ballots", "When is a value chosen, and who knows it?"],
-            ["Ballot", "Kapan sebuah nilai terpilih, dan siapa yang tahu?"],
-        ),
-        Lab::Commit => choose!(
-            language,
-            ["2PC and 3PC", "How do you make a transfer all or nothing?"],
-            ["2PC dan 3PC", "Bagaimana agar transfer berhasil utuh atau batal?"],
-        ),
-        Lab::Pbft => choose!(
-            language,
-            ["Liars", "Can servers agree when one of them lies?"],
-            ["Pembohong", "Bisakah server sepakat jika salah satunya berbohong?"],
-        ),
-        Lab::Generals => choose!(
-            language,
-            ["Lost messages", "Can two sides agree when messages get lost?"],
-            ["Pesan hilang", "Bisakah dua pihak sepakat jika pesan bisa hilang?"],
-        ),
-        Lab::Quorums => choose!(
-            language,
-            ["No leader", "Without a leader, does a read see the last write?"],
-            ["Tanpa leader", "Tanpa leader, apakah pembacaan melihat penulisan terakhir?"],
-        ),
-        Lab::Locks => choose!(
-            language,
-            ["Deadlocks", "Two clients wait for each other. Which one gives way?"],
-            ["Deadlock", "Dua klien saling menunggu. Siapa yang mengalah?"],
-        ),
-        Lab::Cache => choose!(
-            language,
-            ["Stale copies", "How do cached copies stay up to date?"],
-            ["Salinan usang", "Bagaimana salinan di cache tetap mutakhir?"],
-        ),
-        Lab::Brokers => choose!(
-            language,
-            ["Duplicates", "Why is a message processed twice?"],
-            ["Duplikat", "Mengapa sebuah pesan diproses dua kali?"],
-        ),
-        Lab::Detectors => choose!(
-            language,
-            ["Heartbeats", "Is a silent server dead, or just slow?"],
-            ["Heartbeat", "Server yang diam itu mati, atau hanya lambat?"],
-        ),
-        Lab::System => choose!(
-            language,
-            ["All together", "What happens when it all runs on one cluster?"],
-            ["Semua bersama", "Apa yang terjadi jika semuanya berjalan di satu klaster?"],
-        ),
+        Lab::Raft => [
+            choose!(language, "Consensus", "Konsensus"),
+            choose!(
+                language,
+                "How do servers elect a leader and keep one log?",
+                "Bagaimana server memilih leader dan menjaga satu log?"
+            ),
+        ],
+        Lab::Paxos => [
+            choose!(language, "Ballots", "Ballot"),
+            choose!(
+                language,
+                "When is a value chosen, and who knows it?",
+                "Kapan sebuah nilai terpilih, dan siapa yang tahu?"
+            ),
+        ],
+        Lab::Commit => [
+            choose!(language, "2PC and 3PC", "2PC dan 3PC"),
+            choose!(
+                language,
+                "How do you make a transfer all or nothing?",
+                "Bagaimana agar transfer berhasil utuh atau batal?"
+            ),
+        ],
+        Lab::Pbft => [
+            choose!(language, "Liars", "Pembohong"),
+            choose!(
+                language,
+                "Can servers agree when one of them lies?",
+                "Bisakah server sepakat jika salah satunya berbohong?"
+            ),
+        ],
+        Lab::Generals => [
+            choose!(language, "Lost messages", "Pesan hilang"),
+            choose!(
+                language,
+                "Can two sides agree when messages get lost?",
+                "Bisakah dua pihak sepakat jika pesan bisa hilang?"
+            ),
+        ],
+        Lab::Quorums => [
+            choose!(language, "No leader", "Tanpa leader"),
+            choose!(
+                language,
+                "Without a leader, does a read see the last write?",
+                "Tanpa leader, apakah pembacaan melihat penulisan terakhir?"
+            ),
+        ],
+        Lab::Locks => [
+            choose!(language, "Deadlocks", "Deadlock"),
+            choose!(
+                language,
+                "Two clients wait for each other. Which one gives way?",
+                "Dua klien saling menunggu. Siapa yang mengalah?"
+            ),
+        ],
+        Lab::Cache => [
+            choose!(language, "Stale copies", "Salinan usang"),
+            choose!(
+                language,
+                "How do cached copies stay up to date?",
+                "Bagaimana salinan di cache tetap mutakhir?"
+            ),
+        ],
+        Lab::Brokers => [
+            choose!(language, "Duplicates", "Duplikat"),
+            choose!(
+                language,
+                "Why is a message processed twice?",
+                "Mengapa sebuah pesan diproses dua kali?"
+            ),
+        ],
+        Lab::Detectors => [
+            choose!(language, "Heartbeats", "Heartbeat"),
+            choose!(
+                language,
+                "Is a silent server dead, or just slow?",
+                "Server yang diam itu mati, atau hanya lambat?"
+            ),
+        ],
+        Lab::System => [
+            choose!(language, "All together", "Semua bersama"),
+            choose!(
+                language,
+                "What happens when it all runs on one cluster?",
+                "Apa yang terjadi jika semuanya berjalan di satu klaster?"
+            ),
+        ],
         #[allow(unreachable_patterns, reason = "there may be no declared lab")]
         _ => [language.lab_subject(lab); 2],
     }

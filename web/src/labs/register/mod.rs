@@ -31,7 +31,7 @@ use crate::quiz::LabQuiz;
 use crate::search;
 #[cfg(test)]
 use crate::words as catalogue;
-use crate::words::{LabWords, Language, choose};
+use crate::words::{LabWords, Language, Text, choose};
 
 /// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab is drawn as cards,
 /// unless it has a line here.
@@ -130,7 +130,7 @@ macro_rules! tables {
 
         /// The name and subject of each declared lab, kept apart from the rest of its dictionary
         /// because the first chunk needs them.
-        const DECLARED_NAMES: &[[[&str; 2]; 2]] =
+        const DECLARED_NAMES: &[[Text; 2]] =
             &[$([crate::labs::$declared::WORDS.name, crate::labs::$declared::WORDS.subject]),*];
 
         /// Returns the dictionary of a declared lab.
@@ -173,35 +173,35 @@ pub(crate) fn come() {
 impl Language {
     /// The name of a lab.
     #[must_use]
-    pub const fn lab(self, lab: Lab) -> &'static str {
+    pub fn lab(self, lab: Lab) -> &'static str {
         match lab {
             Lab::Raft => "Raft",
             Lab::Locks => choose!(self, "Locks", "Lock"),
-            Lab::Cache => "Cache",
+            Lab::Cache => choose!(self, "Cache", "Cache"),
             Lab::Generals => choose!(self, "Generals", "Jenderal"),
             Lab::Brokers => choose!(self, "Queue", "Antrean"),
             Lab::Detectors => choose!(self, "Detectors", "Detektor"),
             Lab::System => choose!(self, "System", "Sistem"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]
-            _ => DECLARED_NAMES[declared_index(lab)][0][self as usize],
+            _ => self.translate(DECLARED_NAMES[declared_index(lab)][0]),
         }
     }
 
     /// Whose a timer is, on a node that several protocols share. Nothing for the node's own.
     #[must_use]
-    pub const fn layer(self, layer: usize) -> Option<&'static str> {
+    pub fn layer(self, layer: usize) -> Option<&'static str> {
         match layer {
             0 => None,
             1 => Some(self.lab(Lab::Brokers)),
             2 => Some(self.lab(Lab::Cache)),
-            3 => Some("Home"),
+            3 => Some(choose!(self, "Home", "Home", context = "the node that owns a cache line")),
             _ => Some(self.lab(Lab::Detectors)),
         }
     }
 
     /// What a lab is about.
     #[must_use]
-    pub const fn lab_subject(self, lab: Lab) -> &'static str {
+    pub fn lab_subject(self, lab: Lab) -> &'static str {
         match lab {
             Lab::Raft => {
                 choose!(self, "Raft with a key-value store", "Raft dengan penyimpanan key-value")
@@ -213,7 +213,7 @@ impl Language {
             Lab::Detectors => choose!(self, "Failure detectors", "Detektor kegagalan"),
             Lab::System => choose!(self, "The whole system", "Seluruh sistem"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]
-            _ => DECLARED_NAMES[declared_index(lab)][1][self as usize],
+            _ => self.translate(DECLARED_NAMES[declared_index(lab)][1]),
         }
     }
 }

@@ -21,8 +21,8 @@ use crate::run;
 use crate::run::Selection;
 use crate::stage::drawn::{fitted, width};
 use crate::ui::Page;
-use crate::words::Word;
 use crate::words::number::{fraction, tenths};
+use crate::words::{Word, say};
 
 /// What is left of a card beside its edges, and above its tiles.
 const EDGE: f64 = 8.0;
@@ -81,7 +81,8 @@ impl Stage<'_> {
             _ => remark,
         };
         // The whole system's consumers are called workers, which their letter alone does not say.
-        let long = format!("{} {}", page.language.queue(QueueWord::Worker), who.name);
+        let name = &who.name;
+        let long = say!(page.language, "worker {name}", "worker {name}");
         let beside = |title: &str| area.width - 2.0 * EDGE - width(title) * 1.25 - 4.0;
         let title = match shown.run.session.names().name(who.node) {
             NodeName::Worker(_) if width(&remark) <= 1.15 * beside(&long) => long,
@@ -135,9 +136,10 @@ impl Stage<'_> {
         short(self.shown.run.session.names(), name)
     }
 
-    /// Which try it is, from the second on.
-    fn again(&self, tries: u64) -> String {
-        if tries > 1 { self.page.language.queue_try(tries) } else { String::new() }
+    /// Returns a message's short name and, from the second delivery on, the number of the delivery.
+    fn delivered(&self, message: &str, tries: u64) -> String {
+        let name = self.short(message);
+        if tries > 1 { self.page.language.queue_try(&name, tries) } else { name }
     }
 
     /// Draws a broker with the messages that it stores.
@@ -180,10 +182,9 @@ impl Stage<'_> {
             .brokers()
             .map_or(0, |queue| queue.features.visibility_us);
         let tiles = consumer.pocket.iter().enumerate().map(|(nth, held)| {
-            let again = self.again(held.delivery.into());
             let is_now = nth == 0 && consumer.since_us.is_some();
             Chip {
-                text: format!("{}{again}", self.short(&held.message)),
+                text: self.delivered(&held.message, held.delivery.into()),
                 name: format!("{}×{}", held.message, held.delivery),
                 class: if is_now { "out now" } else { "out" },
                 message: named(names, &held.message),
@@ -232,7 +233,8 @@ impl Stage<'_> {
             paused: producer.paused,
         };
         let remark = producer.putting.as_ref().map_or_else(String::new, |(message, _)| {
-            format!("{} {}", language.queue(QueueWord::Puts), self.short(message))
+            let message = self.short(message);
+            say!(language, "sends {message}", "mengirim {message}")
         });
         let second = language.queue_producer(producer);
         self.card(&who, classes!("small"), remark, self.line(who.node, &second))

@@ -9,6 +9,7 @@ use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::point;
 use crate::stage::drawn;
 use crate::ui::Page;
+use crate::words::columns;
 use crate::words::number::{real, tenths};
 
 /// The height of a tile, and from one row to the next.
@@ -65,7 +66,7 @@ pub(super) fn tile(class: &'static str, text: &str, width: f64) -> Html {
 
 /// Returns the width of a tile with this text.
 pub(super) fn width(text: &str) -> f64 {
-    real(text.chars().count() as u64) * LETTER + SIDES
+    real(columns(text) as u64) * LETTER + SIDES
 }
 
 /// Estimates the width of a label.

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use crate::geometry::Point;
 use crate::labs::Shown;
 use crate::labs::brokers::words::QueueWord;
-use crate::words::Language;
 use crate::words::number::tenths;
+use crate::words::{Language, say};
 
 /// The whole circle: places on it are told in millionths.
 const WHOLE: u64 = 1_000_000;
@@ -50,9 +50,9 @@ pub(in crate::labs::brokers) fn ring(
         language.queue(QueueWord::Ring)
     };
     let version = if radius < ROOMY_RADIUS {
-        format!("v{epoch} ")
+        format!("v{epoch}")
     } else {
-        format!("{} {epoch} ", language.queue(QueueWord::Version))
+        say!(language, "version {epoch}", "versi {epoch}")
     };
     html! {
         <g class="queue-ring" transform={format!("translate({x} {y})")}>
@@ -60,7 +60,7 @@ pub(in crate::labs::brokers) fn ring(
             if !has_cut_inside(shown, middle, radius) {
                 <g>
                     <text class="placement" y="-3">{ format!("{title} ") }</text>
-                    <text class="epoch" y="12">{ version }</text>
+                    <text class="epoch" y="12">{ format!("{version} ") }</text>
                 </g>
             }
         </g>

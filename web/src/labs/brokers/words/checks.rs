@@ -166,7 +166,12 @@ impl Language {
                 ),
             ],
             BrokerCheck::PutInOrder => [
-                choose!(self, "First in, first out", "Masuk dulu, dikirim dulu"),
+                choose!(
+                    self,
+                    "First in, first out",
+                    "Masuk dulu, dikirim dulu",
+                    context = "a check of the queue"
+                ),
                 choose!(
                     self,
                     "One producer's messages in a group are delivered in the order it sent them. \

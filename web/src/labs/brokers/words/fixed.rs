@@ -23,14 +23,10 @@ pub enum QueueWord {
     Dead,
     /// The ring.
     Ring,
-    /// The word before the number of a ring.
-    Version,
     /// The label of a broker's messages that are only in memory.
     Memory,
     /// The label of a broker's messages that are on disk.
     Disk,
-    /// The role of a consumer in the whole system.
-    Worker,
     /// What a producer does.
     Puts,
     /// The head of a column.
@@ -121,18 +117,16 @@ impl Language {
                     "Angka: pesan. Putus-putus: salinan. ✓: selesai. Garis: sisa waktu ack.",
                 )
             }
-            QueueWord::Messages => choose!(self, "List", "Daftar"),
-            QueueWord::Promises => choose!(self, "Terms", "Istilah"),
-            QueueWord::Figures => choose!(self, "Figures", "Angka"),
+            QueueWord::Messages => choose!(self, "List", "Daftar", context = "noun"),
+            QueueWord::Promises => choose!(self, "Terms", "Istilah", context = "glossary"),
+            QueueWord::Figures => choose!(self, "Figures", "Angka", context = "metrics"),
             QueueWord::Waits => choose!(self, "waiting here", "menunggu di sini"),
             QueueWord::IsOut => choose!(self, "with a consumer", "di consumer"),
-            QueueWord::Copy => choose!(self, "copy", "salinan"),
-            QueueWord::Dead => "dead letter",
-            QueueWord::Ring => "ring",
-            QueueWord::Version => choose!(self, "version", "versi"),
+            QueueWord::Copy => choose!(self, "copy", "salinan", context = "noun"),
+            QueueWord::Dead => choose!(self, "dead letter", "dead letter"),
+            QueueWord::Ring => choose!(self, "ring", "ring"),
             QueueWord::Memory => choose!(self, "memory", "memori"),
-            QueueWord::Disk => "disk",
-            QueueWord::Worker => "worker",
+            QueueWord::Disk => choose!(self, "disk", "disk"),
             QueueWord::Puts => choose!(self, "sends", "mengirim"),
             QueueWord::Message => choose!(self, "Message", "Pesan"),
             QueueWord::Body => choose!(self, "Text", "Isi"),
@@ -151,7 +145,9 @@ impl Language {
             QueueWord::WorkedOn => choose!(self, "processed", "diproses"),
             QueueWord::Duplicates => choose!(self, "duplicates", "duplikat"),
             QueueWord::Age => choose!(self, "stored for", "tersimpan selama"),
-            QueueWord::Ready => choose!(self, "ready", "siap dikirim"),
+            QueueWord::Ready => {
+                choose!(self, "ready", "siap dikirim", context = "messages that can be delivered")
+            }
             QueueWord::Oldest => choose!(self, "longest wait", "terlama menunggu"),
             QueueWord::Done => choose!(self, "done", "selesai"),
             QueueWord::Moved => choose!(self, "moved by last change", "pindah di ring terakhir"),
@@ -160,17 +156,19 @@ impl Language {
             QueueWord::Stored => choose!(self, "stored", "tersimpan"),
             QueueWord::Remove => choose!(self, "Remove from ring", "Keluarkan dari ring"),
             QueueWord::Add => choose!(self, "Add to ring", "Masukkan ke ring"),
-            QueueWord::Leave => choose!(self, "Leave", "Keluar"),
+            QueueWord::Leave => choose!(self, "Leave", "Keluar", context = "verb: leave the queue"),
             QueueWord::Join => choose!(self, "Rejoin", "Kembali"),
             QueueWord::DestroyDisk => choose!(self, "Destroy disk", "Hancurkan disk"),
             QueueWord::Put => choose!(self, "sent", "sudah dikirim"),
             QueueWord::Queued => choose!(self, "not yet sent", "belum dikirim"),
-            QueueWord::Misses => choose!(self, "missing", "tak merespons"),
+            QueueWord::Misses => {
+                choose!(self, "missing", "tak merespons", context = "brokers that do not respond")
+            }
             QueueWord::Effects => choose!(self, "effects", "efek"),
             QueueWord::OfMessages => choose!(self, "unique messages", "pesan unik"),
-            QueueWord::Producer => "Producer",
+            QueueWord::Producer => choose!(self, "Producer", "Producer"),
             QueueWord::Consumer => choose!(self, "Consumer", "Consumer"),
-            QueueWord::Times => choose!(self, "Times", "Kali"),
+            QueueWord::Times => choose!(self, "Times", "Kali", context = "number of repetitions"),
             QueueWord::WorkTime => choose!(self, "Work, ms", "Proses, ms"),
             QueueWord::NotAPut => choose!(
                 self,

@@ -95,7 +95,7 @@ impl Language {
     /// Whether there is a ledger: its name, and what it is for.
     pub(in crate::labs::brokers) const fn queue_ledger(self) -> [&'static str; 2] {
         [
-            "ledger",
+            choose!(self, "ledger", "ledger"),
             choose!(
                 self,
                 "Records the effect of each job, such as a payment, so you can see what happened \
@@ -133,7 +133,9 @@ impl Language {
             WorkOutcome::Works => choose!(self, "succeeds", "berhasil"),
             WorkOutcome::FailsOnce => choose!(self, "fails once", "gagal sekali"),
             WorkOutcome::Fails => choose!(self, "always fails", "selalu gagal"),
-            WorkOutcome::Kills => choose!(self, "crashes", "crash"),
+            WorkOutcome::Kills => {
+                choose!(self, "crashes", "crash", context = "verb: a consumer crashes")
+            }
         }
     }
 }

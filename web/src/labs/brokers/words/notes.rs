@@ -175,25 +175,28 @@ impl Language {
     /// That a node is asked for something.
     pub(in crate::labs::brokers) fn queue_asked(self, node: NodeName, order: &Order) -> String {
         match order {
-            Order::Put(Draft { body, group, .. }, times) => {
-                let group = group.as_ref().map(|group| match self {
-                    Self::English => format!(", in group {group}"),
-                    Self::Indonesian => format!(", dalam grup {group}"),
-                });
-                let group = group.unwrap_or_default();
-                match times {
-                    1 => say!(
-                        self,
-                        "{node} is told to send “{body}”{group}.",
-                        "{node} diminta mengirim “{body}”{group}.",
-                    ),
-                    _ => say!(
-                        self,
-                        "{node} is told to send “{body}” {times} times{group}.",
-                        "{node} diminta mengirim “{body}” {times} kali{group}.",
-                    ),
-                }
-            }
+            Order::Put(Draft { body, group, .. }, times) => match (times, group) {
+                (1, None) => say!(
+                    self,
+                    "{node} is told to send “{body}”.",
+                    "{node} diminta mengirim “{body}”."
+                ),
+                (1, Some(group)) => say!(
+                    self,
+                    "{node} is told to send “{body}”, in group {group}.",
+                    "{node} diminta mengirim “{body}”, dalam grup {group}."
+                ),
+                (_, None) => say!(
+                    self,
+                    "{node} is told to send “{body}” {times} times.",
+                    "{node} diminta mengirim “{body}” {times} kali."
+                ),
+                (_, Some(group)) => say!(
+                    self,
+                    "{node} is told to send “{body}” {times} times, in group {group}.",
+                    "{node} diminta mengirim “{body}” {times} kali, dalam grup {group}."
+                ),
+            },
             Order::Leave => say!(self, "{node} is told to leave.", "{node} diminta keluar."),
             Order::Join => say!(self, "{node} is told to rejoin.", "{node} diminta kembali."),
             Order::Add(broker) => {

@@ -39,7 +39,7 @@ impl Language {
                 ),
             ],
             [
-                "Visibility timeout",
+                choose!(self, "Visibility timeout", "Visibility timeout"),
                 choose!(
                     self,
                     "Until it expires, the broker does not deliver the message to another \

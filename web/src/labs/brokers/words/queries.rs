@@ -3,72 +3,142 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, say};
+use crate::words::queries::servers::count;
+use crate::words::{plural, say};
 
 impl Asked<'_> {
-    /// A question about a queue, and what is answered to it.
+    /// Returns a question about a queue, and the statement of its answer.
     pub(in crate::labs::brokers) fn of_queue(&self) -> [String; 2] {
-        let Self { language, word, about: [of, ..], .. } = *self;
+        let Self { language, word, about: [of, ..], answer } = *self;
+        let count = count(answer);
         match word {
             "state" => [
-                say!(language, "What state is {of} in?", "Apa status pesan {of}?"),
+                say!(
+                    language,
+                    "What state is {of} in?",
+                    "Apa status pesan {of}?",
+                    context = "a queue's message"
+                ),
                 self.message_state(),
-            ],
-            "owner" => [
-                say!(language, "Which broker delivers {of}?", "Broker mana yang mengirim {of}?"),
-                format!("{} {of}", self.who(["delivers", "deliver", "mengirim"])),
-            ],
-            "copies" => [
-                say!(language, "Which brokers store {of}?", "Broker mana yang menyimpan {of}?"),
-                format!("{} {of}", self.who(["stores", "store", "menyimpan"])),
             ],
             "deliveries" => [
                 say!(
                     language,
                     "How many times has {of} been delivered?",
-                    "Berapa kali {of} dikirim?",
+                    "Berapa kali {of} dikirim?"
                 ),
-                {
-                    let times = self.how_many(["time", "times", "kali"]);
-                    say!(language, "{of} has been delivered {times}", "{of} dikirim {times}")
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "{of} has been delivered no times",
+                        "{of} dikirim tidak ada kali"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "{of} has been delivered {answer} time",
+                        "{of} has been delivered {answer} times",
+                        "{of} dikirim {answer} kali"
+                    ),
                 },
             ],
             "works" => [
                 say!(
                     language,
                     "How many times has {of} been processed?",
-                    "Berapa kali {of} diproses?",
+                    "Berapa kali {of} diproses?"
                 ),
-                {
-                    let times = self.how_many(["time", "times", "kali"]);
-                    say!(language, "{of} has been processed {times}", "{of} diproses {times}")
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "{of} has been processed no times",
+                        "{of} diproses tidak ada kali"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "{of} has been processed {answer} time",
+                        "{of} has been processed {answer} times",
+                        "{of} diproses {answer} kali"
+                    ),
                 },
-            ],
-            "holder" => [
-                say!(language, "Which consumer holds {of}?", "Consumer mana yang memegang {of}?"),
-                format!("{} {of}", self.who(["holds", "hold", "memegang"])),
             ],
             "pocket" => [
                 say!(
                     language,
                     "How many messages does {of} hold?",
-                    "Berapa pesan yang dipegang {of}?",
+                    "Berapa pesan yang dipegang {of}?"
                 ),
-                {
-                    let messages = self.how_many(["message", "messages", "pesan"]);
-                    say!(language, "{of} holds {messages}", "{of} memegang {messages}")
+                plural!(
+                    language,
+                    count,
+                    "{of} holds {answer} message",
+                    "{of} holds {answer} messages",
+                    "{of} memegang {answer} pesan"
+                ),
+            ],
+            "owner" | "copies" | "holder" | "members" => self.of_queue_nodes(),
+            _ => self.of_all_messages(),
+        }
+    }
+
+    /// Does the same for a query whose answer names nodes.
+    fn of_queue_nodes(&self) -> [String; 2] {
+        let Self { language, word, about: [of, ..], answer } = *self;
+        let count = answer.split(' ').count();
+        match word {
+            "owner" => [
+                say!(language, "Which broker delivers {of}?", "Broker mana yang mengirim {of}?"),
+                match language.named(answer) {
+                    Some(who) => plural!(
+                        language,
+                        count,
+                        "{who} delivers {of}",
+                        "{who} deliver {of}",
+                        "{who} mengirim {of}"
+                    ),
+                    None => say!(language, "nobody delivers {of}", "tak ada yang mengirim {of}"),
                 },
             ],
-            "members" => [
-                choose!(
-                    language,
-                    "Which brokers are on the ring?",
-                    "Broker mana yang ada di ring?",
-                )
-                .to_owned(),
-                self.who(["is on the ring", "are on the ring", "ada di ring"]),
+            "copies" => [
+                say!(language, "Which brokers store {of}?", "Broker mana yang menyimpan {of}?"),
+                match language.named(answer) {
+                    Some(who) => plural!(
+                        language,
+                        count,
+                        "{who} stores {of}",
+                        "{who} store {of}",
+                        "{who} menyimpan {of}"
+                    ),
+                    None => say!(language, "nobody stores {of}", "tak ada yang menyimpan {of}"),
+                },
             ],
-            _ => self.of_all_messages(),
+            "holder" => [
+                say!(language, "Which consumer holds {of}?", "Consumer mana yang memegang {of}?"),
+                match language.named(answer) {
+                    Some(who) => plural!(
+                        language,
+                        count,
+                        "{who} holds {of}",
+                        "{who} hold {of}",
+                        "{who} memegang {of}"
+                    ),
+                    None => say!(language, "nobody holds {of}", "tak ada yang memegang {of}"),
+                },
+            ],
+            _ => [
+                say!(language, "Which brokers are on the ring?", "Broker mana yang ada di ring?"),
+                match language.named(answer) {
+                    Some(who) => plural!(
+                        language,
+                        count,
+                        "{who} is on the ring",
+                        "{who} are on the ring",
+                        "{who} ada di ring"
+                    ),
+                    None => say!(language, "nobody is on the ring", "tak ada yang ada di ring"),
+                },
+            ],
         }
     }
 
@@ -84,58 +154,94 @@ impl Asked<'_> {
         }
     }
 
-    /// How many there are of something.
+    /// Returns the question and the statement for a count over all messages.
     fn of_all_messages(&self) -> [String; 2] {
-        let (question, words) = match self.word {
-            "waiting" => (
-                choose!(
-                    self.language,
-                    "How many messages are waiting?",
-                    "Berapa pesan yang menunggu?",
+        let Self { language, word, answer, .. } = *self;
+        let count = count(answer);
+        match word {
+            "waiting" => [
+                say!(language, "How many messages are waiting?", "Berapa pesan yang menunggu?"),
+                plural!(
+                    language,
+                    count,
+                    "{answer} message is waiting",
+                    "{answer} messages are waiting",
+                    "{answer} pesan menunggu"
                 ),
-                ["message is waiting", "messages are waiting", "pesan menunggu"],
-            ),
-            "worked" => (
-                choose!(
-                    self.language,
+            ],
+            "worked" => [
+                say!(
+                    language,
                     "How many times have messages been processed?",
-                    "Berapa kali pesan diproses?",
+                    "Berapa kali pesan diproses?"
                 ),
-                ["job run has finished", "job runs have finished", "kali pesan diproses"],
-            ),
-            "done" => (
-                choose!(self.language, "How many messages are done?", "Berapa pesan yang selesai?"),
-                ["message is done", "messages are done", "pesan selesai"],
-            ),
-            "dead" => (
-                choose!(
-                    self.language,
+                plural!(
+                    language,
+                    count,
+                    "{answer} job run has finished",
+                    "{answer} job runs have finished",
+                    "{answer} kali pesan diproses"
+                ),
+            ],
+            "done" => [
+                say!(language, "How many messages are done?", "Berapa pesan yang selesai?"),
+                plural!(
+                    language,
+                    count,
+                    "{answer} message is done",
+                    "{answer} messages are done",
+                    "{answer} pesan selesai"
+                ),
+            ],
+            "dead" => [
+                say!(
+                    language,
                     "How many messages are dead letters?",
-                    "Berapa pesan yang menjadi dead letter?",
+                    "Berapa pesan yang menjadi dead letter?"
                 ),
-                ["message is a dead letter", "messages are dead letters", "pesan dead letter"],
-            ),
-            "moved" => (
-                choose!(
-                    self.language,
+                plural!(
+                    language,
+                    count,
+                    "{answer} message is a dead letter",
+                    "{answer} messages are dead letters",
+                    "{answer} pesan dead letter"
+                ),
+            ],
+            "moved" => [
+                say!(
+                    language,
                     "How many messages have changed owner?",
-                    "Berapa pesan yang berganti pemilik?",
+                    "Berapa pesan yang berganti pemilik?"
                 ),
-                [
-                    "message has changed owner",
-                    "messages have changed owner",
-                    "pesan berganti pemilik",
-                ],
-            ),
-            _ => (
-                choose!(
-                    self.language,
+                plural!(
+                    language,
+                    count,
+                    "{answer} message has changed owner",
+                    "{answer} messages have changed owner",
+                    "{answer} pesan berganti pemilik"
+                ),
+            ],
+            _ => [
+                say!(
+                    language,
                     "How many effects are in the ledger?",
-                    "Berapa efek yang ada di ledger?",
+                    "Berapa efek yang ada di ledger?"
                 ),
-                ["effect is in the ledger", "effects are in the ledger", "efek ada di ledger"],
-            ),
-        };
-        [question.to_owned(), self.how_many(words)]
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "no effects are in the ledger",
+                        "tidak ada efek ada di ledger"
+                    ),
+                    _ => plural!(
+                        language,
+                        count,
+                        "{answer} effect is in the ledger",
+                        "{answer} effects are in the ledger",
+                        "{answer} efek ada di ledger"
+                    ),
+                },
+            ],
+        }
     }
 }

@@ -13,7 +13,7 @@ impl Language {
     ) -> [&'static str; 2] {
         match setting {
             Setting::Visibility => [
-                "Visibility timeout",
+                choose!(self, "Visibility timeout", "Visibility timeout"),
                 choose!(
                     self,
                     "How long a delivered message stays hidden from other consumers. Without an \
@@ -82,7 +82,7 @@ impl Language {
                 ),
             ],
             Setting::Credit => [
-                "Credit",
+                choose!(self, "Credit", "Credit", context = "a consumer's prefetch limit"),
                 choose!(
                     self,
                     "How many messages a consumer may hold from each broker at once. RabbitMQ \
@@ -165,7 +165,7 @@ impl Language {
     const fn queue_placing_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Grace => [
-                "Grace",
+                choose!(self, "Grace", "Grace", context = "grace period"),
                 choose!(
                     self,
                     "The grace period: how long a broker may be silent before others take over its \
@@ -247,10 +247,10 @@ impl Language {
         placement: Placement,
     ) -> &'static str {
         match placement {
-            Placement::Ring => "ring",
+            Placement::Ring => choose!(self, "ring", "ring"),
             Placement::Bounded => choose!(self, "bounded ring", "ring berbatas"),
-            Placement::Jump => "jump hash",
-            Placement::Modulo => "modulo",
+            Placement::Jump => choose!(self, "jump hash", "jump hash"),
+            Placement::Modulo => choose!(self, "modulo", "modulo"),
         }
     }
 }

@@ -6,7 +6,7 @@ use lockstep_core::labs::brokers::situation::QueueSituation;
 use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 impl Language {
     /// The headline of the queue lab.
@@ -25,6 +25,7 @@ impl Language {
             ),
             QueueSituation::Awaiting { brokers, awaited } => {
                 let (brokers, awaited) = (listed(brokers), listed(awaited));
+                // Translators: the nodes in {brokers} wait for those in {awaited}.
                 say!(self, "Waiting for {awaited}: {brokers}", "Menunggu {awaited}: {brokers}")
             }
             QueueSituation::Moving { brokers } => {
@@ -101,8 +102,10 @@ impl Language {
             .to_owned(),
             QueueSituation::Moving { .. } => {
                 let (moved, all) = (metrics.moved, metrics.moved_of);
-                say!(
+                plural!(
                     self,
+                    all,
+                    "On the new ring, {moved} of {all} message changes owner",
                     "On the new ring, {moved} of {all} messages change owner",
                     "Di ring baru, {moved} dari {all} pesan berganti pemilik",
                 )
@@ -143,8 +146,9 @@ impl Language {
                 say!(self, "still on v{epoch}", "masih v{epoch}")
             }
             BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
-            BrokerView { out: 1, .. } => choose!(self, "awaits ack", "tunggu ack").to_owned(),
-            BrokerView { out: 2.., .. } => choose!(self, "awaits acks", "tunggu ack").to_owned(),
+            BrokerView { out: out @ 1.., .. } => {
+                plural!(self, *out, "awaits ack", "awaits acks", "tunggu ack")
+            }
             _ => String::new(),
         }
     }
@@ -153,12 +157,14 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
-                choose!(self, "not connected", "tak terhubung").to_owned()
+                choose!(self, "not connected", "tak terhubung", context = "a consumer").to_owned()
             }
             ConsumerView { works: 0, since_us: Some(_), .. } => {
                 choose!(self, "working", "memproses").to_owned()
             }
-            ConsumerView { works: 0, .. } => choose!(self, "idle", "menganggur").to_owned(),
+            ConsumerView { works: 0, .. } => {
+                choose!(self, "idle", "menganggur", context = "without work").to_owned()
+            }
             ConsumerView { works, .. } => say!(self, "{works} processed", "{works} diproses"),
         }
     }
@@ -168,9 +174,9 @@ impl Language {
         say!(self, "ack {message}: no reply yet", "ack {message} belum dibalas")
     }
 
-    /// After a message's name: for which time it is delivered.
-    pub(in crate::labs::brokers) fn queue_try(self, tries: u64) -> String {
-        say!(self, ", try {tries}", ", ke-{tries}")
+    /// Adds the number of the delivery to a message's name.
+    pub(in crate::labs::brokers) fn queue_try(self, message: &str, tries: u64) -> String {
+        say!(self, "{message}, try {tries}", "{message}, ke-{tries}")
     }
 
     /// Says how many messages a producer has sent, or which try this is if it is retrying.
@@ -210,7 +216,7 @@ impl Language {
             MessageState::Waiting => choose!(self, "waiting", "menunggu"),
             MessageState::Out => choose!(self, "with a consumer", "di consumer"),
             MessageState::Done => choose!(self, "done", "selesai"),
-            MessageState::Dead => "dead letter",
+            MessageState::Dead => choose!(self, "dead letter", "dead letter"),
             MessageState::Lost => choose!(self, "lost", "hilang"),
         }
     }
@@ -218,9 +224,9 @@ impl Language {
     /// A group of messages between nodes.
     pub(in crate::labs::brokers) const fn queue_group(self, group: Group) -> &'static str {
         match group {
-            Group::Votes => "ring",
+            Group::Votes => choose!(self, "ring", "ring"),
             Group::Entries => choose!(self, "copies", "salinan"),
-            Group::Acks => "ack",
+            Group::Acks => choose!(self, "ack", "ack"),
             Group::Clients => choose!(self, "put, deliver", "put, kirim"),
             Group::Beats => choose!(self, "heartbeats", "heartbeat"),
         }

@@ -16,6 +16,7 @@ use crate::labs::detectors::view::class;
 use crate::labs::detectors::words::DetectorWord;
 use crate::ui::Page;
 use crate::words::number::{fraction, real, tenths, write_tenths};
+use crate::words::say;
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 74.0;
@@ -110,7 +111,8 @@ pub(super) fn chart(
     };
     let ticks: String = plot.beats().map(|x| format!("M{} 65v7", tenths(x))).collect();
     let limit = tenths(CURVES.bottom() - CURVES.height / TOP);
-    let title = format!("{} {}", page.language.detectors(DetectorWord::Suspicion), thought.about);
+    let node = thought.about;
+    let title = say!(page.language, "Suspicion level {node}", "Tingkat kecurigaan {node}");
     html! {
         <figure key={thought.about.to_string()} class="silence">
             <figcaption>{ thought.about.to_string() }</figcaption>
@@ -148,8 +150,7 @@ pub(super) fn key(page: &Page<Action>) -> Html {
                 <svg class="mark" viewBox="0 0 22 10" aria-hidden="true">
                     <path class="limit" d="M1 5h20" />
                 </svg>
-                { format!(" {}. ", page.language.detectors(DetectorWord::Threshold)) }
-                { page.language.detectors(DetectorWord::Beats) }
+                { format!(" {}", page.language.detectors(DetectorWord::ChartLegend)) }
             </p>
         </>
     }

@@ -11,8 +11,8 @@ use crate::labs::detectors::words::DetectorWord;
 use crate::labs::sweep::{Sweep, SweepAction};
 use crate::labs::{Action, Shown};
 use crate::ui::Page;
-use crate::words::Language;
 use crate::words::number::{real, tenths};
+use crate::words::{Language, plural};
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 190.0;
@@ -99,8 +99,15 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, dots: &[Dot]) -> Html {
             _ => format!("Φ = {}", dot.value),
         };
         let found = language.duration(dot.found_us);
-        let mistakes = language.detectors(DetectorWord::HoursMistakes);
-        format!("{}, {value}: {found}, {} {mistakes}", language.detector_name(dot.by), dot.mistakes)
+        let (by, mistakes) = (language.detector_name(dot.by), dot.mistakes);
+        // Translators: {by} is a detector, {value} its setting, {found} its detection time.
+        plural!(
+            language,
+            mistakes,
+            "{by}, {value}: {found}, {mistakes} false positive per hour",
+            "{by}, {value}: {found}, {mistakes} false positives per hour",
+            "{by}, {value}: {found}, {mistakes} alarm palsu per jam"
+        )
     };
     let mark = |dot: &Dot| {
         let (x, y) = place(dot);

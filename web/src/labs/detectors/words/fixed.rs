@@ -47,10 +47,8 @@ pub enum DetectorWord {
     GoOn,
     /// The head of the charts.
     Suspicion,
-    /// The line in the charts from which on a node counts as failed.
-    Threshold,
-    /// Below the charts: ticks.
-    Beats,
+    /// The legend below the charts. It follows a sample of the threshold's line.
+    ChartLegend,
     /// The detector.
     Detector,
     /// How often it was wrong.
@@ -94,10 +92,12 @@ impl Language {
     #[must_use]
     pub const fn detectors(self, word: DetectorWord) -> &'static str {
         match word {
-            DetectorWord::Now => choose!(self, "now", "kini"),
+            DetectorWord::Now => {
+                choose!(self, "now", "kini", context = "the end of a chart's axis")
+            }
             DetectorWord::Opinions => choose!(self, "Opinions", "Pendapat"),
-            DetectorWord::Promises => choose!(self, "Terms", "Istilah"),
-            DetectorWord::Figures => choose!(self, "Figures", "Angka"),
+            DetectorWord::Promises => choose!(self, "Terms", "Istilah", context = "glossary"),
+            DetectorWord::Figures => choose!(self, "Figures", "Angka", context = "metrics"),
             DetectorWord::All => choose!(self, "all", "semua"),
             DetectorWord::LookedAt => choose!(self, "Detector", "Detektor"),
             DetectorWord::Who => choose!(self, "thinks of", "menilai"),
@@ -121,11 +121,13 @@ impl Language {
             DetectorWord::Stop => choose!(self, "Stall worker", "Hentikan worker"),
             DetectorWord::GoOn => choose!(self, "Resume worker", "Lanjutkan worker"),
             DetectorWord::Suspicion => choose!(self, "Suspicion level", "Tingkat kecurigaan"),
-            DetectorWord::Threshold => choose!(self, "failure threshold", "ambang gagal"),
-            DetectorWord::Beats => choose!(
+            // Translators: follows a sample of the line that marks the threshold.
+            DetectorWord::ChartLegend => choose!(
                 self,
-                "The ticks mark heartbeats received in the last 30 heartbeat intervals.",
-                "Garis kecil menandai heartbeat yang diterima dalam 30 interval terakhir.",
+                "failure threshold. The ticks mark heartbeats received in the last 30 heartbeat \
+                 intervals.",
+                "ambang gagal. Garis kecil menandai heartbeat yang diterima dalam 30 interval \
+                 terakhir.",
             ),
             DetectorWord::Detector => choose!(self, "Detector", "Detektor"),
             DetectorWord::Mistakes => choose!(self, "false positives", "alarm palsu"),
@@ -145,7 +147,9 @@ impl Language {
                  terdeteksi dan berapa banyak alarm palsunya.",
             ),
             DetectorWord::TryAll => choose!(self, "Try them", "Coba semua"),
-            DetectorWord::StopTrying => choose!(self, "Stop", "Hentikan"),
+            DetectorWord::StopTrying => {
+                choose!(self, "Stop", "Hentikan", context = "stop trying settings")
+            }
             DetectorWord::NotTried => {
                 choose!(self, "That did not work. Try again.", "Tidak berhasil. Coba lagi.",)
             }

@@ -27,6 +27,8 @@ impl Language {
             ),
             Note::Failed(.., evidence) => {
                 let why = why(evidence);
+                // Translators: {why} is a clause, such as "its probe got no ack";
+                // {by} is a detector.
                 say!(
                     self,
                     "{node} declares {about} failed: {why} ({by}).",
@@ -40,6 +42,8 @@ impl Language {
             ),
             Note::Recovered(.., evidence) => {
                 let why = why(evidence);
+                // Translators: {why} is a clause, such as "its probe got no ack";
+                // {by} is a detector.
                 say!(
                     self,
                     "{node} trusts {about} again: {why} ({by}).",
@@ -48,6 +52,8 @@ impl Language {
             }
             Note::Suspected(.., accuser) => {
                 let why = why(Evidence::Told(accuser));
+                // Translators: {why} is a clause, such as "its probe got no ack";
+                // {by} is a detector.
                 say!(
                     self,
                     "{node} suspects {about}: {why} ({by}).",
@@ -56,6 +62,8 @@ impl Language {
             }
             Note::Cleared(.., evidence) => {
                 let why = why(evidence);
+                // Translators: {why} is a clause, such as "its probe got no ack";
+                // {by} is a detector.
                 say!(
                     self,
                     "{node} no longer suspects {about}: {why} ({by}).",
@@ -166,7 +174,7 @@ impl Language {
     ) -> &'static str {
         match detector {
             Detector::Connection => choose!(self, "connection", "sambungan"),
-            Detector::Timeout => "timeout",
+            Detector::Timeout => choose!(self, "timeout", "timeout", context = "a detector's name"),
             Detector::Phi => "φ",
             Detector::PhiAkka => "φ Akka",
             Detector::PhiCassandra => "φ Cassandra",

@@ -40,7 +40,7 @@ impl Language {
                 ),
             ],
             [
-                choose!(self, "Suspect", "Dicurigai"),
+                choose!(self, "Suspect", "Dicurigai", context = "a node's status"),
                 choose!(
                     self,
                     "A probe got no ack, either directly or through indirect pings. The suspect \
@@ -56,7 +56,7 @@ impl Language {
                 ),
             ],
             [
-                "Heartbeat",
+                choose!(self, "Heartbeat", "Heartbeat"),
                 choose!(
                     self,
                     "The sender's heartbeat timer was running when this heartbeat was sent.",

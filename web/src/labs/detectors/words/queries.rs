@@ -3,7 +3,8 @@
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
 use crate::words::queries::Asked;
-use crate::words::say;
+use crate::words::queries::servers::count;
+use crate::words::{plural, say};
 
 impl Asked<'_> {
     /// A question about detectors, and what is answered to it.
@@ -19,6 +20,7 @@ impl Asked<'_> {
                         "What does {of} think of {other} ({by})?",
                         "Apa status {other} menurut {of} ({by})?",
                     ),
+                    // Translators: {answer} is "alive", "suspect" or "failed"; {by} is a detector.
                     say!(
                         language,
                         "{of} considers {other} {answer} ({by})",
@@ -56,10 +58,13 @@ impl Asked<'_> {
                     "How many jobs has {of} done?",
                     "Berapa tugas yang diselesaikan {of}?",
                 ),
-                {
-                    let jobs = self.how_many(["job", "jobs", "tugas"]);
-                    say!(language, "{of} has done {jobs}", "{of} menyelesaikan {jobs}")
-                },
+                plural!(
+                    language,
+                    count(answer),
+                    "{of} has done {answer} job",
+                    "{of} has done {answer} jobs",
+                    "{of} menyelesaikan {answer} tugas"
+                ),
             ],
             "mistakes" | "found" => self.of_detector(),
             _ => self.of_node(),
@@ -77,19 +82,19 @@ impl Asked<'_> {
                     "Do all nodes trust {of} ({by})?",
                     "Apakah semua node memercayai {of} ({by})?",
                 ),
-                language.either(
-                    answer,
+                if answer == "yes" {
                     say!(
                         language,
                         "all nodes trust {of} ({by})",
                         "semua node memercayai {of} ({by})"
-                    ),
+                    )
+                } else {
                     say!(
                         language,
                         "not all nodes trust {of} ({by})",
-                        "tidak semua node memercayai {of} ({by})",
-                    ),
-                ),
+                        "tidak semua node memercayai {of} ({by})"
+                    )
+                },
             ],
             "accusers" => [
                 say!(
@@ -97,9 +102,19 @@ impl Asked<'_> {
                     "Which nodes distrust {of} ({by})?",
                     "Node mana yang tidak memercayai {of} ({by})?",
                 ),
-                {
-                    let who = self.who(["distrusts", "distrust", "tidak memercayai"]);
-                    say!(language, "{who} {of} ({by})", "{who} {of} ({by})")
+                match language.named(answer) {
+                    Some(who) => plural!(
+                        language,
+                        answer.split(' ').count(),
+                        "{who} distrusts {of} ({by})",
+                        "{who} distrust {of} ({by})",
+                        "{who} tidak memercayai {of} ({by})"
+                    ),
+                    None => say!(
+                        language,
+                        "nobody distrusts {of} ({by})",
+                        "tak ada yang tidak memercayai {of} ({by})"
+                    ),
                 },
             ],
             _ => [
@@ -120,26 +135,37 @@ impl Asked<'_> {
     /// How well a detector does.
     fn of_detector(&self) -> [String; 2] {
         let by = self.detector(self.about[0]);
-        let language = self.language;
+        let Self { language, answer, .. } = *self;
+        let count = count(answer);
         if self.word == "mistakes" {
-            let alarms = self.how_many(["false positive", "false positives", "alarm palsu"]);
             return [
                 say!(
                     language,
                     "How many false positives has {by} produced?",
                     "Berapa alarm palsu dari {by}?",
                 ),
-                say!(language, "{by} has produced {alarms}", "{alarms} dari {by}"),
+                plural!(
+                    language,
+                    count,
+                    "{by} has produced {answer} false positive",
+                    "{by} has produced {answer} false positives",
+                    "{answer} alarm palsu dari {by}"
+                ),
             ];
         }
-        let crashes = self.how_many(["crash", "crashes", "node mati"]);
         [
             say!(
                 language,
                 "How many crashes has {by} detected?",
                 "Berapa node mati yang dideteksi {by}?",
             ),
-            say!(language, "{by} has detected {crashes}", "{by} mendeteksi {crashes}"),
+            plural!(
+                language,
+                count,
+                "{by} has detected {answer} crash",
+                "{by} has detected {answer} crashes",
+                "{by} mendeteksi {answer} node mati"
+            ),
         ]
     }
 

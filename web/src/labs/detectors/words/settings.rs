@@ -99,7 +99,7 @@ impl Language {
                 ),
             ],
             Setting::Timeout => [
-                "Timeout",
+                choose!(self, "Timeout", "Timeout"),
                 choose!(
                     self,
                     "A node is declared failed after this long without a heartbeat. A shorter \

@@ -76,7 +76,7 @@ impl Language {
         match group {
             Group::Votes => choose!(self, "indirect pings", "ping tak langsung"),
             Group::Entries => choose!(self, "full syncs", "sinkronisasi penuh"),
-            Group::Clients => choose!(self, "work", "kerja"),
+            Group::Clients => choose!(self, "work", "kerja", context = "noun"),
             Group::Acks | Group::Beats => choose!(self, "heartbeats, pings", "heartbeat, ping"),
         }
     }

@@ -5,17 +5,18 @@ use lockstep_core::labs::detectors::protocol::accrual::Habit;
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
-use crate::words::{Language, say};
+use crate::words::{Language, plural, say};
 
 impl Language {
     /// After a node's name, above what it thinks: by one detector, or by several.
     pub(in crate::labs::detectors) fn thinks(self, by: &[Detector]) -> String {
         let count = by.len();
-        let by = match by {
-            [only] => self.detector_name(*only).to_owned(),
-            _ => say!(self, "{count} detectors", "{count} detektor"),
-        };
-        say!(self, "thinks ({by}):", "menilai ({by}):")
+        if let [only] = by {
+            let by = self.detector_name(*only);
+            // Translators: follows a node's name, above its opinions. {by} is a detector.
+            return say!(self, "thinks ({by}):", "menilai ({by}):");
+        }
+        say!(self, "thinks ({count} detectors):", "menilai ({count} detektor):")
     }
 
     /// Says how many messages a node has not read yet.
@@ -28,13 +29,19 @@ impl Language {
 
     /// Says how many jobs wait for a stuck worker.
     pub(in crate::labs::detectors) fn stuck(self, jobs: u64) -> String {
-        let wait = if jobs == 1 { "job waits" } else { "jobs wait" };
-        say!(self, "stuck, {jobs} {wait}", "macet, {jobs} tugas antre")
+        plural!(
+            self,
+            jobs,
+            "stuck, {jobs} job waits",
+            "stuck, {jobs} jobs wait",
+            "macet, {jobs} tugas antre"
+        )
     }
 
     /// Adds the time left on a suspicion timer to an opinion, in tenths of a second.
     pub(in crate::labs::detectors) fn time_left(self, opinion: &str, left_us: u64) -> String {
         let time = self.tenths(((left_us + 50_000) / 100_000).max(1));
+        // Translators: {opinion} is a word such as "suspect".
         say!(self, "{opinion}, {time} s left", "{opinion}, sisa {time} s")
     }
 
@@ -62,8 +69,13 @@ impl Language {
 
     /// Says how many reports of a suspicion a node has counted, and whose they are.
     pub(in crate::labs::detectors) fn reports(self, count: u8, accusers: &str) -> String {
-        let plural = if count == 1 { "" } else { "s" };
-        say!(self, "{count} report{plural}, by {accusers}", "{count} laporan, dari {accusers}")
+        plural!(
+            self,
+            count,
+            "{count} report, by {accusers}",
+            "{count} reports, by {accusers}",
+            "{count} laporan, dari {accusers}"
+        )
     }
 
     /// Says how long ago the node in the chart has crashed.
@@ -80,7 +92,7 @@ impl Language {
     /// Gives the mean and the deviation of the heartbeat intervals that a φ detector has learned.
     pub(in crate::labs::detectors) fn learned(self, habit: Habit) -> String {
         let [mean, deviation] = [habit.mean_us, habit.deviation_us].map(|us| (us + 500) / 1_000);
-        format!("interval {mean} ± {deviation} ms")
+        say!(self, "interval {mean} ± {deviation} ms", "interval {mean} ± {deviation} ms")
     }
 
     /// After a node's name, while Lifeguard has made it slower to accuse others.
@@ -90,7 +102,7 @@ impl Language {
 
     /// Says how many of the detectors named at the top of the card hold an opinion.
     pub(in crate::labs::detectors) fn some_of(self, some: usize, all: usize) -> String {
-        say!(self, "{some} of {all}", "{some} dari {all}")
+        say!(self, "{some} of {all}", "{some} dari {all}", context = "a number of detectors")
     }
 
     /// On a message that says something bad of some nodes.
@@ -136,7 +148,12 @@ impl Language {
 
     /// How often a detector has taken a living node for failed.
     pub(in crate::labs::detectors) fn false_alarms(self, count: u64) -> String {
-        let plural = if count == 1 { "" } else { "s" };
-        say!(self, "{count} false positive{plural}", "{count} alarm palsu")
+        plural!(
+            self,
+            count,
+            "{count} false positive",
+            "{count} false positives",
+            "{count} alarm palsu"
+        )
     }
 }
