@@ -268,7 +268,7 @@ fn failure_line(run: &Run, page: &Page<Action>, report: &CheckReport) -> Option<
     let show = run::Action::Play(Play::Seek(failure.moment.time_us));
     let text = match failure_by_liars(&report.verdict) {
         Some(_) => format!("{}{shown}", page.language.harm_by_liars(check, failure, names)),
-        None => format!("{time} s: {concerned}{shown}"),
+        None => page.language.with_label(&format!("{time} s"), &format!("{concerned}{shown}")),
     };
     Some(html! {
         <p key="failure" class="failure">

@@ -18,8 +18,8 @@ use crate::run::history::{Judged, Picked};
 use crate::run::{Play, Run};
 use crate::search::compose::fact;
 use crate::ui::Page;
-use crate::words::Word;
 use crate::words::number::{fraction, tenths};
+use crate::words::{Word, columns};
 
 /// The width of the picture, and of what stands at the left of it.
 const WIDTH: f64 = 340.0;
@@ -251,10 +251,8 @@ fn bar(
     let text = format!("{sign} {}", page.language.operated(operation));
     let room = (right - left - 8.0) / LETTER;
     let short = format!("{sign} {}", operation.operation);
-    let length = |text: &str| f64::from(u16::try_from(text.chars().count()).unwrap_or(u16::MAX));
-    let (_, answered) = text.split_once(' ').unwrap_or_default();
-    let answered = answered.split_once(' ').map_or(answered, |(_, rest)| rest);
-    let full = format!("{sign} {answered}");
+    let length = |text: &str| f64::from(u16::try_from(columns(text)).unwrap_or(u16::MAX));
+    let full = format!("{short} → {}", page.language.outcome(operation));
     let fitting = [full.as_str(), short.as_str(), sign];
     let label = fitting.into_iter().find(|text| length(text) <= room).unwrap_or(sign).to_owned();
     let is_picked = marks.picked == Some(id);

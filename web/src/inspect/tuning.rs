@@ -6,7 +6,7 @@ use lockstep_core::raft::tuning::Measured;
 use yew::prelude::*;
 
 use crate::run::Run;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// The height of a row's chart, in pixels.
 const HEIGHT: u64 = 24;
@@ -99,8 +99,10 @@ fn chart(measured: &Measured, scale_us: u64, label: String) -> Html {
 /// Describes a follower's samples for a screen reader.
 fn summary(language: Language, Sums { count, sent, total_us, .. }: Sums) -> String {
     let mean = language.duration(total_us.checked_div(count).unwrap_or(0));
-    say!(
+    plural!(
         language,
+        sent,
+        "{count} of {sent} heartbeat answered, in {mean} on average",
         "{count} of {sent} heartbeats answered, in {mean} on average",
         "{count} dari {sent} heartbeat dijawab, rata-rata dalam {mean}",
     )
@@ -111,7 +113,8 @@ fn result(language: Language, measured: &Measured, Sums { count, .. }: Sums) -> 
     if measured.timeout_us > 0 {
         language.duration(measured.timeout_us)
     } else if count < MIN_SAMPLES {
-        say!(language, "{count} of {MIN_SAMPLES}", "{count} dari {MIN_SAMPLES}")
+        let needed = MIN_SAMPLES;
+        say!(language, "{count} of {needed}", "{count} dari {needed}", context = "samples so far")
     } else {
         choose!(language, "too slow", "terlalu lambat").to_owned()
     }

@@ -184,12 +184,12 @@ fn sessions(page: &Page<Action>, sessions: &[SessionView]) -> Html {
 /// The role, and since when.
 fn standing(language: Language, server: &ServerView) -> String {
     let state = server::state(server);
-    let word = language.lane_state(state);
+    let role = language.lane_state(state);
     if matches!(state, LaneState::Down | LaneState::Paused) {
-        return word.to_owned();
+        return role.to_owned();
     }
     let since = language.seconds(server.role_since_us);
-    say!(language, "{word} since {since} s", "{word} sejak {since} s")
+    say!(language, "{role} since {since} s", "{role} sejak {since} s")
 }
 
 /// The timers that run on a node: what is left of each, and a button that makes it run out.
@@ -205,7 +205,8 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
         let own = own.or_else(|| is_timed.then(|| page.language.timed_heartbeat()));
         let name = own.unwrap_or_else(|| page.language.running_timer(timer));
         let whose = page.language.layer(timer.split().0);
-        let name = whose.map_or_else(|| name.to_owned(), |whose| format!("{whose}: {name}"));
+        let name =
+            whose.map_or_else(|| name.to_owned(), |whose| page.language.with_label(whose, name));
         let fire = page.language.fire();
         html! {
             <div key={format!("{} timer", timer.name())} class="timer">

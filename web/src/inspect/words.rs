@@ -2,7 +2,7 @@
 
 use crate::futures::words::FutureWord;
 use crate::inspect::Tab;
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, plural, say};
 
 impl Language {
     /// The name of a page of the side panel.
@@ -22,15 +22,16 @@ impl Language {
 
     /// Returns the numbers of checks that fail, hold, are not reached and are not applicable.
     pub(crate) fn tally(self, [fail, hold, not_reached, void]: [usize; 4]) -> String {
-        let verb = |count, one, many| if count == 1 { one } else { many };
         let counted = [
-            (fail, choose!(self, verb(fail, "fails", "fail"), self.word(Word::Fails))),
-            (hold, choose!(self, verb(hold, "holds", "hold"), self.word(Word::Holds))),
-            (not_reached, self.word(Word::NotReached)),
-            (void, self.word(Word::AssumptionVoid)),
+            // Translators: The number of checks that fail.
+            (fail, plural!(self, fail, "{fail} fails", "{fail} fail", "{fail} dilanggar")),
+            // Translators: The number of checks that hold.
+            (hold, plural!(self, hold, "{hold} holds", "{hold} hold", "{hold} terpenuhi")),
+            (not_reached, say!(self, "{not_reached} not reached", "{not_reached} belum tercapai")),
+            (void, say!(self, "{void} not applicable", "{void} tidak berlaku")),
         ];
-        let parts = counted.iter().filter(|(count, _)| *count > 0);
-        parts.map(|(count, word)| format!("{count} {word}")).collect::<Vec<_>>().join(" · ")
+        let parts = counted.into_iter().filter(|(count, _)| *count > 0);
+        parts.map(|(_, text)| text).collect::<Vec<_>>().join(" · ")
     }
 
     /// Returns the label of a follower's tuned timeout.

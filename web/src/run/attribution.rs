@@ -1,15 +1,13 @@
 //! Tells the user's choices from the script's: "You crashed n3. The story crashes n1."
 
+use std::mem::discriminant;
+
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::OutcomeView;
-use lockstep_core::lab::{Choice, Names, Timed};
-use lockstep_core::sim::process::NodeId;
+use lockstep_core::lab::{Choice, Names, NodeName, Timed};
 
 use crate::run::Run;
-use crate::words::{Language, choose, say, words};
-
-/// A verb in the past tense for the user, and in the present tense for the script.
-type Tenses = [&'static str; 2];
+use crate::words::{Language, choose, say, sentences, words};
 
 impl Run {
     /// Describes a choice that has just been applied, and says who made it. The script is named
@@ -20,8 +18,9 @@ impl Run {
         if index.is_some_and(|index| self.session.is_by_hand(index)) {
             return by_user(language, names, choice);
         }
-        match phrase(language, names, choice).filter(|_| self.last_move().is_some()) {
-            Some(([_, does], object)) => format!("{} {does} {object}.", self.script(language)),
+        let clause = self.by_script(language, choice, &object(language, names, choice));
+        match clause.filter(|_| self.last_move().is_some()) {
+            Some(clause) => language.with_full_stop(&clause),
             None => language.choice(names, choice),
         }
     }
@@ -30,10 +29,7 @@ impl Run {
     pub(crate) fn moves_in_words(&self, language: Language) -> Option<String> {
         let index = self.last_move()?;
         let own = by_user(language, self.session.names(), &self.session.choices()[index].1);
-        Some(match self.scripted_fault(language, index) {
-            Some(fault) => format!("{own} {fault}"),
-            None => own,
-        })
+        Some(sentences([own, self.scripted_fault(language, index).unwrap_or_default()]))
     }
 
     /// Describes the latest answer that a client has received since the user's last move.
@@ -67,85 +63,147 @@ impl Run {
     fn scripted_fault(&self, language: Language, index: usize) -> Option<String> {
         let later = self.session.choices().iter().enumerate().skip(index);
         let scripted = later.filter(|(index, _)| !self.session.is_by_hand(*index));
-        let mut faults = scripted.filter_map(|(_, (at, choice))| {
+        let mut faults = scripted.map(|(_, timed)| timed).filter(|(_, choice)| {
             let is_fault = matches!(choice, Choice::Crash(_) | Choice::Pause(_)) || choice.cuts();
-            Some((*at, is_fault.then(|| phrase(language, self.session.names(), choice))??))
+            is_fault && self.by_script(language, choice, "").is_some()
         });
-        let (at, (verb, object)) = faults.next()?;
-        let alike = faults.take_while(|(other, it)| (other.time_us, it.0) == (at.time_us, verb));
-        let objects: Vec<_> = [object].into_iter().chain(alike.map(|(_, it)| it.1)).collect();
-        let fault = format!("{} {} {}", self.script(language), verb[1], language.listed(&objects));
-        if at < self.scene.moment {
-            return Some(fault + ".");
+        let (at, first) = faults.next()?;
+        let alike = faults.take_while(|(other, choice)| {
+            other.time_us == at.time_us && discriminant(choice) == discriminant(first)
+        });
+        let choices = [first].into_iter().chain(alike.map(|(_, choice)| choice));
+        let objects: Vec<_> =
+            choices.map(|it| object(language, self.session.names(), it)).collect();
+        let fault = self.by_script(language, first, &language.listed(&objects))?;
+        if *at < self.scene.moment {
+            return Some(language.with_full_stop(&fault));
         }
         let time = language.brief(at.time_us);
+        // Translators: {fault} is a clause, such as "The story crashes n1".
         Some(say!(language, "{fault} at {time} s.", "{fault} pada {time} s."))
     }
 
-    /// Names the script as the subject of a sentence.
-    fn script(&self, language: Language) -> &'static str {
-        if self.captions.is_empty() {
-            choose!(language, "The script", "Skrip")
+    /// Describes a common choice of the script in a clause without a full stop.
+    fn by_script(&self, language: Language, choice: &Choice, object: &str) -> Option<String> {
+        let names = self.session.names();
+        let script = if self.captions.is_empty() {
+            choose!(language, "The script", "Skrip", context = "subject of a sentence")
         } else {
-            choose!(language, "The story", "Cerita")
-        }
+            choose!(language, "The story", "Cerita", context = "subject of a sentence")
+        };
+        Some(match choice {
+            Choice::Crash(_) => {
+                say!(language, "{script} crashes {object}", "{script} mematikan {object}")
+            }
+            Choice::Restart(_) => {
+                say!(language, "{script} restarts {object}", "{script} menghidupkan {object}")
+            }
+            Choice::Pause(_) => {
+                say!(language, "{script} pauses {object}", "{script} menjeda {object}")
+            }
+            Choice::Resume(_) => {
+                say!(language, "{script} resumes {object}", "{script} melanjutkan {object}")
+            }
+            // Translators: {object} is a node whose timer is forced to expire.
+            Choice::Fire { .. } => say!(
+                language,
+                "{script} times out {object}",
+                "{script} menghabiskan timer {object}"
+            ),
+            Choice::Cut { .. } => {
+                // Translators: {object} is a link, such as "n1 ↔ n2".
+                say!(language, "{script} cuts {object}", "{script} memutus {object}")
+            }
+            Choice::Heal { .. } => {
+                // Translators: {object} is a link, such as "n1 ↔ n2".
+                say!(language, "{script} heals {object}", "{script} memulihkan {object}")
+            }
+            Choice::Lose(_) => {
+                // Translators: {object} is "a message from n1 to n2".
+                say!(language, "{script} drops {object}", "{script} menghilangkan {object}")
+            }
+            Choice::HealAll => {
+                say!(language, "{script} heals all links", "{script} memulihkan semua jalur")
+            }
+            Choice::Partition(_) => {
+                say!(language, "{script} partitions the network", "{script} mempartisi jaringan")
+            }
+            Choice::Operate { node, operation }
+                if is_plain(language, names.name(*node), operation) =>
+            {
+                say!(
+                    language,
+                    "{script} asks {object} to {operation}",
+                    "{script} meminta {object} untuk {operation}"
+                )
+            }
+            _ => return None,
+        })
     }
 }
 
 /// Describes a choice of the user.
 fn by_user(language: Language, names: Names, choice: &Choice) -> String {
-    if let Some(([did, _], object)) = phrase(language, names, choice) {
-        return say!(language, "You {did} {object}.", "Anda {did} {object}.");
+    let object = object(language, names, choice);
+    match choice {
+        Choice::Crash(_) => say!(language, "You crashed {object}.", "Anda mematikan {object}."),
+        Choice::Restart(_) => {
+            say!(language, "You restarted {object}.", "Anda menghidupkan {object}.")
+        }
+        Choice::Pause(_) => say!(language, "You paused {object}.", "Anda menjeda {object}."),
+        Choice::Resume(_) => say!(language, "You resumed {object}.", "Anda melanjutkan {object}."),
+        Choice::Fire { .. } => {
+            // Translators: {object} is a node whose timer is forced to expire.
+            say!(language, "You timed out {object}.", "Anda menghabiskan timer {object}.")
+        }
+        // Translators: {object} is a link, such as "n1 ↔ n2".
+        Choice::Cut { .. } => say!(language, "You cut {object}.", "Anda memutus {object}."),
+        // Translators: {object} is a link, such as "n1 ↔ n2".
+        Choice::Heal { .. } => say!(language, "You healed {object}.", "Anda memulihkan {object}."),
+        // Translators: {object} is "a message from n1 to n2".
+        Choice::Lose(_) => say!(language, "You dropped {object}.", "Anda menghilangkan {object}."),
+        Choice::HealAll => say!(language, "You healed all links.", "Anda memulihkan semua jalur."),
+        Choice::Partition(_) => {
+            say!(language, "You partitioned the network.", "Anda mempartisi jaringan.")
+        }
+        Choice::Operate { node, operation } if is_plain(language, names.name(*node), operation) => {
+            say!(
+                language,
+                "You asked {object} to {operation}.",
+                "Anda meminta {object} untuk {operation}."
+            )
+        }
+        Choice::Manual(_) => language.choice(names, choice),
+        _ => {
+            let sentence = language.choice(names, choice);
+            say!(language, "Your move: {sentence}", "Langkah Anda: {sentence}")
+        }
     }
-    let sentence = language.choice(names, choice);
-    if matches!(choice, Choice::Manual(_)) {
-        return sentence;
-    }
-    say!(language, "Your move: {sentence}", "Langkah Anda: {sentence}")
 }
 
-/// Returns the verb and the object of a common choice.
-fn phrase(language: Language, names: Names, choice: &Choice) -> Option<(Tenses, String)> {
-    let name = |node: &NodeId| names.name(*node).to_string();
-    let link = |from, to, both_ways: bool| {
-        format!("{} {} {}", name(from), if both_ways { "↔" } else { "→" }, name(to))
-    };
-    let (english, indonesian, object) = match choice {
-        Choice::Crash(node) => (["crashed", "crashes"], "mematikan", name(node)),
-        Choice::Restart(node) => (["restarted", "restarts"], "menghidupkan", name(node)),
-        Choice::Pause(node) => (["paused", "pauses"], "menjeda", name(node)),
-        Choice::Resume(node) => (["resumed", "resumes"], "melanjutkan", name(node)),
-        Choice::Fire { node, .. } => (["timed out", "times out"], "menghabiskan timer", name(node)),
-        Choice::Cut { from, to, both_ways } => {
-            (["cut", "cuts"], "memutus", link(from, to, *both_ways))
-        }
-        Choice::Heal { from, to, both_ways } => {
-            (["healed", "heals"], "memulihkan", link(from, to, *both_ways))
-        }
-        Choice::HealAll => {
-            (["healed", "heals"], "memulihkan", say!(language, "all links", "semua jalur"))
-        }
-        Choice::Partition(_) => {
-            let network = say!(language, "the network", "jaringan");
-            (["partitioned", "partitions"], "mempartisi", network)
+/// Tells whether a request has no sentence of its own, which would read better than its text.
+fn is_plain(language: Language, node: NodeName, operation: &Ask) -> bool {
+    let own = words(operation.lab()).asked(language, node, operation);
+    own.is_none() && !matches!(operation, Ask::Connect(_))
+}
+
+/// Names the node, link or message that a common choice acts on. The text is empty for others.
+fn object(language: Language, names: Names, choice: &Choice) -> String {
+    match choice {
+        Choice::Crash(node)
+        | Choice::Restart(node)
+        | Choice::Pause(node)
+        | Choice::Resume(node)
+        | Choice::Fire { node, .. }
+        | Choice::Operate { node, .. } => names.name(*node).to_string(),
+        Choice::Cut { from, to, both_ways } | Choice::Heal { from, to, both_ways } => {
+            let arrow = if *both_ways { "↔" } else { "→" };
+            format!("{} {arrow} {}", names.name(*from), names.name(*to))
         }
         Choice::Lose(id) => {
-            let (from, to) = (name(&id.from), name(&id.to));
-            let message =
-                say!(language, "a message from {from} to {to}", "pesan dari {from} ke {to}");
-            (["dropped", "drops"], "menghilangkan", message)
+            let (from, to) = (names.name(id.from), names.name(id.to));
+            say!(language, "a message from {from} to {to}", "pesan dari {from} ke {to}")
         }
-        Choice::Operate { node, operation } => {
-            // A lab's own sentence for a request reads better than the request's text.
-            let node = names.name(*node);
-            let has_sentence = words(operation.lab()).asked(language, node, operation).is_some();
-            if has_sentence || matches!(operation, Ask::Connect(_)) {
-                return None;
-            }
-            let request = say!(language, "{node} to {operation}", "{node} untuk {operation}");
-            (["asked", "asks"], "meminta", request)
-        }
-        _ => return None,
-    };
-    Some((choose!(language, english, [indonesian; 2]), object))
+        _ => String::new(),
+    }
 }

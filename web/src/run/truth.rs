@@ -84,7 +84,7 @@ impl Run {
     /// The same in words; nothing where a note only marks its moment.
     #[must_use]
     pub fn said(&self, language: Language) -> Option<&str> {
-        let said = self.caption().map(|said| language.pick(&said.english, &said.indonesian));
+        let said = self.caption().map(|said| language.caption(&said.english, &said.indonesian));
         said.filter(|said| !said.is_empty())
     }
 

@@ -8,7 +8,7 @@ use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, St
 
 use crate::run::history::Judged;
 use crate::run::{Reason, Run};
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, choose, plural, say, words};
 
 impl Run {
     /// Says what a failed check has found, if the lab records that.
@@ -152,13 +152,17 @@ impl Language {
     pub fn linearizability_finding(self, judged: &Judged, completed: u64) -> String {
         let count = judged.completed().min(completed);
         match &judged.verdict {
-            Verdict::Linearizable => say!(
+            Verdict::Linearizable => plural!(
                 self,
+                count,
+                "Linearizable: {count} operation fits into one order.",
                 "Linearizable: {count} operations fit into one order.",
                 "Linearizable: {count} operasi cocok dalam satu urutan.",
             ),
-            Verdict::Undecided => say!(
+            Verdict::Undecided => plural!(
                 self,
+                count,
+                "Undecided: the search hit its limit on {count} operation.",
                 "Undecided: the search hit its limit on {count} operations.",
                 "Belum terjawab: pencarian mencapai batasnya pada {count} operasi.",
             ),
@@ -179,6 +183,7 @@ impl Language {
     /// Says which local read was stale.
     pub(crate) fn stale_read(self, read: &OperationView) -> String {
         let (time, read) = (self.seconds(read.invoked_us), self.operated(read));
+        // Translators: {read} is an operation with its answer, such as "c1 get x → 1".
         say!(
             self,
             "The read at {time} s was stale: {read}. Local reads allow this, so it is not a bug.",

@@ -13,7 +13,7 @@ use crate::stage::drawn::{fitted, fitted_bold};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::tenths;
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, say};
 
 /// What a card says below its name: the operation, and its answer or how far it has come.
 pub(crate) fn lines(
@@ -55,7 +55,8 @@ pub(crate) fn ClientCard(props: &Props) -> Html {
     let Props { client, lines: [operation, answer], layout, selected, armed, page } = props;
     let (width, height) = (layout.card_width, layout.card_height);
     let state = if client.up { client.paused.then_some("paused") } else { Some("down") };
-    let name = format!("{} {}", page.word(Word::Client), client.name);
+    let node = client.name;
+    let name = say!(page.language, "client {node}", "klien {node}");
     let (start, room) = (|y| Point::new(9.0 - width / 2.0, y), width - 18.0);
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
     let touch = run::Action::Touch(client.node);

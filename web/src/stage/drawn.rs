@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::geometry::Point;
 use crate::timeline::strokes;
-use crate::words::Language;
 use crate::words::number::{real, tenths, whole};
+use crate::words::{Language, columns, is_wide};
 
 /// A bent line and the head at its end, as paths. The head is so long, and half of it so wide.
 pub(crate) fn arrow(
@@ -28,12 +28,17 @@ pub(crate) fn arrow(
     (line, head)
 }
 
-/// As much of a name as there is room for.
+/// Shortens a text to `room` letters. A wide character takes the room of two.
 pub(crate) fn shortened(text: &str, room: usize) -> String {
-    if text.chars().count() <= room {
+    if columns(text) <= room {
         return text.to_owned();
     }
-    let kept: String = text.chars().take(room.saturating_sub(1)).collect();
+    let mut used = 0;
+    let fits = |letter: &char| {
+        used += 1 + usize::from(is_wide(*letter));
+        used < room
+    };
+    let kept: String = text.chars().take_while(fits).collect();
     format!("{}…", kept.trim_end())
 }
 
@@ -85,7 +90,11 @@ pub(crate) fn pressed(
 }
 
 fn letter_width(letter: char) -> f64 {
-    if " .,:;()fijlrt".contains(letter) { 0.6 * LETTER } else { LETTER }
+    match letter {
+        _ if is_wide(letter) => 2.0 * LETTER,
+        _ if " .,:;()fijlrt".contains(letter) => 0.6 * LETTER,
+        _ => LETTER,
+    }
 }
 
 /// As much of a text as has room, where thin letters take less. No number is cut in two.
@@ -110,7 +119,7 @@ fn cut(text: &str, room: f64) -> String {
 
 /// About how wide a text of 12 units is.
 pub(crate) fn width(text: &str) -> f64 {
-    real(text.chars().count() as u64) * LETTER
+    real(columns(text) as u64) * LETTER
 }
 
 /// How many letters of 12 units there is room for.
@@ -173,5 +182,13 @@ mod tests {
         assert_eq!(cut("write x 1234", 75.0), "write x 1234");
         assert_eq!(cut("write x 1234", 65.0), "write x…");
         assert_eq!(cut("customers", 40.0), "custo…");
+    }
+
+    #[test]
+    fn a_wide_character_takes_the_room_of_two_letters() {
+        assert_eq!(shortened("customers", 6), "custo…");
+        assert_eq!(shortened("等待副本", 8), "等待副本");
+        assert_eq!(shortened("等待副本", 6), "等待…");
+        assert_eq!(cut("等待副本", 40.0), "等待…");
     }
 }

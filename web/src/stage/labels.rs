@@ -15,7 +15,7 @@ use crate::stage::liars;
 use crate::stage::log_table::{Summary, summary};
 use crate::stage::message::within;
 use crate::stage::server::{Label, label_as, standing, state};
-use crate::words::Language;
+use crate::words::{Language, Word, choose, is_wide};
 
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
@@ -77,7 +77,7 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         if refusers.contains(&server.node) {
             label.text = format!("{} · {}", language.lane_state(state(server)), language.refuses());
         }
-        label.text = fitted(&run.scene.layout, server.node.index(), label.text);
+        label.text = fitted(language, &run.scene.layout, server.node.index(), label.text);
         label
     };
     view.servers.iter().map(finished).collect()
@@ -108,12 +108,13 @@ fn refusers(run: &Run) -> Vec<NodeId> {
 /// Fits a label between the nodes beside a log table. It is broken into two lines if it would
 /// reach another node. A row of six or more servers on a phone has no room for that, so there a
 /// follower's label is only its detail.
-fn fitted(layout: &Layout, server: usize, text: String) -> String {
+fn fitted(language: Language, layout: &Layout, server: usize, text: String) -> String {
     if layout.log_table().is_none() {
         return text;
     }
     let (centre, wide) = (layout.place(server), BOLD * width(&text));
-    if let Some(detail) = text.strip_prefix("follower · ")
+    if let Some((role, detail)) = text.split_once(" · ")
+        && role == language.word(Word::Follower)
         && layout.form == Form::Narrow
         && layout.server_count() > 5
     {
@@ -122,11 +123,18 @@ fn fitted(layout: &Layout, server: usize, text: String) -> String {
     let x = centre.x + within(wide / 2.0, centre, layout);
     let y = centre.y + layout.radius + LABEL_DROP - 4.0;
     let area = Area::around(Point::new(x, y), (wide, 13.0));
-    match (0..layout.bodies()).any(|node| node != server && layout.covers(node, area)) {
-        true if text.contains(" · ") => text.replacen(" · ", "\n", 1),
-        true => text.replacen(' ', "\n", 1),
-        false => text,
-    }
+    let is_covered = (0..layout.bodies()).any(|node| node != server && layout.covers(node, area));
+    if is_covered { in_two_lines(&text) } else { text }
+}
+
+/// Breaks a label before its detail, else at a space, else amid its wide characters.
+fn in_two_lines(text: &str) -> String {
+    let amid = || {
+        let (middle, letter) = text.char_indices().nth(text.chars().count() / 2)?;
+        (middle > 0 && is_wide(letter)).then(|| text.split_at(middle))
+    };
+    let lines = text.split_once(" · ").or_else(|| text.split_once(' ')).or_else(amid);
+    lines.map_or_else(|| text.to_owned(), |(first, second)| format!("{first}\n{second}"))
 }
 
 /// Returns a running server's lease, wrong clock, vote or tuned timeout.
@@ -139,7 +147,7 @@ fn detail(
     if !server.up {
         None
     } else if shows_lease && server.lease_left_us.is_some_and(|left_us| left_us > 0) {
-        Some("lease".to_owned())
+        Some(choose!(language, "lease", "lease").to_owned())
     } else if server.clock_rate_ppm.abs_diff(TRUE_RATE_PPM) >= TRUE_RATE_PPM / 10 {
         Some(language.clock_rate(server.clock_rate_ppm))
     } else if shows_votes && server.voted_for != Some(server.name) && server.current_term > 0 {
@@ -206,6 +214,13 @@ mod tests {
         assert_eq!(weaknesses(2), [None, Some(Weakness::NoMajority)]);
         assert_eq!(weaknesses(3), [None, Some(Weakness::Stale)]);
         assert_eq!(weaknesses(5), [None, None]);
+    }
+
+    #[test]
+    fn a_label_breaks_between_words_or_wide_characters() {
+        let labels = ["stale leader · lease", "stale leader", "leader", "过期的领导者"];
+        let broken = ["stale leader\nlease", "stale\nleader", "leader", "过期的\n领导者"];
+        assert_eq!(labels.map(in_two_lines), broken);
     }
 
     #[test]

@@ -18,6 +18,7 @@ use crate::stage::crowd::Flock;
 use crate::ui::Page;
 use crate::ui::icons::message_shape;
 use crate::ui::kinds::look;
+use crate::words::columns;
 use crate::words::number::{fraction, real, tenths};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -141,7 +142,7 @@ pub(crate) fn way(layout: &Layout, divide: Option<Lane>, message: &MessageView) 
 /// How wide a message is that says this.
 fn label_width(says: &str) -> f64 {
     let wide = says.matches(['m', 'w', 'M', 'W']).count();
-    real(says.chars().count() as u64) * 7.5 + real(wide as u64) * 3.0 + 32.0
+    real(columns(says) as u64) * 7.5 + real(wide as u64) * 3.0 + 32.0
 }
 
 /// Returns how far a message's label is moved to the right to stay within the drawing and, in a

@@ -16,7 +16,7 @@ use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::{real, tenths, whole};
-use crate::words::{Language, Word, choose};
+use crate::words::{Language, Word, choose, columns, say};
 
 /// A share of a ring, in thousandths: finer would not be seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,8 +67,9 @@ fn said(language: Language, server: &ServerView, index: u64) -> Option<String> {
         return Some(Sign::Snapshot.name(language).to_owned());
     }
     let entry = server.log.iter().find(|entry| entry.index == index)?;
-    let command = command(language, entry).filter(|text| text.chars().count() <= LONGEST_SAYING);
-    Some(command.unwrap_or_else(|| format!("{} {}", language.word(Word::Term), entry.term)))
+    let command = command(language, entry).filter(|text| columns(text) <= LONGEST_SAYING);
+    let term = entry.term;
+    Some(command.unwrap_or_else(|| say!(language, "term {term}", "term {term}")))
 }
 
 /// What is longer does not fit into an entry.
@@ -134,8 +135,9 @@ impl Sign {
     /// What an entry says in its place, where there is room.
     const fn name(self, language: Language) -> &'static str {
         match self {
-            Self::Snapshot => "snap.",
-            Self::Blank => "no-op",
+            // Translators: Short for "snapshot", at most 7 letters or 3 wide characters.
+            Self::Snapshot => choose!(language, "snap.", "snap."),
+            Self::Blank => choose!(language, "no-op", "no-op"),
             Self::Members => choose!(language, "config", "konfig"),
         }
     }

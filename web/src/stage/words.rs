@@ -3,7 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::EntryView;
 
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 impl Language {
     /// Nothing passes between two parts of the cluster, or between a client and most servers.
@@ -104,15 +104,27 @@ impl Language {
     /// Describes an entry for a screen reader.
     #[must_use]
     pub fn log_entry(self, entry: &EntryView) -> String {
-        let state = self.word(if entry.committed { Word::Committed } else { Word::NotCommitted });
-        format!("{} {}, term {}, {state}", self.log_index(), entry.index, entry.term)
+        let EntryView { index, term, .. } = entry;
+        if entry.committed {
+            say!(
+                self,
+                "index {index}, term {term}, committed",
+                "indeks {index}, term {term}, di-commit"
+            )
+        } else {
+            say!(
+                self,
+                "index {index}, term {term}, not committed",
+                "indeks {index}, term {term}, belum di-commit"
+            )
+        }
     }
 
     /// Returns the label beside the icon of a cut link.
     #[must_use]
     pub fn cut_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         match both_ways {
-            true => choose!(self, "cut", "putus").to_owned(),
+            true => choose!(self, "cut", "putus", context = "state of a link").to_owned(),
             false => say!(self, "cut: {from} → {to}", "putus: {from} → {to}"),
         }
     }
@@ -142,21 +154,20 @@ impl Language {
     /// How many servers store what a client waits for.
     #[must_use]
     pub fn stored_by(self, copies: usize, servers: usize) -> String {
+        // Translators: {servers} is the number of all servers.
         say!(self, "stored on {copies} of {servers}", "tersimpan di {copies} dari {servers}")
     }
 
     /// How many votes a candidate has.
     #[must_use]
     pub fn votes(self, votes: u8) -> String {
-        let plural = if votes == 1 { "" } else { "s" };
-        say!(self, "{votes} vote{plural}", "{votes} suara")
+        plural!(self, votes, "{votes} vote", "{votes} votes", "{votes} suara")
     }
 
     /// How many reads wait at a leader.
     #[must_use]
     pub fn waiting_reads(self, reads: usize) -> String {
-        let plural = if reads == 1 { "" } else { "s" };
-        say!(self, "{reads} read{plural}", "{reads} baca")
+        plural!(self, reads, "{reads} read", "{reads} reads", "{reads} baca")
     }
 
     /// What the value means that an entry was given in advance.

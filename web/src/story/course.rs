@@ -19,7 +19,7 @@ use crate::timeline::ruler::horizon_us;
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths, state_class};
 use crate::words::number::{fraction, real, tenths, whole};
-use crate::words::{Language, Word, choose};
+use crate::words::{Language, Word, columns, say};
 
 /// From a node's line to the next, in pixels, where there are few.
 const PITCH: f64 = 7.0;
@@ -231,12 +231,12 @@ fn phases(
     asked: Option<(u64, String)>,
 ) -> Vec<Phase> {
     let now_us = run.scene.moment.time_us;
-    let was_elected = choose!(language, "elected", "terpilih");
     let servers = if run.scene.lab.has_raft() { run.session.names().servers } else { 0 };
     let elected = lanes.iter().take(servers.into()).flat_map(|lane| {
         let leading = lane.bands.iter().filter(|band| Lane::state(band) == LaneState::Leader);
         leading.map(move |band| {
-            let text = format!("{} {was_elected}", lane.name);
+            let node = lane.name;
+            let text = say!(language, "{node} elected", "{node} terpilih");
             Phase { at_us: band.from_us, text, came_to: None, class: "elected" }
         })
     });
@@ -244,7 +244,8 @@ fn phases(
     all.retain(|phase| phase.at_us <= seen_us);
     if let Some((at_us, question)) = asked {
         let time = |at_us| format!("{} s", language.brief(at_us));
-        let text = format!("{}: {}", language.telling(TellWord::Now), time(now_us));
+        let now = time(now_us);
+        let text = say!(language, "now: {now}", "sekarang: {now}");
         all.push(Phase { at_us: now_us, text, came_to: None, class: "now" });
         let came_to = Some(lowered(&question));
         all.push(Phase { at_us, text: time(at_us), came_to, class: "asked-then" });
@@ -256,14 +257,14 @@ fn phases(
     let places: Vec<i64> = all.iter().map(|phase| place(phase.at_us)).collect();
     let length = |text: &str| {
         // An "m" is about twice as wide as other letters.
-        LETTER * i64::try_from(text.chars().count() + text.matches('m').count()).unwrap_or(0) + 6
+        LETTER * i64::try_from(columns(text) + text.matches('m').count()).unwrap_or(0) + 6
     };
     let (mut free_from, mut nth) = (0, 0);
     all.retain_mut(|phase| {
         nth += 1;
         let at = places[nth - 1];
         let next = places.get(nth).copied().unwrap_or(right).min(right);
-        let longer = phase.came_to.take().map(|came_to| format!("{}: {came_to}", phase.text));
+        let longer = phase.came_to.take().map(|came_to| language.with_label(&phase.text, &came_to));
         if let Some(longer) = longer.filter(|longer| at + length(longer) <= next) {
             phase.text = longer;
         }

@@ -309,7 +309,7 @@ impl Telling {
         if !is_so {
             return None;
         }
-        let text = language.pick(&caption.english, &caption.indonesian);
+        let text = language.caption(&caption.english, &caption.indonesian);
         // A step may only mark a place. Where it asks, that is enough.
         let asks = self.asked(run).is_some_and(|question| question.words != Words::Sentence);
         Some(text).filter(|text| asks || !text.is_empty())

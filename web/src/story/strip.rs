@@ -8,6 +8,7 @@ use crate::story::source::source;
 use crate::story::words::TellWord;
 use crate::story::{Action, Detour, Telling, answers, controls};
 use crate::ui::Page;
+use crate::words::{columns, is_wide, say};
 
 /// Longer sentences are written a little smaller, so that the strip keeps its height.
 pub(crate) const LONG: usize = 125;
@@ -37,11 +38,10 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
             true => "right",
             false => "wrong",
         };
-        (class, page.language.verdict_before(verdict, &sentence))
+        (class, page.language.verdict_before(run.scene.lab, verdict, &sentence))
     });
-    let length = |text: &str| text.chars().count();
-    let said = verdict.as_ref().map_or(0, |(_, verdict)| length(verdict));
-    let long = (said + length(&sentence) > LONG).then_some("long");
+    let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
+    let long = (said + columns(&sentence) > LONG).then_some("long");
     let past = is_leaving(telling).then_some("past");
     // A question may stand alone.
     let is_silent = verdict.is_none() && sentence.is_empty();
@@ -49,7 +49,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let asks = question.is_some().then_some("questioning");
     let stacked = (!telling.is_home).then_some("stacked");
     let answers = answers::options(telling, run, page.language);
-    let answers_px: usize = answers.iter().map(|(text, _)| 8 * length(text) + 30).sum();
+    let answers_px: usize = answers.iter().map(|(text, _)| 8 * columns(text) + 30).sum();
     let crowded = (answers_px > PHONE_ROW_PX && !telling.defers_question(run)).then_some("crowded");
     html! {
         <section class={classes!("strip", asks, stacked, crowded)} aria-labelledby="sentence">
@@ -66,8 +66,8 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                 if !is_silent {
                     <h2 id="sentence" {class} aria-live="polite">
                         if let Some((class, verdict)) = verdict {
-                            <span {class}>{ verdict }</span>
-                            { " " }
+                            <span {class}>{ &verdict }</span>
+                            { if verdict.ends_with(is_wide) { "" } else { " " } }
                         }
                         { sentence }
                     </h2>
@@ -118,7 +118,7 @@ fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Ht
 /// What a branch is called, after the word.
 pub(crate) fn branch_name(run: &Run, page: &Page<Action>, branch: usize) -> String {
     let name = run.branch_names(page.language)[branch];
-    format!("{} {name}", page.language.telling(TellWord::Branch))
+    say!(page.language, "Branch {name}", "Cabang {name}")
 }
 
 /// A dot for each step: those that have been are filled.

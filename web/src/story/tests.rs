@@ -1,6 +1,7 @@
 //! Stories, as a person goes through them.
 
 use lockstep_core::lab::Choice;
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{DetectorStory, Incident, Story};
 use lockstep_core::scenario::{Bookmark, Caption, Cursor, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
@@ -359,10 +360,12 @@ fn the_logo_leads_to_what_the_page_begins_with() {
 fn a_verdict_does_not_repeat_the_answer_that_its_sentence_opens_with() {
     let before = |said: &str, found: &str, sentence| {
         let (said, found) = (Wording::one(said), Wording::one(found));
-        Language::English.verdict_before(&Verdict { is_of_run: true, said, found }, sentence)
+        let verdict = Verdict { is_of_run: true, said, found };
+        Language::English.verdict_before(Lab::Raft, &verdict, sentence)
     };
     assert_eq!(before("4", "4", "Four. A quorum of three …"), "✓ Right:");
     assert_eq!(before("yes", "no", "No: it is lost."), "✕ You said yes. The answer:");
+    assert_eq!(before("n2", "n2", "n2。它的日志最新。"), "✓ Right:");
     assert_eq!(before("no", "no", "Nobody is elected."), "✓ Right: no.");
     assert_eq!(before("n2", "n2", "n2 wins."), "✓ Right: n2.");
     assert_eq!(before("2", "2", "2.4 s later, both have voted."), "✓ Right: 2.");

@@ -13,7 +13,6 @@ use crate::run::stories;
 use crate::run::{Origin, Run};
 use crate::story::pace::Pace;
 use crate::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict, Way};
-use crate::words::Language;
 
 /// How far a branch of one's own is played at a time, in microseconds: an election, and a little.
 const STRETCH_US: u64 = 600 * MILLISECOND_US;
@@ -348,17 +347,8 @@ pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
         return;
     }
     if let Some(Guess { said, truth }) = telling.guess.take() {
-        // A declared lab's answers are names in its table, which only its dictionary can translate.
-        let lab = run.scene.lab;
-        let worded = |answer: &str| match lab.manifest() {
-            None => Wording::one(answer),
-            Some(_) => Wording {
-                english: Language::English.told_option(lab, answer),
-                indonesian: Language::Indonesian.told_option(lab, answer),
-            },
-        };
         let (is_of_run, said, found) = match truth {
-            Truth::Run(query) => (true, worded(&said.english), worded(&run.session.answer(&query))),
+            Truth::Run(query) => (true, said, Wording::one(run.session.answer(&query))),
             Truth::Written(right) => (false, said, right),
         };
         telling.verdict = Some(Verdict { is_of_run, said, found });

@@ -45,8 +45,6 @@ pub enum TellWord {
     ShowMe,
     /// A button: a run that ends otherwise.
     ShowOther,
-    /// Before the time at which the run is.
-    Now,
     /// A button: the story after this one.
     NextStory,
     /// A button: whatever follows the story in a list.
@@ -73,8 +71,6 @@ pub enum TellWord {
     Taller,
     /// What became of a write.
     Committed,
-    /// A button, before the name of another branch.
-    Branch,
     /// A link: the public report of what has happened.
     Report,
 }
@@ -92,13 +88,15 @@ impl Language {
                 "Bagaimana sebuah klaster mendapat leader pertamanya?",
             ),
             TellWord::Start => choose!(self, "Start the election", "Mulai pemilihan"),
-            TellWord::Next => choose!(self, "Next", "Lanjut"),
+            TellWord::Next => choose!(self, "Next", "Lanjut", context = "button in a story"),
             TellWord::Skip => choose!(self, "Skip ahead", "Lewati"),
-            TellWord::Back => choose!(self, "Back", "Kembali"),
+            TellWord::Back => choose!(self, "Back", "Kembali", context = "button in a story"),
             TellWord::Steps => choose!(self, "Steps", "Langkah"),
             TellWord::All => choose!(self, "Stories", "Cerita"),
             TellWord::Guess => choose!(self, "Your guess:", "Tebakan Anda:"),
+            // Translators: Buttons with the other answers follow.
             TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),
+            // Translators: Buttons with the other answers follow.
             TellWord::TapClient => choose!(self, "Tap a client, or", "Ketuk sebuah klien, atau"),
             TellWord::TapTimeline => {
                 choose!(self, "Tap the timeline.", "Ketuk lini masa.")
@@ -109,7 +107,6 @@ impl Language {
             }
             TellWord::Check => choose!(self, "Check my guess", "Periksa tebakan"),
             TellWord::ShowMe => choose!(self, "Just show me", "Tunjukkan saja"),
-            TellWord::Now => choose!(self, "now", "sekarang"),
             TellWord::NextStory => choose!(self, "Next story", "Cerita berikutnya"),
             TellWord::BackToList => choose!(self, "Back to the list", "Kembali ke daftar"),
             TellWord::NextInList => choose!(self, "Next in the list", "Lanjut di daftar"),
@@ -120,9 +117,9 @@ impl Language {
             ),
             TellWord::Return => choose!(self, "Back to the story", "Kembali ke cerita"),
             TellWord::GoOn => choose!(self, "Go on", "Teruskan"),
-            TellWord::Halt => choose!(self, "Stop", "Berhenti"),
+            TellWord::Halt => choose!(self, "Stop", "Berhenti", context = "button in a story"),
             TellWord::Again => choose!(self, "Once more", "Sekali lagi"),
-            TellWord::CutOff => choose!(self, "Cut off", "Putuskan"),
+            TellWord::CutOff => choose!(self, "Cut off", "Putuskan", context = "button in a story"),
             TellWord::LookInside => choose!(self, "Look inside", "Lihat isinya"),
             TellWord::Hint => choose!(
                 self,
@@ -132,8 +129,7 @@ impl Language {
             TellWord::Taller => {
                 choose!(self, "Timeline with messages", "Lini masa dengan pesan")
             }
-            TellWord::Branch => choose!(self, "Branch", "Cabang"),
-            TellWord::Report => choose!(self, "Report", "Laporan"),
+            TellWord::Report => choose!(self, "Report", "Laporan", context = "noun"),
             TellWord::Committed => choose!(self, "committed", "di-commit"),
         }
     }
@@ -148,7 +144,8 @@ impl Language {
     /// A question that is answered later, and when: "Who leads at 2 s?"
     #[must_use]
     pub fn asked_at(self, question: &str, at_us: u64) -> String {
-        let (question, time) = (question.trim_end_matches('?'), self.brief(at_us));
+        let (question, time) = (question.trim_end_matches(['?', '？']), self.brief(at_us));
+        // Translators: {question} is a question without its question mark.
         say!(self, "{question} at {time} s?", "{question} di {time} s?")
     }
 
@@ -164,34 +161,41 @@ impl Language {
     #[must_use]
     pub fn told_answer(self, answer: &str) -> String {
         match answer {
-            NOBODY => choose!(self, "nobody", "tidak ada"),
-            NOTHING => choose!(self, "nothing", "tidak ada"),
-            "yes" => choose!(self, "yes", "ya"),
-            "no" => choose!(self, "no", "tidak"),
-            "more" => choose!(self, "more", "lebih"),
-            "down" => choose!(self, "down", "mati"),
-            "up" => choose!(self, "up", "menyala"),
-            "paused" => choose!(self, "paused", "dijeda"),
-            "cut off" => choose!(self, "cut off", "terputus"),
-            "waiting" => choose!(self, "waiting", "menunggu"),
-            "alive" => choose!(self, "alive", "hidup"),
-            "suspect" => choose!(self, "suspect", "dicurigai"),
-            "failed" => choose!(self, "failed", "gagal"),
-            "forgotten" => choose!(self, "forgotten", "dilupakan"),
-            "out" => choose!(self, "with a consumer", "di consumer"),
-            "done" => choose!(self, "done", "selesai"),
-            "dead" => "dead letter",
-            "lost" => choose!(self, "lost", "hilang"),
+            NOBODY => choose!(self, "nobody", "tidak ada", context = "answer"),
+            NOTHING => choose!(self, "nothing", "tidak ada", context = "answer"),
+            "yes" => choose!(self, "yes", "ya", context = "answer"),
+            "no" => choose!(self, "no", "tidak", context = "answer"),
+            "more" => choose!(self, "more", "lebih", context = "answer"),
+            "down" => choose!(self, "down", "mati", context = "answer"),
+            "up" => choose!(self, "up", "menyala", context = "answer"),
+            "paused" => choose!(self, "paused", "dijeda", context = "answer"),
+            "cut off" => choose!(self, "cut off", "terputus", context = "answer"),
+            "waiting" => choose!(self, "waiting", "menunggu", context = "answer"),
+            "alive" => choose!(self, "alive", "hidup", context = "answer"),
+            "suspect" => choose!(self, "suspect", "dicurigai", context = "answer"),
+            "failed" => choose!(self, "failed", "gagal", context = "answer"),
+            "forgotten" => choose!(self, "forgotten", "dilupakan", context = "answer"),
+            "out" => choose!(self, "with a consumer", "di consumer", context = "answer"),
+            "done" => choose!(self, "done", "selesai", context = "answer"),
+            "dead" => choose!(self, "dead letter", "dead letter", context = "answer"),
+            "lost" => choose!(self, "lost", "hilang", context = "answer"),
             other => other,
         }
         .to_owned()
     }
 
-    /// What became of a guess.
+    /// Returns the guess and the answer of a verdict in words.
+    fn told_answers(self, lab: Lab, verdict: &Verdict) -> [String; 2] {
+        [&verdict.said, &verdict.found].map(|answer| match verdict.is_of_run {
+            true => self.told_option(lab, &answer.english),
+            false => self.told_answer(self.text(answer)),
+        })
+    }
+
+    /// Says what became of a guess in a story of `lab`.
     #[must_use]
-    pub fn verdict(self, verdict: &Verdict) -> String {
-        let told = |answer| self.told_answer(self.text(answer));
-        let [said, found] = [&verdict.said, &verdict.found].map(told);
+    pub fn verdict(self, lab: Lab, verdict: &Verdict) -> String {
+        let [said, found] = self.told_answers(lab, verdict);
         if verdict.said.is_empty() {
             return say!(self, "The answer: {found}.", "Jawabannya: {found}.");
         }
@@ -214,21 +218,19 @@ impl Language {
 
     /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that
     /// opens with it.
-    pub(crate) fn verdict_before(self, verdict: &Verdict, sentence: &str) -> String {
-        let told = |answer| self.told_answer(self.text(answer));
-        let [said, found] = [&verdict.said, &verdict.found].map(told);
-        let numbers = choose!(self, "none one two three four five", "nol satu dua tiga empat lima");
-        let in_words = found.parse().ok().and_then(|number| numbers.split(' ').nth(number));
+    pub(crate) fn verdict_before(self, lab: Lab, verdict: &Verdict, sentence: &str) -> String {
+        let [said, found] = self.told_answers(lab, verdict);
         let opens_with = |answer: &str| {
             sentence.split_at_checked(answer.len()).is_some_and(|(opening, rest)| {
                 // A full stop or a comma can also stand within a number.
                 let after = rest.strip_prefix(['.', ',', ':']);
-                opening.eq_ignore_ascii_case(answer)
-                    && after.is_some_and(|it| it.is_empty() || it.starts_with(' '))
+                let ends = after.is_some_and(|it| it.is_empty() || it.starts_with(' '))
+                    || rest.starts_with(['。', '，', '：']);
+                ends && opening.eq_ignore_ascii_case(answer)
             })
         };
-        if !opens_with(&found) && !in_words.is_some_and(opens_with) {
-            self.verdict(verdict)
+        if !opens_with(&found) && !self.spelled_out(&found).is_some_and(opens_with) {
+            self.verdict(lab, verdict)
         } else if verdict.said.is_empty() {
             say!(self, "The answer:", "Jawabannya:")
         } else if verdict.said == verdict.found {
@@ -236,5 +238,18 @@ impl Language {
         } else {
             say!(self, "✕ You said {said}. The answer:", "✕ Anda menjawab {said}. Jawabannya:")
         }
+    }
+
+    /// Returns a small number as the word that a caption may open with.
+    fn spelled_out(self, number: &str) -> Option<&'static str> {
+        Some(match number {
+            "0" => choose!(self, "none", "nol", context = "number"),
+            "1" => choose!(self, "one", "satu", context = "number"),
+            "2" => choose!(self, "two", "dua", context = "number"),
+            "3" => choose!(self, "three", "tiga", context = "number"),
+            "4" => choose!(self, "four", "empat", context = "number"),
+            "5" => choose!(self, "five", "lima", context = "number"),
+            _ => return None,
+        })
     }
 }

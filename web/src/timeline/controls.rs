@@ -123,7 +123,7 @@ fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
     }
     if let Some(event) = &timeline.selected {
         let sentence = language.event(names, event).unwrap_or_default();
-        return format!("{} s: {sentence}", language.seconds(event.time_us));
+        return language.with_label(&format!("{} s", language.seconds(event.time_us)), &sentence);
     }
     if let Some(arrow) = selected.and_then(arrow) {
         return language.arrow(&run.session, arrow);

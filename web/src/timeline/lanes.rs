@@ -222,7 +222,8 @@ pub fn bars(bars: &[Bar], frame: &Frame, now_us: u64) -> (Vec<Stroke>, Vec<Label
         let room = (right.min(f64::from(frame.width)) - seen) / LETTER;
         if room >= 1.6 {
             let whole = format!("{} {letter}", bar.operation);
-            let fits = f64::from(u32::try_from(whole.chars().count()).unwrap_or(0)) + 1.0 < room;
+            let fits =
+                f64::from(u32::try_from(crate::words::columns(&whole)).unwrap_or(0)) + 1.0 < room;
             let text = if fits { whole } else { letter.to_string() };
             labels.push(Label { x: seen + 4.0, y: y + 3.8, text, class: "bar-text" });
         }

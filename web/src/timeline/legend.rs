@@ -7,9 +7,8 @@ use yew::prelude::*;
 
 use crate::geometry::Form;
 use crate::run::Run;
-use crate::timeline::words::TimelineWord;
 use crate::ui::icons::state_class;
-use crate::words::{Language, words};
+use crate::words::{Language, say, words};
 
 /// The number of bands that are read of each lane, so that a frame's cost does not grow with the
 /// run.
@@ -78,10 +77,11 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
             </span>
         }
     };
+    let nodes = ranges(&names);
     html! {
         <p class="lane-legend" aria-hidden="true">
             <span class="intro">
-                { format!("{} {}", language.timeline(TimelineWord::Rows), ranges(&names)) }
+                { say!(language, "Rows: {nodes}", "Baris: {nodes}") }
             </span>
             <span>{ for states.into_iter().map(entry) }</span>
         </p>

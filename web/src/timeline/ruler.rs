@@ -7,6 +7,7 @@ use lockstep_core::sim::time::LONGEST_RUN_US;
 
 use crate::run::Run;
 use crate::timeline::Frame;
+use crate::words::columns;
 use crate::words::number::whole;
 
 /// Ruler marks closer than this are one, in pixels.
@@ -88,7 +89,7 @@ pub enum MarkKind {
 /// How much room a label on the ruler takes, in pixels: some six and a half a letter.
 #[must_use]
 pub fn label_length(label: &str) -> i64 {
-    i64::try_from(label.chars().count()).unwrap_or(0) * 13 / 2
+    i64::try_from(columns(label)).unwrap_or(0) * 13 / 2
 }
 
 /// Whether a choice is more than an operation that somebody is asked for.

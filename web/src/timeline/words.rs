@@ -35,8 +35,6 @@ pub enum TimelineWord {
     EventAfter,
     /// There are too many messages to draw each.
     Dense,
-    /// The start of the legend of a folded timeline.
-    Rows,
 }
 
 impl Language {
@@ -62,7 +60,6 @@ impl Language {
             TimelineWord::EventAfter => {
                 choose!(self, "Next event in this lane", "Peristiwa berikutnya di lajur ini")
             }
-            TimelineWord::Rows => choose!(self, "Rows:", "Baris:"),
             TimelineWord::Dense => choose!(
                 self,
                 "Too many messages to draw: the bars show activity. Zoom in to see them.",
@@ -86,27 +83,27 @@ impl Language {
     /// A message of the timeline: which, when it was sent, and what became of it.
     #[must_use]
     pub fn arrow(self, session: &Session, arrow: &Arrow) -> String {
-        let what = self.message_in(session.config().lab(), arrow.kind, arrow.kind_name);
+        let kind = self.message_in(session.config().lab(), arrow.kind, arrow.kind_name);
         let name = session.names().message(arrow.id);
         let (sent, end) = (self.seconds(arrow.sent_us), self.seconds(arrow.end_us));
         match arrow.end {
             End::Arrived => say!(
                 self,
-                "{name}, {what}: sent at {sent} s, arrived at {end} s.",
-                "{name}, {what}: dikirim {sent} s, tiba {end} s.",
+                "{name}, {kind}: sent at {sent} s, arrived at {end} s.",
+                "{name}, {kind}: dikirim {sent} s, tiba {end} s.",
             ),
             End::Lost(reason) => {
                 let why = self.loss_reason(reason);
                 say!(
                     self,
-                    "{name}, {what}: sent at {sent} s, lost at {end} s: {why}.",
-                    "{name}, {what}: dikirim {sent} s, hilang {end} s: {why}.",
+                    "{name}, {kind}: sent at {sent} s, lost at {end} s: {why}.",
+                    "{name}, {kind}: dikirim {sent} s, hilang {end} s: {why}.",
                 )
             }
             End::UnderWay | End::Held => say!(
                 self,
-                "{name}, {what}: sent at {sent} s, in flight.",
-                "{name}, {what}: sedang dikirim sejak {sent} s.",
+                "{name}, {kind}: sent at {sent} s, in flight.",
+                "{name}, {kind}: sedang dikirim sejak {sent} s.",
             ),
         }
     }

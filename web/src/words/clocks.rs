@@ -8,16 +8,22 @@ impl Language {
     /// Returns a story's title, its question, and what to look at and try in the laboratory.
     pub(super) const fn clock_story(self, story: ClockStory) -> [&'static str; 3] {
         let [title, question] = match story {
-            ClockStory::Lamport => choose!(
-                self,
-                ["Lamport clocks", "What does a Lamport clock say about the order of events?"],
-                ["Jam Lamport", "Apa yang ditunjukkan jam Lamport tentang urutan peristiwa?"],
-            ),
-            ClockStory::Vector => choose!(
-                self,
-                ["Vector clocks", "How do vector clocks show that two events are concurrent?"],
-                ["Jam vektor", "Bagaimana jam vektor mengenali peristiwa yang konkuren?"],
-            ),
+            ClockStory::Lamport => [
+                choose!(self, "Lamport clocks", "Jam Lamport"),
+                choose!(
+                    self,
+                    "What does a Lamport clock say about the order of events?",
+                    "Apa yang ditunjukkan jam Lamport tentang urutan peristiwa?"
+                ),
+            ],
+            ClockStory::Vector => [
+                choose!(self, "Vector clocks", "Jam vektor"),
+                choose!(
+                    self,
+                    "How do vector clocks show that two events are concurrent?",
+                    "Bagaimana jam vektor mengenali peristiwa yang konkuren?"
+                ),
+            ],
         };
         let guide = choose!(
             self,

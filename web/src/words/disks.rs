@@ -2,8 +2,9 @@
 
 use lockstep_core::lab::{LabView, Names, NodeName};
 use lockstep_core::sim::disk::DiskSpeed;
+use lockstep_core::sim::node_set::NodeSet;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 impl Language {
     /// Describes a change of a disk's speed in a sentence.
@@ -34,21 +35,22 @@ impl Language {
     /// Returns the label of a button that sets a disk's speed.
     pub(crate) fn disk_button(self, speed: DiskSpeed) -> String {
         match speed {
-            DiskSpeed::Normal => say!(self, "Recover", "Pulihkan"),
+            DiskSpeed::Normal => say!(self, "Recover", "Pulihkan", context = "button for a disk"),
             DiskSpeed::Slow(sync_us) => self.duration(sync_us),
-            DiskSpeed::Hung => say!(self, "Hang", "Macetkan"),
+            DiskSpeed::Hung => say!(self, "Hang", "Macetkan", context = "button for a disk"),
         }
     }
 
     /// Names the nodes whose disks are hung or slow. Returns an empty text if there are none.
     pub(crate) fn disk_faults(self, view: &LabView, names: Names) -> String {
-        let hung = (view.hung_disks, choose!(self, "Hung disk", "Disk macet"));
-        let slow = (view.slow_disks, choose!(self, "Slow disk", "Disk lambat"));
-        let faults = [hung, slow].into_iter().filter(|(nodes, _)| !nodes.is_empty());
-        let sentences = faults.map(|(nodes, fault)| {
+        let list = |nodes: NodeSet| {
             let nodes: Vec<NodeName> = nodes.iter().map(|node| names.name(node)).collect();
-            format!("{fault}: {}.", self.list(&nodes))
-        });
-        sentences.collect::<Vec<_>>().join(" ")
+            (!nodes.is_empty()).then(|| self.list(&nodes))
+        };
+        let hung = list(view.hung_disks)
+            .map(|nodes| say!(self, "Hung disk: {nodes}.", "Disk macet: {nodes}."));
+        let slow = list(view.slow_disks)
+            .map(|nodes| say!(self, "Slow disk: {nodes}.", "Disk lambat: {nodes}."));
+        sentences(hung.into_iter().chain(slow))
     }
 }

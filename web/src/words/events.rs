@@ -24,6 +24,7 @@ impl Language {
             What::Delivered { id, message, .. } => {
                 let what = self.kind_of(message);
                 let from = names.name(id.from);
+                // Translators: {what} is a kind of message, such as "heartbeat".
                 say!(
                     self,
                     "{node} receives from {from}: {what}.",
@@ -34,6 +35,7 @@ impl Language {
                 let what = self.kind_of(message);
                 let (from, to) = (names.name(id.from), names.name(id.to));
                 let why = self.loss_reason(*reason);
+                // Translators: {what} is a kind of message. {why} is a clause.
                 say!(
                     self,
                     "A message from {from} to {to} is lost ({what}): {why}.",
@@ -162,6 +164,7 @@ impl Language {
                 let node = name(node);
                 let own = words(operation.lab()).asked(self, node, operation);
                 own.unwrap_or_else(|| {
+                    // Translators: {operation} is an untranslated command, such as "put x 1".
                     say!(self, "{node} is asked to {operation}.", "{node} diminta {operation}.")
                 })
             }
@@ -255,16 +258,16 @@ impl Language {
         match choice {
             Choice::Cut { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
-                let link = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {link} {to} is cut.", "Jalur {from} {link} {to} diputus.")
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} is cut.", "Jalur {from} {arrow} {to} diputus.")
             }
             Choice::Heal { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
-                let link = if *both_ways { "↔" } else { "→" };
+                let arrow = if *both_ways { "↔" } else { "→" };
                 say!(
                     self,
-                    "Link {from} {link} {to} is healed.",
-                    "Jalur {from} {link} {to} dipulihkan."
+                    "Link {from} {arrow} {to} is healed.",
+                    "Jalur {from} {arrow} {to} dipulihkan."
                 )
             }
             Choice::HealAll => {
@@ -282,11 +285,11 @@ impl Language {
             }
             Choice::Link { from, to, both_ways, .. } => {
                 let (from, to) = (name(from), name(to));
-                let link = if *both_ways { "↔" } else { "→" };
+                let arrow = if *both_ways { "↔" } else { "→" };
                 say!(
                     self,
-                    "Link {from} {link} {to} gets its own settings.",
-                    "Jalur {from} {link} {to} mendapat pengaturan sendiri.",
+                    "Link {from} {arrow} {to} gets its own settings.",
+                    "Jalur {from} {arrow} {to} mendapat pengaturan sendiri.",
                 )
             }
             _ => self.message_choice(names, choice),
@@ -343,7 +346,7 @@ impl Language {
             Choice::Set { setting, value }
                 if let Some(setting) = AnySetting::numbered(*setting) =>
             {
-                format!("{}: {}", self.setting(setting), self.setting_value(setting, *value))
+                self.with_label(self.setting(setting), &self.setting_value(setting, *value))
             }
             _ => self.choice_icon(choice).to_owned(),
         }
@@ -353,41 +356,59 @@ impl Language {
     #[must_use]
     pub fn choice_icon(self, choice: &Choice) -> &'static str {
         match choice {
-            Choice::Crash(_) => choose!(self, "crash", "mati"),
-            Choice::DestroyDisk(_) => choose!(self, "disk lost", "disk hilang"),
+            Choice::Crash(_) => choose!(self, "crash", "mati", context = "intervention"),
+            Choice::DestroyDisk(_) => {
+                choose!(self, "disk lost", "disk hilang", context = "intervention")
+            }
             Choice::Disk { speed, .. } => self.disk_speed(*speed),
-            Choice::Luck(_) => choose!(self, "reseed", "ganti seed"),
-            Choice::Restart(_) => choose!(self, "restart", "hidup"),
-            Choice::Pause(_) => choose!(self, "pause", "jeda"),
-            Choice::Resume(_) => choose!(self, "resume", "lanjut"),
-            Choice::Fire { .. } | Choice::FireTwin { .. } => choose!(self, "time out", "timeout"),
-            Choice::Manual(true) => choose!(self, "by hand", "manual"),
-            Choice::Manual(false) => choose!(self, "automatic", "otomatis"),
-            Choice::Cut { .. } => choose!(self, "cut", "putus"),
-            Choice::Heal { .. } | Choice::HealAll => choose!(self, "heal", "pulih"),
-            Choice::Partition(_) => choose!(self, "partition", "partisi"),
-            Choice::Lose(_) => choose!(self, "lose", "hilang"),
-            Choice::Duplicate(_) => choose!(self, "duplicate", "duplikat"),
-            Choice::Delay { .. } => choose!(self, "delay", "tunda"),
-            Choice::Hold(_) => choose!(self, "hold", "tahan"),
-            Choice::Deliver(_) => choose!(self, "deliver", "antar"),
-            Choice::Network(_) => choose!(self, "network", "jaringan"),
-            Choice::Link { .. } => choose!(self, "link", "jalur"),
-            Choice::ClockRate { .. } | Choice::ClockJump { .. } => choose!(self, "clock", "jam"),
-            Choice::Operate { .. } => choose!(self, "operation", "operasi"),
-            Choice::Plant { .. } => choose!(self, "bug", "bug"),
+            Choice::Luck(_) => choose!(self, "reseed", "ganti seed", context = "intervention"),
+            Choice::Restart(_) => choose!(self, "restart", "hidup", context = "intervention"),
+            Choice::Pause(_) => choose!(self, "pause", "jeda", context = "intervention"),
+            Choice::Resume(_) => choose!(self, "resume", "lanjut", context = "intervention"),
+            Choice::Fire { .. } | Choice::FireTwin { .. } => {
+                choose!(self, "time out", "timeout", context = "intervention")
+            }
+            Choice::Manual(true) => choose!(self, "by hand", "manual", context = "intervention"),
+            Choice::Manual(false) => {
+                choose!(self, "automatic", "otomatis", context = "intervention")
+            }
+            Choice::Cut { .. } => choose!(self, "cut", "putus", context = "intervention"),
+            Choice::Heal { .. } | Choice::HealAll => {
+                choose!(self, "heal", "pulih", context = "intervention")
+            }
+            Choice::Partition(_) => choose!(self, "partition", "partisi", context = "intervention"),
+            Choice::Lose(_) => choose!(self, "lose", "hilang", context = "intervention"),
+            Choice::Duplicate(_) => {
+                choose!(self, "duplicate", "duplikat", context = "intervention")
+            }
+            Choice::Delay { .. } => choose!(self, "delay", "tunda", context = "intervention"),
+            Choice::Hold(_) => choose!(self, "hold", "tahan", context = "intervention"),
+            Choice::Deliver(_) => choose!(self, "deliver", "antar", context = "intervention"),
+            Choice::Network(_) => choose!(self, "network", "jaringan", context = "intervention"),
+            Choice::Link { .. } => choose!(self, "link", "jalur", context = "intervention"),
+            Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
+                choose!(self, "clock", "jam", context = "intervention")
+            }
+            Choice::Operate { .. } => {
+                choose!(self, "operation", "operasi", context = "intervention")
+            }
+            Choice::Plant { .. } => choose!(self, "bug", "bug", context = "intervention"),
             Choice::AtPlace { action, .. } => self.place_action(*action),
-            Choice::Locate { .. } => choose!(self, "move", "pindah"),
-            Choice::Twin { .. } => choose!(self, "lies", "berbohong"),
-            Choice::Tamper { .. } => choose!(self, "alters", "mengubah"),
-            Choice::StopLying(_) => choose!(self, "stops lying", "jujur lagi"),
+            Choice::Locate { .. } => choose!(self, "move", "pindah", context = "intervention"),
+            Choice::Twin { .. } => choose!(self, "lies", "berbohong", context = "intervention"),
+            Choice::Tamper { .. } => choose!(self, "alters", "mengubah", context = "intervention"),
+            Choice::StopLying(_) => {
+                choose!(self, "stops lying", "jujur lagi", context = "intervention")
+            }
             Choice::Set { setting, .. } => {
                 AnySetting::numbered(*setting).map_or("", |setting| self.setting(setting))
             }
             Choice::Instruct { instruction, operand, .. } => {
                 match Instruction::from_numbers(*instruction, *operand) {
-                    Some(Instruction::Transfer(_)) => choose!(self, "transfer", "alihkan"),
-                    _ => choose!(self, "members", "anggota"),
+                    Some(Instruction::Transfer(_)) => {
+                        choose!(self, "transfer", "alihkan", context = "intervention")
+                    }
+                    _ => choose!(self, "members", "anggota", context = "intervention"),
                 }
             }
         }
@@ -398,20 +419,53 @@ impl Language {
     pub fn timer(self, timer: Timer) -> &'static str {
         match timer {
             Timer::Lodged(_) => self.timer(timer.split().1),
-            Timer::Election => choose!(self, "election timer", "Timer pemilihan"),
-            Timer::Heartbeat => choose!(self, "heartbeat timer", "Timer heartbeat"),
-            Timer::RequestTimeout => choose!(self, "request timeout", "Timeout permintaan"),
-            Timer::Retry => choose!(self, "retry timer", "Timer coba lagi"),
-            Timer::Load => choose!(self, "workload timer", "Timer beban kerja"),
-            Timer::Duty => choose!(self, "leader task timer", "Timer tugas leader"),
-            Timer::Work => choose!(self, "work timer", "Timer kerja"),
-            Timer::Renewal => choose!(self, "renewal timer", "Timer pembaruan"),
-            Timer::Retransmission => {
-                choose!(self, "retransmission timer", "Timer pengiriman ulang")
+            Timer::Election => {
+                choose!(self, "election timer", "Timer pemilihan", context = "timer as a subject")
             }
-            Timer::Silence => choose!(self, "silence timer", "Timer keheningan"),
-            Timer::Probe => choose!(self, "probe timer", "Timer probe"),
-            Timer::OtherProbe => choose!(self, "Lifeguard timer", "Timer Lifeguard"),
+            Timer::Heartbeat => {
+                choose!(self, "heartbeat timer", "Timer heartbeat", context = "timer as a subject")
+            }
+            Timer::RequestTimeout => choose!(
+                self,
+                "request timeout",
+                "Timeout permintaan",
+                context = "timer as a subject"
+            ),
+            Timer::Retry => {
+                choose!(self, "retry timer", "Timer coba lagi", context = "timer as a subject")
+            }
+            Timer::Load => {
+                choose!(self, "workload timer", "Timer beban kerja", context = "timer as a subject")
+            }
+            Timer::Duty => choose!(
+                self,
+                "leader task timer",
+                "Timer tugas leader",
+                context = "timer as a subject"
+            ),
+            Timer::Work => {
+                choose!(self, "work timer", "Timer kerja", context = "timer as a subject")
+            }
+            Timer::Renewal => {
+                choose!(self, "renewal timer", "Timer pembaruan", context = "timer as a subject")
+            }
+            Timer::Retransmission => {
+                choose!(
+                    self,
+                    "retransmission timer",
+                    "Timer pengiriman ulang",
+                    context = "timer as a subject"
+                )
+            }
+            Timer::Silence => {
+                choose!(self, "silence timer", "Timer keheningan", context = "timer as a subject")
+            }
+            Timer::Probe => {
+                choose!(self, "probe timer", "Timer probe", context = "timer as a subject")
+            }
+            Timer::OtherProbe => {
+                choose!(self, "Lifeguard timer", "Timer Lifeguard", context = "timer as a subject")
+            }
         }
     }
 
@@ -430,7 +484,8 @@ impl Language {
     /// Says that a choice had no effect, and why.
     pub(crate) fn ignored(self, names: Names, choice: &Choice, refusal: Refusal) -> String {
         let choice = self.choice(names, choice);
-        let (choice, why) = (choice.trim_end_matches('.'), self.refusal(refusal));
+        let (choice, why) = (choice.trim_end_matches(['.', '。']), self.refusal(refusal));
+        // Translators: {choice} is a sentence without its full stop. {why} is a clause.
         say!(self, "Ignored ({why}): {choice}.", "Diabaikan ({why}): {choice}.")
     }
 

@@ -4,7 +4,7 @@ use lockstep_core::check::{Check, Failure, Verdict};
 use lockstep_core::lab::Names;
 use lockstep_core::lab::session::CheckReport;
 
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, say, words};
 
 impl Language {
     /// The check that failed first, if one has: what the situation begins with.
@@ -24,8 +24,11 @@ impl Language {
         let shown = self.shown(check, failure, names);
         let shown = shown.unwrap_or_else(|| self.concerned(check, failure, names));
         let check = self.check(check);
-        let text = say!(self, "“{check}” fails", "“{check}” dilanggar");
-        if shown.is_empty() { text } else { format!("{text}: {shown}") }
+        if shown.is_empty() {
+            return say!(self, "“{check}” fails", "“{check}” dilanggar");
+        }
+        // Translators: {shown} is a clause with the evidence, or a list of nodes.
+        say!(self, "“{check}” fails: {shown}", "“{check}” dilanggar: {shown}")
     }
 
     /// What shows a failure, where its check tells.
@@ -38,18 +41,18 @@ impl Language {
     #[must_use]
     pub fn concerned(self, check: Check, failure: &Failure, names: Names) -> String {
         let nodes: Vec<_> = failure.nodes.iter().map(|node| names.name(*node)).collect();
-        let mut text = self.list(&nodes);
+        let mut parts = vec![self.list(&nodes)];
         if let Some(place) = words(check.lab()).place(self, failure) {
-            add(&mut text, &place);
-            return text;
+            parts.push(place);
+        } else {
+            parts.extend(failure.term.map(|term| say!(self, "term {term}", "term {term}")));
+            parts.extend(failure.index.map(|index| say!(self, "entry {index}", "entri {index}")));
         }
-        if let Some(term) = failure.term {
-            add(&mut text, &format!("{} {term}", self.word(crate::words::Word::Term)));
-        }
-        if let Some(index) = failure.index {
-            add(&mut text, &format!("{} {index}", choose!(self, "entry", "entri")));
-        }
-        text
+        parts.retain(|part| !part.is_empty());
+        let join = |first, second| {
+            say!(self, "{first}, {second}", "{first}, {second}", context = "details of a failure")
+        };
+        parts.into_iter().reduce(join).unwrap_or_default()
     }
 }
 

@@ -11,17 +11,7 @@ impl Language {
     #[must_use]
     pub fn file_problem(self, problem: &Problem) -> String {
         let Problem { place, wrong, position, instead } = problem;
-        let mut said = match position {
-            Some(Position { line, column }) => {
-                say!(self, "line {line}, column {column}: ", "baris {line}, kolom {column}: ")
-            }
-            None => String::new(),
-        };
-        if place != "file" {
-            said.push_str(place);
-            said.push_str(": ");
-        }
-        said.push_str(&match wrong {
+        let wrong = match wrong {
             Wrong::NotText(wrong) => self.not_text(*wrong),
             Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
             Wrong::UnknownField => {
@@ -29,11 +19,21 @@ impl Language {
             }
             Wrong::NotA(kind) => {
                 let kind = self.kind(*kind);
+                // Translators: {kind} is a noun phrase, such as "a whole number".
                 say!(self, "must be {kind}", "harus berupa {kind}")
             }
             other => self.wrong(other),
-        });
-        said + &self.instead(instead)
+        };
+        let wrong = self.suggesting(&wrong, instead);
+        let problem = if place == "file" { wrong } else { self.with_label(place, &wrong) };
+        match position {
+            Some(Position { line, column }) => say!(
+                self,
+                "line {line}, column {column}: {problem}",
+                "baris {line}, kolom {column}: {problem}"
+            ),
+            None => problem,
+        }
     }
 
     fn not_text(self, wrong: NotText) -> String {

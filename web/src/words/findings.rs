@@ -1,94 +1,223 @@
-//! The findings of the checks on users' code. The core has their sentences in English.
+//! The findings of the checks on users' code. The English repeats the core's sentences.
 
-use lockstep_core::lab::Names;
+use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::code::{Cause, Exchange, Finding, Halt, Limit, Loss, Reason, State};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, choose, say, sentences, text};
 
-/// The Indonesian predicate of each reason for a stop that has no text of its own.
-const REASONS: [(Reason, &str); 12] = [
-    (Reason::Sandbox(Cause::Fuel), "tidak menyelesaikan satu peristiwa dalam batas kerjanya"),
-    (Reason::Sandbox(Cause::Depth), "menyarangkan panggilan atau nilai terlalu dalam"),
-    (Reason::Sandbox(Cause::Memory), "menghabiskan 16 MB memorinya"),
+/// The predicate of each reason for a stop, except a thrown error. Its subject is a server.
+const REASONS: [(Reason, Text); 12] = [
+    (
+        Reason::Sandbox(Cause::Fuel),
+        text!(
+            "did not finish one event within its limit on work",
+            "tidak menyelesaikan satu peristiwa dalam batas kerjanya"
+        ),
+    ),
+    (
+        Reason::Sandbox(Cause::Depth),
+        text!(
+            "nested its calls or values too deeply",
+            "menyarangkan panggilan atau nilai terlalu dalam"
+        ),
+    ),
+    (
+        Reason::Sandbox(Cause::Memory),
+        text!("used up its 16 MB of memory", "menghabiskan 16 MB memorinya"),
+    ),
     (
         Reason::Sandbox(Cause::Output),
-        "mengirim, menyimpan, dan mencetak lebih dari 256 KB dalam satu peristiwa",
+        text!(
+            "sent, saved and printed over 256 KB in one event",
+            "mengirim, menyimpan, dan mencetak lebih dari 256 KB dalam satu peristiwa"
+        ),
     ),
-    (Reason::Sandbox(Cause::Trap), "merusak mesin JavaScript atau API node"),
-    (Reason::Sandbox(Cause::NoEngine), "tidak dapat mulai: mesin JavaScript tidak ada"),
-    (Reason::Limit(Limit::Work), "terus menghitung dalam terlalu banyak peristiwa beruntun"),
-    (Reason::Limit(Limit::TotalWork), "menghabiskan jatah kerja sebuah node untuk satu run"),
-    (Reason::Limit(Limit::Messages), "terus mengirim lebih dari 1.000 pesan atau 1 MB per detik"),
-    (Reason::Limit(Limit::Disk), "menyimpan lebih dari 1 MB, kapasitas disknya"),
-    (Reason::Limit(Limit::Timers), "menjalankan lebih dari 1.000 timer sekaligus"),
-    (Reason::Limit(Limit::Fields), "menampilkan lebih dari 32 field atau 100.000 entri log"),
+    (
+        Reason::Sandbox(Cause::Trap),
+        text!(
+            "broke the JavaScript engine or the node API",
+            "merusak mesin JavaScript atau API node"
+        ),
+    ),
+    (
+        Reason::Sandbox(Cause::NoEngine),
+        text!(
+            "could not start: the JavaScript engine is missing",
+            "tidak dapat mulai: mesin JavaScript tidak ada"
+        ),
+    ),
+    (
+        Reason::Limit(Limit::Work),
+        text!(
+            "kept computing for too many events in a row",
+            "terus menghitung dalam terlalu banyak peristiwa beruntun"
+        ),
+    ),
+    (
+        Reason::Limit(Limit::TotalWork),
+        text!(
+            "used up the work that a node has for one run",
+            "menghabiskan jatah kerja sebuah node untuk satu run"
+        ),
+    ),
+    (
+        Reason::Limit(Limit::Messages),
+        text!(
+            "kept sending over 1,000 messages or 1 MB a second",
+            "terus mengirim lebih dari 1.000 pesan atau 1 MB per detik"
+        ),
+    ),
+    (
+        Reason::Limit(Limit::Disk),
+        text!(
+            "saved more than the 1 MB that its disk holds",
+            "menyimpan lebih dari 1 MB, kapasitas disknya"
+        ),
+    ),
+    (
+        Reason::Limit(Limit::Timers),
+        text!("had more than 1,000 timers running", "menjalankan lebih dari 1.000 timer sekaligus"),
+    ),
+    (
+        Reason::Limit(Limit::Fields),
+        text!(
+            "showed more than 32 fields or 100,000 log entries",
+            "menampilkan lebih dari 32 field atau 100.000 entri log"
+        ),
+    ),
 ];
 
 impl Language {
     /// Says what a check has found. The user's own names and values stay as they are.
     #[must_use]
     pub fn finding(self, finding: &Finding, names: Names) -> String {
-        match self {
-            Self::English => finding.sentence(names),
-            Self::Indonesian => in_indonesian(finding, names),
+        let name = |node: &NodeId| names.name(*node);
+        match finding {
+            Finding::Halted { node, halt } => {
+                let (node, stopped) = (name(node), self.halt(halt));
+                // Translators: {stopped} is a predicate, such as "used up its 16 MB of memory".
+                say!(self, "{node} {stopped}.", "{node} {stopped}.")
+            }
+            Finding::TooManyEchoes { sent, allowed, requests, open } => say!(
+                self,
+                "n1 sent {sent} messages to n2, where the budget allowed {allowed}. Requests so \
+                 far: {requests}; still without a reply: {open}.",
+                "n1 mengirim {sent} pesan ke n2, padahal anggarannya {allowed}. Permintaan sejauh \
+                 ini: {requests}; yang belum dibalas: {open}.",
+            ),
+            Finding::WrongToken { id, token, expected } => say!(
+                self,
+                "n1 answered request {id} with the token {token}, but n2's token for its text is \
+                 \"{expected}\".",
+                "n1 menjawab permintaan {id} dengan token {token}, padahal token n2 untuk teksnya \
+                 adalah \"{expected}\".",
+            ),
+            Finding::NoReply { id, arrived_us } => {
+                let ms = arrived_us / 1_000;
+                say!(
+                    self,
+                    "n1 got request {id} at {ms} ms, and had sent no reply 5 s after the last \
+                     fault.",
+                    "n1 menerima permintaan {id} pada {ms} ms, dan belum mengirim balasan 5 s \
+                     setelah gangguan terakhir.",
+                )
+            }
+            Finding::FieldMissing { node, field } => {
+                let node = name(node);
+                let kind = match *field {
+                    "role" => choose!(
+                        self,
+                        "\"follower\", \"candidate\" or \"leader\"",
+                        "\"follower\", \"candidate\", atau \"leader\""
+                    ),
+                    "log" => choose!(
+                        self,
+                        "an array whose entries each have a term of 1 or more",
+                        "array yang tiap entrinya punya term 1 atau lebih"
+                    ),
+                    _ => choose!(self, "a whole number from 0", "bilangan bulat mulai dari 0"),
+                };
+                // Translators: {kind} is a noun phrase, such as "a whole number from 0".
+                say!(
+                    self,
+                    "{node} does not show the field {field} as {kind}.",
+                    "{node} tidak menampilkan field {field} sebagai {kind}."
+                )
+            }
+            _ => Writer { language: self, names }.answer(finding),
         }
     }
 
     /// Names a finding in a few words, in lower case.
     #[must_use]
     pub const fn finding_title(self, finding: &Finding) -> &'static str {
-        let [english, indonesian] = match finding {
+        match finding {
             Finding::Halted { halt, .. } => match halt.reason {
                 Reason::Sandbox(Cause::Thrown(_) | Cause::Trap | Cause::NoEngine) => {
-                    ["the code stopped with an error", "kode berhenti karena galat"]
+                    choose!(self, "the code stopped with an error", "kode berhenti karena galat")
                 }
-                _ => ["the code reached a limit", "kode mencapai batas"],
+                _ => choose!(self, "the code reached a limit", "kode mencapai batas"),
             },
-            Finding::TooManyEchoes { .. } => ["too many messages", "terlalu banyak pesan"],
+            Finding::TooManyEchoes { .. } => {
+                choose!(self, "too many messages", "terlalu banyak pesan")
+            }
             Finding::WrongToken { .. }
             | Finding::NotLinearizable { .. }
             | Finding::TotalTooHigh { .. }
-            | Finding::NotProposed { .. } => ["a wrong answer", "jawaban yang salah"],
+            | Finding::NotProposed { .. } => choose!(self, "a wrong answer", "jawaban yang salah"),
             Finding::NoReply { .. } | Finding::Unserved { .. } => {
-                ["a request without a reply", "permintaan tanpa balasan"]
+                choose!(self, "a request without a reply", "permintaan tanpa balasan")
             }
             Finding::AppliedTwice { .. } => {
-                ["a write applied twice", "penulisan diterapkan dua kali"]
+                choose!(self, "a write applied twice", "penulisan diterapkan dua kali")
             }
-            Finding::TwoDecisions(_) => ["two decisions", "dua keputusan"],
+            Finding::TwoDecisions(_) => choose!(self, "two decisions", "dua keputusan"),
             Finding::NeverPosted { .. } => {
-                ["a value that nobody posted", "nilai yang tidak pernah diposting"]
+                choose!(self, "a value that nobody posted", "nilai yang tidak pernah diposting")
             }
             Finding::DeliveredTwice { .. } => {
-                ["a value delivered twice", "nilai disampaikan dua kali"]
+                choose!(self, "a value delivered twice", "nilai disampaikan dua kali")
             }
-            Finding::OutOfOrder { .. } => ["posts out of order", "urutan posting salah"],
+            Finding::OutOfOrder { .. } => {
+                choose!(self, "posts out of order", "urutan posting salah")
+            }
             Finding::OwnPostLate { .. } | Finding::NotDelivered { .. } => {
-                ["a value not delivered", "nilai tidak disampaikan"]
+                choose!(self, "a value not delivered", "nilai tidak disampaikan")
             }
-            Finding::FieldMissing { .. } => ["a field is missing", "ada field yang kurang"],
-            Finding::TwoLeaders { .. } => ["two leaders in one term", "dua leader dalam satu term"],
+            Finding::FieldMissing { .. } => {
+                choose!(self, "a field is missing", "ada field yang kurang")
+            }
+            Finding::TwoLeaders { .. } => {
+                choose!(self, "two leaders in one term", "dua leader dalam satu term")
+            }
             Finding::MinorityLeader { .. } => {
-                ["a leader without a majority", "leader tanpa mayoritas"]
+                choose!(self, "a leader without a majority", "leader tanpa mayoritas")
             }
-            Finding::NoStableLeader(_) => ["no stable leader", "tidak ada leader yang stabil"],
+            Finding::NoStableLeader(_) => {
+                choose!(self, "no stable leader", "tidak ada leader yang stabil")
+            }
             Finding::CommitBeyondLog { .. } | Finding::CommitWithoutLeader { .. } => {
-                ["a commit that came too early", "commit yang terlalu dini"]
+                choose!(self, "a commit that came too early", "commit yang terlalu dini")
             }
-            Finding::TermBehindLog { .. } => ["a term behind the log", "term tertinggal dari log"],
+            Finding::TermBehindLog { .. } => {
+                choose!(self, "a term behind the log", "term tertinggal dari log")
+            }
             Finding::CommitsDiffer { .. } => {
-                ["committed entries differ", "entri yang di-commit berbeda"]
+                choose!(self, "committed entries differ", "entri yang di-commit berbeda")
             }
             Finding::CommitCanBeLost { .. } => {
-                ["a committed entry can be lost", "entri yang di-commit bisa hilang"]
+                choose!(self, "a committed entry can be lost", "entri yang di-commit bisa hilang")
             }
             Finding::WriteNotCommitted { .. } => {
-                ["an answered write is not committed", "penulisan yang dijawab belum di-commit"]
+                choose!(
+                    self,
+                    "an answered write is not committed",
+                    "penulisan yang dijawab belum di-commit"
+                )
             }
-        };
-        choose!(self, english, indonesian)
+        }
     }
 
     /// Says how a server's code has stopped, as the rest of a sentence that begins with its name.
@@ -99,187 +228,369 @@ impl Language {
 
     /// Does the same for the English predicate of a reason, which is all that a trace event has.
     pub(crate) fn stop(self, predicate: &str, line: Option<u64>) -> String {
-        let translated = || {
-            let thrown = Reason::Sandbox(Cause::Thrown(String::new())).predicate();
-            if let Some(error) = predicate.strip_prefix(&thrown) {
-                return Some(format!("berhenti dengan {error}"));
-            }
+        let thrown = Reason::Sandbox(Cause::Thrown(String::new())).predicate();
+        let stopped = if let Some(error) = predicate.strip_prefix(&thrown) {
+            // Translators: This follows a server's name. {error} is a JavaScript error message.
+            say!(self, "stopped with {error}", "berhenti dengan {error}")
+        } else {
             let known = REASONS.into_iter().find(|(reason, _)| reason.predicate() == predicate);
-            known.map(|(_, text)| text.to_owned())
+            known.map_or(predicate, |(_, text)| self.translate(text)).to_owned()
         };
-        let text = choose!(self, None, translated()).unwrap_or_else(|| predicate.to_owned());
         match line {
-            Some(line) => say!(self, "{text} (line {line})", "{text} (baris {line})"),
-            None => text,
+            Some(line) => say!(self, "{stopped} (line {line})", "{stopped} (baris {line})"),
+            None => stopped,
         }
     }
 }
 
-fn in_indonesian(finding: &Finding, names: Names) -> String {
-    let language = Language::Indonesian;
-    let name = |node: &NodeId| names.name(*node);
-    let list =
-        |nodes: &NodeSet| language.list(&nodes.iter().map(|it| name(&it)).collect::<Vec<_>>());
-    match finding {
-        Finding::Halted { node, halt } => format!("{} {}.", name(node), language.halt(halt)),
-        Finding::TooManyEchoes { sent, allowed, requests, open } => format!(
-            "n1 mengirim {sent} pesan ke n2, padahal anggarannya {allowed}. Permintaan sejauh \
-             ini: {requests}; yang belum dibalas: {open}."
-        ),
-        Finding::WrongToken { id, token, expected } => format!(
-            "n1 menjawab permintaan {id} dengan token {token}, padahal token n2 untuk teksnya \
-             adalah \"{expected}\"."
-        ),
-        Finding::NoReply { id, arrived_us } => format!(
-            "n1 menerima permintaan {id} pada {} ms, dan belum mengirim balasan 5 s setelah \
-             gangguan terakhir.",
-            arrived_us / 1_000
-        ),
-        Finding::NotLinearizable { wrong, others } => {
-            let others: Vec<_> = others.iter().map(|other| clause(other, names)).collect();
-            let because = if others.is_empty() { "" } else { ", mengingat " };
-            format!(
-                "{}. Tidak ada urutan permintaan yang menjelaskannya{because}{}.",
-                clause(wrong, names),
-                language.listed(&others)
-            )
-        }
-        Finding::TotalTooHigh { wrong, sum } => {
-            format!(
-                "{}, padahal jumlah semua permintaan sejauh ini hanya {sum}.",
-                clause(wrong, names)
-            )
-        }
-        Finding::AppliedTwice { read, write } => {
-            format!("{}, padahal \"{write}\" hanya ditulis sekali.", clause(read, names))
-        }
-        Finding::NotProposed { client, value } => {
-            format!("{} diberi tahu keputusan {value}, yang tidak pernah diusulkan.", name(client))
-        }
-        Finding::TwoDecisions([(first, one), (second, other)]) => format!(
-            "{} menjawab bahwa {one} diputuskan, lalu {} menjawab {other}.",
-            name(first),
-            name(second)
-        ),
-        Finding::Unserved { client, down, roles } => format!(
-            "{} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan dan {}.{}",
-            name(client),
-            if down.is_empty() {
-                "semua server hidup".to_owned()
-            } else {
-                format!("hanya {} yang mati", list(down))
-            },
-            roles_sentence(roles, names)
-        ),
-        Finding::NeverPosted { node, value } => {
-            format!("{} menyampaikan {value}, yang tidak pernah diposting.", name(node))
-        }
-        Finding::DeliveredTwice { node, value } => {
-            format!("{} menyampaikan {value} untuk kedua kalinya.", name(node))
-        }
-        Finding::OutOfOrder { node, value, origin, earlier } => format!(
-            "{} menyampaikan {value} sebelum {earlier}, padahal {} sudah punya {earlier} saat \
-             {value} diposting di sana.",
-            name(node),
-            name(origin)
-        ),
-        Finding::OwnPostLate { node, value } => {
-            format!(
-                "{} belum menyampaikan postingnya sendiri, {value}, setelah 100 ms.",
-                name(node)
-            )
-        }
-        Finding::NotDelivered { node, value, origin, has_crashed, by } => format!(
-            "{value} diposting di {}{}. {} belum menyampaikannya 5 s setelah gangguan \
-             terakhir{}{}.",
-            name(origin),
-            if *has_crashed { ", yang kemudian crash" } else { "" },
-            name(node),
-            if by.is_empty() { "" } else { ", tidak seperti " },
-            list(by)
-        ),
-        Finding::FieldMissing { node, field } => {
-            let kind = match *field {
-                "role" => "\"follower\", \"candidate\", atau \"leader\"",
-                "log" => "array yang tiap entrinya punya term 1 atau lebih",
-                _ => "bilangan bulat mulai dari 0",
-            };
-            format!("{} tidak menampilkan field {field} sebagai {kind}.", name(node))
-        }
-        Finding::TwoLeaders { term, nodes: [first, second] } => format!(
-            "{} menjadi leader di term {term}, padahal {} sudah menjadi leader di term itu.",
-            name(second),
-            name(first)
-        ),
-        Finding::MinorityLeader { node, term, heard } => format!(
-            "{} menjadi leader di term {term}, padahal di term itu ia {}{}: bukan mayoritas.",
-            name(node),
-            if heard.is_empty() { "tidak mendengar siapa pun" } else { "hanya mendengar " },
-            list(heard)
-        ),
-        Finding::NoStableLeader(roles) => format!(
-            "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan semua \
-             server hidup di term-nya.{}",
-            roles_sentence(roles, names)
-        ),
-        Finding::TermBehindLog { node, term, entry_term } => format!(
-            "{} berada di term {term}, padahal log-nya sudah memuat entri dari term {entry_term}.",
-            name(node)
-        ),
-        Finding::CommitBeyondLog { node, commit, length } => format!(
-            "{} menampilkan entri {commit} sebagai sudah di-commit, padahal panjang log-nya \
-             {length}.",
-            name(node)
-        ),
-        Finding::CommitsDiffer { index, entries: [(first, one), (second, other)] } => format!(
-            "{} meng-commit {one} di indeks {index}, lalu {} meng-commit {other} di sana.",
-            name(first),
-            name(second)
-        ),
-        Finding::CommitWithoutLeader { node, index } => format!(
-            "{} bukan leader, tetapi meng-commit entri {index} sebelum leader mana pun.",
-            name(node)
-        ),
-        Finding::CommitCanBeLost { index, term, by, in_term, node, voters, loss } => {
-            let loss = loss.map(|Loss { node, time_us, is_restart }| {
-                let verb = if is_restart { "restart tanpa" } else { "menghapus" };
-                format!(" {} {verb} entri itu pada {} ms.", name(&node), time_us / 1_000)
-            });
-            format!(
-                "Di term {in_term}, {} meng-commit entri {index} dari term {term}.{} Sekarang {} \
-                 tidak memilikinya, dan bisa dipilih oleh {}.",
-                name(by),
-                loss.unwrap_or_default(),
-                name(node),
-                list(voters)
-            )
-        }
-        Finding::WriteNotCommitted { client, server, request } => format!(
-            "{} menjawab {request} dari {}, tetapi nilai itu tidak ada di entri yang sudah \
-             di-commit pada log server mana pun.",
-            name(server),
-            name(client)
-        ),
-    }
+/// A writer of the findings' sentences. Each method passes on the findings that are not its own.
+#[derive(Clone, Copy)]
+struct Writer {
+    language: Language,
+    names: Names,
 }
 
-fn clause(exchange: &Exchange, names: Names) -> String {
-    let asked = format!("{} dari {}", exchange.request, names.name(exchange.client));
-    let from = exchange.asked_us / 1_000;
-    match (&exchange.answer, exchange.answered_us.map(|time_us| time_us / 1_000)) {
-        (Some(answer), Some(ms)) => format!("{asked} ({from}–{ms} ms) menghasilkan {answer}"),
-        (None, Some(ms)) => format!("{asked} ({from}–{ms} ms) selesai"),
-        (_, None) => format!("{asked} (sejak {from} ms) tidak dibalas"),
+impl Writer {
+    /// Describes a wrong answer.
+    fn answer(self, finding: &Finding) -> String {
+        let language = self.language;
+        match finding {
+            Finding::NotLinearizable { wrong, others } if others.is_empty() => {
+                let wrong = self.clause(wrong);
+                // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
+                say!(
+                    language,
+                    "{wrong}, which no order of the requests explains.",
+                    "{wrong}. Tidak ada urutan permintaan yang menjelaskannya.",
+                )
+            }
+            Finding::NotLinearizable { wrong, others } => {
+                let others: Vec<_> = others.iter().map(|other| self.clause(other)).collect();
+                let (wrong, others) = (self.clause(wrong), language.listed(&others));
+                // Translators: {wrong} is a clause about a request, and {others} a list of them.
+                say!(
+                    language,
+                    "{wrong}. No order of the requests explains that, given that {others}.",
+                    "{wrong}. Tidak ada urutan permintaan yang menjelaskannya, mengingat {others}.",
+                )
+            }
+            Finding::TotalTooHigh { wrong, sum } => {
+                let wrong = self.clause(wrong);
+                // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
+                say!(
+                    language,
+                    "{wrong}, but all requests so far add up to only {sum}.",
+                    "{wrong}, padahal jumlah semua permintaan sejauh ini hanya {sum}.",
+                )
+            }
+            Finding::AppliedTwice { read, write } => {
+                let wrong = self.clause(read);
+                // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
+                say!(
+                    language,
+                    "{wrong}, but \"{write}\" was written only once.",
+                    "{wrong}, padahal \"{write}\" hanya ditulis sekali.",
+                )
+            }
+            Finding::NotProposed { client, value } => {
+                let client = self.name(*client);
+                say!(
+                    language,
+                    "{client} was told the decision {value}, which nobody had proposed.",
+                    "{client} diberi tahu keputusan {value}, yang tidak pernah diusulkan.",
+                )
+            }
+            Finding::TwoDecisions([(first, one), (second, other)]) => {
+                let (first, second) = (self.name(*first), self.name(*second));
+                // Translators: {first} and {second} are servers. {one} and {other} are values.
+                say!(
+                    language,
+                    "{first} answered that {one} was decided, and later {second} answered {other}.",
+                    "{first} menjawab bahwa {one} diputuskan, lalu {second} menjawab {other}.",
+                )
+            }
+            _ => self.delivery(finding),
+        }
     }
-}
 
-/// Says in Indonesian which roles and terms the servers show, after a space, if they show any.
-fn roles_sentence(roles: &[(NodeId, State, u64)], names: Names) -> String {
-    let clause = |(node, role, term): &(NodeId, State, u64)| {
-        format!("{} {} di term {term}", names.name(*node), role.name())
-    };
-    let clauses = roles.iter().map(clause).collect::<Vec<_>>().join(", ");
-    if roles.is_empty() { clauses } else { format!(" Sekarang: {clauses}.") }
+    /// Describes a broadcast that went wrong.
+    fn delivery(self, finding: &Finding) -> String {
+        let language = self.language;
+        match finding {
+            Finding::NeverPosted { node, value } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} delivered {value}, which nobody had posted.",
+                    "{node} menyampaikan {value}, yang tidak pernah diposting.",
+                )
+            }
+            Finding::DeliveredTwice { node, value } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} delivered {value} a second time.",
+                    "{node} menyampaikan {value} untuk kedua kalinya.",
+                )
+            }
+            Finding::OutOfOrder { node, value, origin, earlier } => {
+                let (node, origin) = (self.name(*node), self.name(*origin));
+                say!(
+                    language,
+                    "{node} delivered {value} before {earlier}, but {origin} already had \
+                     {earlier} when {value} was posted there.",
+                    "{node} menyampaikan {value} sebelum {earlier}, padahal {origin} sudah punya \
+                     {earlier} saat {value} diposting di sana.",
+                )
+            }
+            Finding::OwnPostLate { node, value } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} had not delivered its own post {value} after 100 ms.",
+                    "{node} belum menyampaikan postingnya sendiri, {value}, setelah 100 ms.",
+                )
+            }
+            Finding::NotDelivered { node, value, origin, has_crashed, by } => {
+                let (node, origin, others) = (self.name(*node), self.name(*origin), self.list(*by));
+                let posted = if *has_crashed {
+                    say!(
+                        language,
+                        "{value} was posted at {origin}, which then crashed.",
+                        "{value} diposting di {origin}, yang kemudian crash.",
+                    )
+                } else {
+                    say!(
+                        language,
+                        "{value} was posted at {origin}.",
+                        "{value} diposting di {origin}.",
+                    )
+                };
+                let missed = if by.is_empty() {
+                    say!(
+                        language,
+                        "{node} had not delivered it 5 s after the last fault.",
+                        "{node} belum menyampaikannya 5 s setelah gangguan terakhir.",
+                    )
+                } else {
+                    say!(
+                        language,
+                        "{node} had not delivered it 5 s after the last fault, unlike {others}.",
+                        "{node} belum menyampaikannya 5 s setelah gangguan terakhir, tidak \
+                         seperti {others}.",
+                    )
+                };
+                sentences([posted, missed])
+            }
+            _ => self.leadership(finding),
+        }
+    }
+
+    /// Describes a wrong or a missing leader.
+    fn leadership(self, finding: &Finding) -> String {
+        let language = self.language;
+        match finding {
+            Finding::Unserved { client, down, roles } => {
+                let (client, servers) = (self.name(*client), self.list(*down));
+                let unserved = if down.is_empty() {
+                    say!(
+                        language,
+                        "{client} got no reply for 5 s, with no faults and all servers up.",
+                        "{client} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan \
+                         dan semua server hidup.",
+                    )
+                } else {
+                    say!(
+                        language,
+                        "{client} got no reply for 5 s, with no faults and only {servers} down.",
+                        "{client} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan \
+                         dan hanya {servers} yang mati.",
+                    )
+                };
+                sentences([unserved, self.roles(roles)])
+            }
+            Finding::TwoLeaders { term, nodes: [first, second] } => {
+                let (first, second) = (self.name(*first), self.name(*second));
+                say!(
+                    language,
+                    "{second} became leader in term {term}, in which {first} had already been \
+                     leader.",
+                    "{second} menjadi leader di term {term}, padahal {first} sudah menjadi leader \
+                     di term itu.",
+                )
+            }
+            Finding::MinorityLeader { node, term, heard } if heard.is_empty() => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} became leader in term {term}, in which it had heard from nobody: no \
+                     majority.",
+                    "{node} menjadi leader di term {term}, padahal di term itu ia tidak mendengar \
+                     siapa pun: bukan mayoritas.",
+                )
+            }
+            Finding::MinorityLeader { node, term, heard } => {
+                let (node, others) = (self.name(*node), self.list(*heard));
+                say!(
+                    language,
+                    "{node} became leader in term {term}, in which it had heard from only \
+                     {others}: no majority.",
+                    "{node} menjadi leader di term {term}, padahal di term itu ia hanya mendengar \
+                     {others}: bukan mayoritas.",
+                )
+            }
+            Finding::NoStableLeader(roles) => {
+                let unstable = say!(
+                    language,
+                    "For 5 s without faults, no leader lasted a second with all running servers \
+                     in its term.",
+                    "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan \
+                     semua server hidup di term-nya.",
+                );
+                sentences([unstable, self.roles(roles)])
+            }
+            _ => self.log(finding),
+        }
+    }
+
+    /// Describes an unsafe log or commit.
+    fn log(self, finding: &Finding) -> String {
+        let language = self.language;
+        match finding {
+            Finding::TermBehindLog { node, term, entry_term } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} is in term {term}, but its log already holds an entry of term \
+                     {entry_term}.",
+                    "{node} berada di term {term}, padahal log-nya sudah memuat entri dari term \
+                     {entry_term}.",
+                )
+            }
+            Finding::CommitBeyondLog { node, commit, length } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} shows entry {commit} as committed, but its log has length {length}.",
+                    "{node} menampilkan entri {commit} sebagai sudah di-commit, padahal panjang \
+                     log-nya {length}.",
+                )
+            }
+            Finding::CommitsDiffer { index, entries: [(first, one), (second, other)] } => {
+                let (first, second) = (self.name(*first), self.name(*second));
+                // Translators: {first} and {second} are servers. {one} and {other} are entries.
+                say!(
+                    language,
+                    "{first} committed {one} at index {index}, and later {second} committed \
+                     {other} there.",
+                    "{first} meng-commit {one} di indeks {index}, lalu {second} meng-commit \
+                     {other} di sana.",
+                )
+            }
+            Finding::CommitWithoutLeader { node, index } => {
+                let node = self.name(*node);
+                say!(
+                    language,
+                    "{node} is not the leader, but committed entry {index} before any leader had.",
+                    "{node} bukan leader, tetapi meng-commit entri {index} sebelum leader mana \
+                     pun.",
+                )
+            }
+            Finding::CommitCanBeLost { index, term, by, in_term, node, voters, loss } => {
+                let (by, node, voters) = (self.name(*by), self.name(*node), self.list(*voters));
+                let committed = say!(
+                    language,
+                    "In term {in_term}, {by} committed entry {index} of term {term}.",
+                    "Di term {in_term}, {by} meng-commit entri {index} dari term {term}.",
+                );
+                let lacks = say!(
+                    language,
+                    "Now {node} lacks it, and could be elected by {voters}.",
+                    "Sekarang {node} tidak memilikinya, dan bisa dipilih oleh {voters}.",
+                );
+                sentences([committed, loss.map(|loss| self.loss(loss)).unwrap_or_default(), lacks])
+            }
+            Finding::WriteNotCommitted { client, server, request } => {
+                let (client, server) = (self.name(*client), self.name(*server));
+                say!(
+                    language,
+                    "{server} answered {client}'s {request}, but no committed entry of any \
+                     server's log holds that value.",
+                    "{server} menjawab {request} dari {client}, tetapi nilai itu tidak ada di \
+                     entri yang sudah di-commit pada log server mana pun.",
+                )
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Says how a server has lost an entry.
+    fn loss(self, Loss { node, time_us, is_restart }: Loss) -> String {
+        let (language, node, ms) = (self.language, self.name(node), time_us / 1_000);
+        if is_restart {
+            say!(
+                language,
+                "{node} restarted without it at {ms} ms.",
+                "{node} restart tanpa entri itu pada {ms} ms."
+            )
+        } else {
+            say!(
+                language,
+                "{node} removed it at {ms} ms.",
+                "{node} menghapus entri itu pada {ms} ms."
+            )
+        }
+    }
+
+    /// Describes a request and its answer in a clause.
+    fn clause(self, exchange: &Exchange) -> String {
+        let (language, client) = (self.language, self.name(exchange.client));
+        let (request, from) = (&exchange.request, exchange.asked_us / 1_000);
+        match (&exchange.answer, exchange.answered_us.map(|time_us| time_us / 1_000)) {
+            (Some(answer), Some(to)) => say!(
+                language,
+                "{client}'s {request} ({from}–{to} ms) returned {answer}",
+                "{request} dari {client} ({from}–{to} ms) menghasilkan {answer}"
+            ),
+            (None, Some(to)) => say!(
+                language,
+                "{client}'s {request} ({from}–{to} ms) was done",
+                "{request} dari {client} ({from}–{to} ms) selesai"
+            ),
+            (_, None) => say!(
+                language,
+                "{client}'s {request} (from {from} ms) had no reply",
+                "{request} dari {client} (sejak {from} ms) tidak dibalas"
+            ),
+        }
+    }
+
+    /// Says which roles and terms the servers show. The text is empty if they show none.
+    fn roles(self, roles: &[(NodeId, State, u64)]) -> String {
+        let language = self.language;
+        let clause = |(node, role, term): &(NodeId, State, u64)| {
+            let (node, role) = (self.name(*node), role.name());
+            say!(language, "{node} is {role} in term {term}", "{node} {role} di term {term}")
+        };
+        match roles.iter().map(clause).collect::<Vec<_>>().as_slice() {
+            [] => String::new(),
+            // Translators: {clause} is "n1 is leader in term 2".
+            [clause] => say!(language, "Now {clause}.", "Sekarang: {clause}."),
+            [others @ .., last] => {
+                let others = language.enumerated(others);
+                // Translators: {others} and {last} are clauses such as "n1 is leader in term 2".
+                say!(language, "Now {others} and {last}.", "Sekarang: {others}, {last}.")
+            }
+        }
+    }
+
+    const fn name(self, node: NodeId) -> NodeName {
+        self.names.name(node)
+    }
+
+    fn list(self, nodes: NodeSet) -> String {
+        self.language.list(&nodes.iter().map(|node| self.name(node)).collect::<Vec<_>>())
+    }
 }
 
 #[cfg(test)]
@@ -293,7 +604,79 @@ mod tests {
         assert_eq!(Language::English.halt(&halt), "stopped with Error: leader (line 3)");
         assert_eq!(Language::Indonesian.halt(&halt), "berhenti dengan Error: leader (baris 3)");
         for (reason, text) in REASONS {
-            assert_eq!(Language::Indonesian.halt(&Halt { reason, line: None }), text);
+            assert_eq!(Language::English.translate(text), reason.predicate());
+            let halt = Halt { reason, line: None };
+            assert_eq!(Language::Indonesian.halt(&halt), Language::Indonesian.translate(text));
+        }
+    }
+
+    /// Lists a finding for each sentence.
+    fn samples() -> Vec<Finding> {
+        let [node, origin, server, client] = [0, 1, 2, 3].map(NodeId);
+        let (a, b) = (|| "a".into(), || "b".into());
+        let asked = |answer, answered_us| Exchange {
+            client,
+            request: a(),
+            answer,
+            asked_us: 5_000,
+            answered_us,
+        };
+        let wrong = || asked(Some(b()), Some(9_000));
+        let mut all = vec![
+            Finding::Halted { node, halt: Halt { reason: Limit::Disk.into(), line: Some(3) } },
+            Finding::TooManyEchoes { sent: 9, allowed: 8, requests: 2, open: 1 },
+            Finding::WrongToken { id: 1, token: a(), expected: b() },
+            Finding::NoReply { id: 1, arrived_us: 5_000 },
+            Finding::NotLinearizable { wrong: wrong(), others: Vec::new() },
+            Finding::NotLinearizable {
+                wrong: wrong(),
+                others: vec![asked(None, Some(7_000)), asked(None, None)],
+            },
+            Finding::AppliedTwice { read: wrong(), write: a() },
+            Finding::TotalTooHigh { wrong: wrong(), sum: 4 },
+            Finding::NotProposed { client, value: a() },
+            Finding::TwoDecisions([(node, a()), (server, b())]),
+            Finding::NeverPosted { node, value: a() },
+            Finding::DeliveredTwice { node, value: a() },
+            Finding::OutOfOrder { node, value: a(), origin, earlier: b() },
+            Finding::OwnPostLate { node, value: a() },
+            Finding::TwoLeaders { term: 2, nodes: [node, server] },
+            Finding::TermBehindLog { node, term: 1, entry_term: 2 },
+            Finding::CommitBeyondLog { node, commit: 3, length: 2 },
+            Finding::CommitsDiffer { index: 1, entries: [(node, a()), (server, b())] },
+            Finding::CommitWithoutLeader { node, index: 2 },
+            Finding::WriteNotCommitted { client, server, request: a() },
+        ];
+        all.extend(["role", "log", "term"].map(|field| Finding::FieldMissing { node, field }));
+        for count in 0..4 {
+            let nodes: NodeSet = (0..count).map(NodeId).collect();
+            let roles: Vec<_> = nodes.iter().map(|node| (node, State::Follower, 2)).collect();
+            let is_odd = count % 2 == 1;
+            let loss = (count > 0).then_some(Loss { node, time_us: 5_000, is_restart: is_odd });
+            all.extend([
+                Finding::NoStableLeader(roles.clone()),
+                Finding::Unserved { client, down: nodes, roles },
+                Finding::NotDelivered { node, value: a(), origin, has_crashed: is_odd, by: nodes },
+                Finding::MinorityLeader { node, term: 2, heard: nodes },
+                Finding::CommitCanBeLost {
+                    index: 1,
+                    term: 2,
+                    by: server,
+                    in_term: 3,
+                    node,
+                    voters: nodes,
+                    loss,
+                },
+            ]);
+        }
+        all
+    }
+
+    #[test]
+    fn the_english_sentences_are_those_of_the_core() {
+        let names = Names { servers: 3, clients: 1, ..Names::default() };
+        for finding in samples() {
+            assert_eq!(Language::English.finding(&finding, names), finding.sentence(names));
         }
     }
 }

@@ -3,22 +3,22 @@
 use lockstep_core::scenario::Date;
 use lockstep_core::scenario::gallery::Incident;
 
-use crate::words::{Language, choose};
+use crate::words::{Language, Text, choose, say, text};
 
 /// The months, in short.
-const MONTHS: [[&str; 2]; 12] = [
-    ["Jan", "Jan"],
-    ["Feb", "Feb"],
-    ["Mar", "Mar"],
-    ["Apr", "Apr"],
-    ["May", "Mei"],
-    ["Jun", "Jun"],
-    ["Jul", "Jul"],
-    ["Aug", "Agu"],
-    ["Sep", "Sep"],
-    ["Oct", "Okt"],
-    ["Nov", "Nov"],
-    ["Dec", "Des"],
+const MONTHS: [Text; 12] = [
+    text!("Jan", "Jan", context = "month"),
+    text!("Feb", "Feb", context = "month"),
+    text!("Mar", "Mar", context = "month"),
+    text!("Apr", "Apr", context = "month"),
+    text!("May", "Mei", context = "month"),
+    text!("Jun", "Jun", context = "month"),
+    text!("Jul", "Jul", context = "month"),
+    text!("Aug", "Agu", context = "month"),
+    text!("Sep", "Sep", context = "month"),
+    text!("Oct", "Okt", context = "month"),
+    text!("Nov", "Nov", context = "month"),
+    text!("Dec", "Des", context = "month"),
 ];
 
 impl Language {
@@ -26,8 +26,9 @@ impl Language {
     #[must_use]
     pub fn date(self, date: Date) -> String {
         let (year, month, day) = date.parts();
-        let month = MONTHS[usize::from(month) - 1][self as usize];
-        format!("{day} {month} {year}")
+        let month = self.translate(MONTHS[usize::from(month) - 1]);
+        // Translators: {month} is a month's short name, such as "Dec".
+        say!(self, "{day} {month} {year}", "{day} {month} {year}")
     }
 
     /// An incident: its headline, what its run asks, and what to look at.

@@ -7,7 +7,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::liar::Edit;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 /// The letters of a liar's first and second copy.
 pub(crate) const COPIES: [&str; 2] = ["a", "b"];
@@ -40,12 +40,14 @@ impl Language {
         let concerned = self.concerned(check, failure, names);
         if !is_agreement(check) {
             let check = self.check(check);
+            // Translators: {concerned} lists nodes, and may add a term or an entry.
             return say!(
                 self,
                 "“{check}” was violated at {time} s ({concerned})",
                 "“{check}” dilanggar pada {time} s ({concerned})"
             );
         }
+        // Translators: {concerned} lists nodes, and may add a term or an entry.
         say!(
             self,
             "Honest servers disagreed at {time} s ({concerned})",
@@ -61,17 +63,17 @@ impl Language {
     ) -> Option<String> {
         let (check, failure) = main_failure_by_liars(reports)?;
         let harm = self.harm_by_liars(check, failure, names);
-        Some(format!("{harm}. {}", self.assumption(Assumption::TooManyLiars)))
+        Some(sentences([&self.with_full_stop(&harm), self.assumption(Assumption::TooManyLiars)]))
     }
 
     /// Says who lies now, and how. The text is empty if no server lies.
     pub(crate) fn lies(self, liars: &[LiarView]) -> String {
-        let sentences = liars.iter().flat_map(|liar| {
+        let lies = liars.iter().flat_map(|liar| {
             let twin = liar.sides.as_ref().map(|sides| self.twin(liar.name, sides));
             let edit = liar.edit.filter(|_| twin.is_none() || !liar.towards.is_empty());
             twin.into_iter().chain(edit.map(|edit| self.tamper(liar.name, edit, &liar.towards)))
         });
-        sentences.collect::<Vec<_>>().join(" ")
+        sentences(lies)
     }
 
     /// Returns the label of the button that makes a server lie, or stop if it `is_lying`.
@@ -92,6 +94,7 @@ impl Language {
     pub(crate) fn twin(self, liar: NodeName, sides: &[Vec<NodeName>; 2]) -> String {
         let [a, b] = [0, 1].map(|copy| copy_name(liar, copy));
         let [first, second] = sides.each_ref().map(|side| self.side(side));
+        // Translators: {a} and {b} are the copies' names. {first} and {second} list nodes.
         say!(
             self,
             "{liar} lies: its copy {a} talks to {first}, and {b} to {second}.",

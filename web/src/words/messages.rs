@@ -37,24 +37,28 @@ impl Language {
     pub const fn message_kind(self, kind: MessageKind) -> &'static str {
         match kind {
             MessageKind::VoteRequest => choose!(self, "vote request", "permintaan suara"),
-            MessageKind::VoteGranted => choose!(self, "vote", "suara diberikan"),
+            MessageKind::VoteGranted => {
+                choose!(self, "vote", "suara diberikan", context = "message")
+            }
             MessageKind::VoteRefused => choose!(self, "vote refused", "suara ditolak"),
             MessageKind::Heartbeat => choose!(self, "heartbeat", "heartbeat"),
-            MessageKind::Entries => choose!(self, "entries", "entri"),
+            MessageKind::Entries => choose!(self, "entries", "entri", context = "message"),
             MessageKind::Accepted => choose!(self, "acknowledgement", "konfirmasi"),
             MessageKind::Refused => choose!(self, "entries refused", "entri ditolak"),
-            MessageKind::Request => choose!(self, "request", "permintaan"),
-            MessageKind::Answer => choose!(self, "answer", "jawaban"),
-            MessageKind::Redirect => choose!(self, "redirect", "pengalihan"),
+            MessageKind::Request => choose!(self, "request", "permintaan", context = "message"),
+            MessageKind::Answer => choose!(self, "answer", "jawaban", context = "message"),
+            MessageKind::Redirect => choose!(self, "redirect", "pengalihan", context = "message"),
             MessageKind::PreVoteRequest => {
                 choose!(self, "pre-vote request", "permintaan pre-vote")
             }
-            MessageKind::PreVoteGranted => choose!(self, "pre-vote", "pre-vote diberikan"),
+            MessageKind::PreVoteGranted => {
+                choose!(self, "pre-vote", "pre-vote diberikan", context = "message")
+            }
             MessageKind::PreVoteRefused => choose!(self, "pre-vote refused", "pre-vote ditolak"),
             MessageKind::Snapshot => choose!(self, "snapshot", "snapshot"),
             MessageKind::TimeoutNow => choose!(self, "campaign now", "segera berkampanye"),
-            MessageKind::Access => choose!(self, "access", "akses"),
-            MessageKind::Allowed => choose!(self, "allowed", "diizinkan"),
+            MessageKind::Access => choose!(self, "access", "akses", context = "message"),
+            MessageKind::Allowed => choose!(self, "allowed", "diizinkan", context = "message"),
             MessageKind::Barred => choose!(self, "refused by the store", "ditolak penyimpanan"),
             MessageKind::Issued => choose!(self, "token issued", "token diterbitkan"),
             MessageKind::LineRequest
@@ -70,15 +74,15 @@ impl Language {
             | MessageKind::Lease
             | MessageKind::LinkAck => self.coherence_kind(kind),
             MessageKind::Want => choose!(self, "fetch request", "minta pesan"),
-            MessageKind::Delivery => choose!(self, "delivery", "pengiriman"),
+            MessageKind::Delivery => choose!(self, "delivery", "pengiriman", context = "message"),
             MessageKind::Receipt => {
                 choose!(self, "ack, refusal or extension", "ack, tolak, atau perpanjang")
             }
-            MessageKind::Copy => choose!(self, "copies", "salinan"),
+            MessageKind::Copy => choose!(self, "copies", "salinan", context = "message"),
             MessageKind::Copied => choose!(self, "copies stored", "salinan tersimpan"),
-            MessageKind::Ring => "ring",
-            MessageKind::Ping => "ping",
-            MessageKind::PingAck => "ack",
+            MessageKind::Ring => choose!(self, "ring", "ring", context = "message"),
+            MessageKind::Ping => choose!(self, "ping", "ping", context = "message"),
+            MessageKind::PingAck => choose!(self, "ack", "ack", context = "message"),
             MessageKind::PingRequest => choose!(self, "ping request", "minta ping"),
             MessageKind::FullSync => choose!(self, "full sync", "sinkronisasi penuh"),
         }
@@ -89,17 +93,21 @@ impl Language {
     pub const fn message_word(self, kind: MessageKind) -> Option<&'static str> {
         Some(match kind {
             MessageKind::VoteRequest => choose!(self, "vote?", "suara?"),
-            MessageKind::PreVoteRequest => "pre-vote?",
-            MessageKind::VoteGranted | MessageKind::PreVoteGranted => choose!(self, "yes", "ya"),
-            MessageKind::VoteRefused | MessageKind::PreVoteRefused | MessageKind::Refused => {
-                choose!(self, "no", "tidak")
+            MessageKind::PreVoteRequest => choose!(self, "pre-vote?", "pre-vote?"),
+            MessageKind::VoteGranted | MessageKind::PreVoteGranted => {
+                choose!(self, "yes", "ya", context = "message")
             }
-            MessageKind::Entries => choose!(self, "entry", "entri"),
-            MessageKind::Request => choose!(self, "request", "permintaan"),
-            MessageKind::Answer => choose!(self, "answer", "jawaban"),
-            MessageKind::Snapshot => "snapshot",
-            MessageKind::TimeoutNow => choose!(self, "take over", "ambil alih"),
-            MessageKind::Ring => "ring",
+            MessageKind::VoteRefused | MessageKind::PreVoteRefused | MessageKind::Refused => {
+                choose!(self, "no", "tidak", context = "message")
+            }
+            MessageKind::Entries => choose!(self, "entry", "entri", context = "message"),
+            MessageKind::Request => choose!(self, "request", "permintaan", context = "message"),
+            MessageKind::Answer => choose!(self, "answer", "jawaban", context = "message"),
+            MessageKind::Snapshot => choose!(self, "snapshot", "snapshot"),
+            MessageKind::TimeoutNow => {
+                choose!(self, "take over", "ambil alih", context = "message")
+            }
+            MessageKind::Ring => choose!(self, "ring", "ring", context = "message"),
             _ => return None,
         })
     }
@@ -145,7 +153,9 @@ impl Language {
             LaneState::Down => Word::Down,
             LaneState::Paused => Word::Paused,
             LaneState::Client => Word::Client,
-            LaneState::Waiting => return choose!(self, "waiting", "menunggu"),
+            LaneState::Waiting => {
+                return choose!(self, "waiting", "menunggu", context = "node state");
+            }
             LaneState::Holding => return choose!(self, "holds a lock", "memegang lock"),
             LaneState::BackingOff => return choose!(self, "backing off", "mundur dulu"),
             LaneState::Serving => {
@@ -162,15 +172,23 @@ impl Language {
                 return choose!(self, "waiting to write", "menunggu izin menulis");
             }
             LaneState::GivingUp => return choose!(self, "releasing its copy", "melepas salinan"),
-            LaneState::Attacking => return choose!(self, "attacks", "menyerang"),
+            LaneState::Attacking => {
+                return choose!(self, "attacks", "menyerang", context = "node state");
+            }
             LaneState::StayingBack => return choose!(self, "stays back", "menahan diri"),
-            LaneState::Idle => return choose!(self, "idle", "tak ada tugas"),
+            LaneState::Idle => {
+                return choose!(self, "idle", "tak ada tugas", context = "node state");
+            }
             LaneState::Lined => return choose!(self, "messages waiting", "ada pesan menunggu"),
-            LaneState::Working => return choose!(self, "processing", "memproses"),
+            LaneState::Working => {
+                return choose!(self, "processing", "memproses", context = "node state");
+            }
             LaneState::Settling => {
                 return choose!(self, "taking over messages", "mengambil alih pesan");
             }
-            LaneState::Away => return choose!(self, "has left", "sudah keluar"),
+            LaneState::Away => {
+                return choose!(self, "has left", "sudah keluar", context = "node state");
+            }
             LaneState::Doubting => return choose!(self, "doubts a node", "meragukan node"),
             LaneState::Trusting => return choose!(self, "trusts all others", "percaya semua"),
             LaneState::Missing => {

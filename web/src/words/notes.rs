@@ -5,7 +5,7 @@ use lockstep_core::raft::note::{Topic, Unwillingness, VoteRefusal};
 use lockstep_core::sim::process::NodeId;
 
 use crate::words::situation::without_reason;
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, choose, plural, say, words};
 
 impl Language {
     pub(crate) fn note(self, names: Names, node: NodeId, note: &Note) -> String {
@@ -40,8 +40,10 @@ impl Language {
                 "{node} becomes a candidate in term {term} and votes for itself.",
                 "{node} menjadi candidate pada term {term} dan memilih dirinya sendiri.",
             ),
-            Note::BecameLeader { term, votes } => say!(
+            Note::BecameLeader { term, votes } => plural!(
                 self,
+                votes,
+                "{node} becomes the leader of term {term} with {votes} vote.",
                 "{node} becomes the leader of term {term} with {votes} votes.",
                 "{node} menjadi leader term {term} dengan {votes} suara.",
             ),
@@ -92,6 +94,7 @@ impl Language {
                 "{node} stores entries up to {index}.",
                 "{node} menyimpan entri sampai {index}.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Note::Truncated { from, .. } => say!(
                 self,
                 "{node} removes its entries from {from} on: they conflict with the leader's log.",
@@ -102,6 +105,7 @@ impl Language {
                 "{node} rejects entries: its log does not match at index {previous_index}.",
                 "{node} menolak entri: log-nya tidak cocok di indeks {previous_index}.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Note::Committed { index, .. } => say!(
                 self,
                 "{node} commits up to entry {index}: a majority stores it.",

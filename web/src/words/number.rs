@@ -5,7 +5,7 @@
 //! cannot be seen, equal texts let Yew skip an attribute, and the float formatter stays out of the
 //! program.
 
-use crate::words::Language;
+use crate::words::{Language, choose};
 
 /// A length with one decimal, as an SVG attribute takes it.
 #[must_use]
@@ -82,7 +82,8 @@ impl Language {
     /// A number that is written with a decimal point, as this language writes it: `1.8`, `1,8`.
     #[must_use]
     pub fn decimal(self, number: &str) -> String {
-        let sign = if self == Self::Indonesian { ',' } else { '.' };
+        let sign = choose!(self, ".", ",", context = "decimal separator");
+        let sign = sign.chars().next().unwrap_or('.');
         number.chars().map(|letter| if letter == '.' { sign } else { letter }).collect()
     }
 

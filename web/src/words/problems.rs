@@ -12,17 +12,21 @@ impl Language {
     #[must_use]
     pub fn problem(self, problem: &Problem) -> String {
         let (place, wrong) = (self.problem_place(&problem.place), self.wrong(&problem.wrong));
-        if place.is_empty() { wrong } else { format!("{place}: {wrong}") }
+        if place.is_empty() { wrong } else { self.with_label(&place, &wrong) }
     }
 
-    /// Says what would have been right, as the end of a clause; nothing if that is not known.
-    pub(crate) fn instead(self, possible: &[String]) -> String {
+    /// Adds to a problem's text what would have been right, if that is known.
+    pub(crate) fn suggesting(self, problem: &str, possible: &[String]) -> String {
         match possible {
-            [] => String::new(),
-            [one] => say!(self, "; did you mean “{one}”?", "; mungkin maksudnya “{one}”?"),
+            [] => problem.to_owned(),
+            [one] => say!(
+                self,
+                "{problem}; did you mean “{one}”?",
+                "{problem}; mungkin maksudnya “{one}”?"
+            ),
             several => {
-                let several = several.join(", ");
-                say!(self, "; possible: {several}", "; yang ada: {several}")
+                let names = self.enumerated(several);
+                say!(self, "{problem}; possible: {names}", "{problem}; yang ada: {names}")
             }
         }
     }
@@ -71,6 +75,7 @@ impl Language {
             }
             Wrong::TooLong(most, unit) => {
                 let unit = self.unit(*unit);
+                // Translators: {unit} is a text with the context "unit of a limit".
                 say!(self, "exceeds the limit of {most} {unit}", "melebihi batas {most} {unit}")
             }
             Wrong::TooManySteps(most) => {
@@ -102,16 +107,20 @@ impl Language {
 
     const fn unit(self, unit: Unit) -> &'static str {
         match unit {
-            Unit::Bytes => choose!(self, "bytes", "byte"),
-            Unit::Characters => choose!(self, "characters", "karakter"),
-            Unit::Choices => choose!(self, "choices", "tindakan"),
-            Unit::Branches => choose!(self, "branches", "cabang"),
-            Unit::Captions => choose!(self, "captions", "keterangan"),
-            Unit::Bookmarks => choose!(self, "bookmarks", "penanda"),
-            Unit::Answers => choose!(self, "answers", "jawaban"),
-            Unit::Conditions => choose!(self, "conditions", "kondisi"),
-            Unit::Configurations => choose!(self, "configurations", "konfigurasi"),
-            Unit::Faults => choose!(self, "faults", "gangguan"),
+            Unit::Bytes => choose!(self, "bytes", "byte", context = "unit of a limit"),
+            Unit::Characters => {
+                choose!(self, "characters", "karakter", context = "unit of a limit")
+            }
+            Unit::Choices => choose!(self, "choices", "tindakan", context = "unit of a limit"),
+            Unit::Branches => choose!(self, "branches", "cabang", context = "unit of a limit"),
+            Unit::Captions => choose!(self, "captions", "keterangan", context = "unit of a limit"),
+            Unit::Bookmarks => choose!(self, "bookmarks", "penanda", context = "unit of a limit"),
+            Unit::Answers => choose!(self, "answers", "jawaban", context = "unit of a limit"),
+            Unit::Conditions => choose!(self, "conditions", "kondisi", context = "unit of a limit"),
+            Unit::Configurations => {
+                choose!(self, "configurations", "konfigurasi", context = "unit of a limit")
+            }
+            Unit::Faults => choose!(self, "faults", "gangguan", context = "unit of a limit"),
         }
     }
 

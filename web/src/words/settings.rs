@@ -3,7 +3,7 @@
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::raft::setting::Setting;
 
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, choose, plural, say, words};
 
 impl Language {
     /// The name of a setting.
@@ -143,25 +143,25 @@ impl Language {
         match (setting, value) {
             (Setting::Sessions, 0) => choose!(
                 self,
-                " ∅ When off, session exactness is not applicable.",
-                " ∅ Jika mati, uji ketepatan sesi tidak berlaku.",
+                "∅ When off, session exactness is not applicable.",
+                "∅ Jika mati, uji ketepatan sesi tidak berlaku.",
             ),
             (Setting::Reads, 3) => choose!(
                 self,
-                " ∅ With local reads, read freshness and linearizability are not applicable.",
-                " ∅ Dengan pembacaan lokal, uji kesegaran dan linearizability tidak berlaku.",
+                "∅ With local reads, read freshness and linearizability are not applicable.",
+                "∅ Dengan pembacaan lokal, uji kesegaran dan linearizability tidak berlaku.",
             ),
             (Setting::CheckQuorum, 0) => choose!(
                 self,
-                " ∅ When off, leader stickiness (and, with a lease, read freshness) is not \
+                "∅ When off, leader stickiness (and, with a lease, read freshness) is not \
                  applicable.",
-                " ∅ Jika mati, uji kesetiaan pada leader (dan, dengan lease, kesegaran bacaan) \
+                "∅ Jika mati, uji kesetiaan pada leader (dan, dengan lease, kesegaran bacaan) \
                  tidak berlaku.",
             ),
             (Setting::TunedTimeouts, 1) => choose!(
                 self,
-                " ∅ When on, read freshness is not applicable with a lease.",
-                " ∅ Jika hidup, uji kesegaran bacaan tidak berlaku dengan lease.",
+                "∅ When on, read freshness is not applicable with a lease.",
+                "∅ Jika hidup, uji kesegaran bacaan tidak berlaku dengan lease.",
             ),
             _ => "",
         }
@@ -172,13 +172,19 @@ impl Language {
         match (setting, value) {
             (Setting::Reads, 0) => choose!(self, "through the log", "lewat log").to_owned(),
             (Setting::Reads, 1) => "ReadIndex".to_owned(),
-            (Setting::Reads, 2) => "lease".to_owned(),
-            (Setting::Reads, _) => choose!(self, "local", "lokal").to_owned(),
-            (Setting::SnapshotEvery, 0) => choose!(self, "never", "tidak pernah").to_owned(),
-            (Setting::SnapshotEvery, _) => say!(self, "{value} entries", "{value} entri"),
+            (Setting::Reads, 2) => choose!(self, "lease", "lease").to_owned(),
+            (Setting::Reads, _) => {
+                choose!(self, "local", "lokal", context = "value of a setting").to_owned()
+            }
+            (Setting::SnapshotEvery, 0) => {
+                choose!(self, "never", "tidak pernah", context = "value of a setting").to_owned()
+            }
+            (Setting::SnapshotEvery, _) => {
+                plural!(self, value, "{value} entry", "{value} entries", "{value} entri")
+            }
             (Setting::Pipeline, _) => value.to_string(),
-            (_, 0) => choose!(self, "off", "mati").to_owned(),
-            _ => choose!(self, "on", "hidup").to_owned(),
+            (_, 0) => choose!(self, "off", "mati", context = "value of a setting").to_owned(),
+            _ => choose!(self, "on", "hidup", context = "value of a setting").to_owned(),
         }
     }
 
@@ -206,6 +212,7 @@ impl Language {
         if compares {
             say!(self, "Compare with “{value}”", "Bandingkan dengan “{value}”")
         } else {
+            // Translators: A button that changes a setting to {value} from this moment on.
             say!(self, "Now {value}", "Kini {value}")
         }
     }

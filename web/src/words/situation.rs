@@ -3,28 +3,27 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::cluster::situation::{Remark, Situation};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 impl Language {
     /// The headline: the term, who leads it, how much is committed.
     #[must_use]
     pub fn headline(self, situation: &Situation) -> String {
         let Situation { term, leader, committed, .. } = situation;
-        let entries = match (self, committed) {
-            (Self::English, 1) => "1 entry".to_owned(),
-            (Self::English, count) => format!("{count} entries"),
-            (Self::Indonesian, count) => format!("{count} entri"),
-        };
         match leader {
-            Some(leader) => say!(
+            Some(leader) => plural!(
                 self,
-                "Term {term} · {leader} leads · {entries} committed",
-                "Term {term} · leader {leader} · {entries} di-commit",
+                *committed,
+                "Term {term} · {leader} leads · {committed} entry committed",
+                "Term {term} · {leader} leads · {committed} entries committed",
+                "Term {term} · leader {leader} · {committed} entri di-commit",
             ),
-            None => say!(
+            None => plural!(
                 self,
-                "Term {term} has no leader · {entries} committed",
-                "Term {term} tanpa leader · {entries} di-commit",
+                *committed,
+                "Term {term} has no leader · {committed} entry committed",
+                "Term {term} has no leader · {committed} entries committed",
+                "Term {term} tanpa leader · {committed} entri di-commit",
             ),
         }
     }
@@ -68,8 +67,12 @@ impl Language {
 
     fn trouble(self, remark: &Remark) -> String {
         match remark {
-            Remark::NoMajority { up, majority } => say!(
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
+            Remark::NoMajority { up, majority } => plural!(
                 self,
+                *majority,
+                "A majority needs {majority} member, with only {up} running: nothing can be \
+                 committed.",
                 "A majority needs {majority} members, with only {up} running: nothing can be \
                  committed.",
                 "Mayoritas butuh {majority} anggota, hanya {up} yang hidup: tidak ada yang bisa \
@@ -86,6 +89,7 @@ impl Language {
                 "{old} masih mengira dirinya leader, padahal {new} menjadi leader term yang lebih \
                  baru.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::MinorityLeader { leader, reaches, majority } => say!(
                 self,
                 "{leader} reaches {reaches} of the {majority} servers it needs: it cannot commit \
@@ -93,6 +97,7 @@ impl Language {
                 "{leader} menjangkau {reaches} dari {majority} server yang diperlukan: ia tak \
                  bisa meng-commit.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::CutOffCandidate { candidate, reaches, majority } => say!(
                 self,
                 "{candidate} reaches {reaches} of the {majority} servers it needs: it cannot win.",
@@ -107,6 +112,7 @@ impl Language {
         match remark {
             Remark::SplitVote { candidates } => {
                 let candidates = self.list(candidates);
+                // Translators: Keep the colon. The part after it is left out in a run with a bug.
                 say!(
                     self,
                     "{candidates} are candidates in the same term: the vote may split.",
@@ -129,6 +135,7 @@ impl Language {
 
     fn replication(self, remark: &Remark) -> String {
         match remark {
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::Conflict { follower, index } => say!(
                 self,
                 "{follower}'s log differs from the leader's from entry {index} on: it will be \
@@ -136,6 +143,7 @@ impl Language {
                 "Log {follower} berbeda dari log leader mulai entri {index}: bagian itu akan \
                  ditimpa.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::OldTermEntry { index, term } => say!(
                 self,
                 "A majority stores entry {index}, but it is from an earlier term ({term}): that \
@@ -143,6 +151,7 @@ impl Language {
                 "Mayoritas menyimpan entri {index}, tetapi dari term lama ({term}): itu belum \
                  cukup untuk commit.",
             ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::Replicating { index, copies, majority } => say!(
                 self,
                 "Entry {index} is not committed yet: the leader knows of {copies} of the \
@@ -170,30 +179,42 @@ impl Language {
         self.listed(&names.iter().map(ToString::to_string).collect::<Vec<_>>())
     }
 
-    /// Texts in a row.
+    /// Lists texts: "a, b and c".
     #[must_use]
     pub fn listed(self, names: &[String]) -> String {
-        let and = choose!(self, " and ", " dan ");
-        let mut text = String::new();
-        for (place, name) in names.iter().enumerate() {
-            text.push_str(match place {
-                0 => "",
-                _ if place + 1 == names.len() => and,
-                _ => ", ",
-            });
-            text.push_str(name);
+        match names {
+            [] => String::new(),
+            [only] => only.clone(),
+            [others @ .., last] => {
+                let others = self.enumerated(others);
+                // Translators: {others} is one item, or several with commas between them.
+                say!(self, "{others} and {last}", "{others} dan {last}", context = "list")
+            }
         }
-        text
+    }
+
+    /// Lists texts without a conjunction: "a, b, c".
+    pub(crate) fn enumerated(self, items: &[String]) -> String {
+        let join =
+            |first, second| say!(self, "{first}, {second}", "{first}, {second}", context = "list");
+        items.iter().cloned().reduce(join).unwrap_or_default()
+    }
+
+    /// Puts a label and a colon before a text.
+    pub(crate) fn with_label(self, label: &str, text: &str) -> String {
+        say!(self, "{label}: {text}", "{label}: {text}")
+    }
+
+    /// Ends a clause with a full stop.
+    pub(crate) fn with_full_stop(self, clause: &str) -> String {
+        say!(self, "{clause}.", "{clause}.")
     }
 }
 
-/// A sentence without what comes after its colon.
-pub(crate) fn without_reason(mut text: String) -> String {
-    if let Some(colon) = text.find(": ") {
-        text.truncate(colon);
-        text.push('.');
-    }
-    text
+/// Ends a sentence at its colon, which may be an East Asian one.
+pub(crate) fn without_reason(text: String) -> String {
+    let cut = |(colon, stop)| Some(format!("{}{stop}", text.split_once(colon)?.0));
+    [(": ", "."), ("：", "。")].into_iter().find_map(cut).unwrap_or(text)
 }
 
 #[cfg(test)]
@@ -253,6 +274,7 @@ mod tests {
             "n1 reaches 2 of the 3 servers it needs: it cannot commit anything."
         );
         assert_eq!(said(false), "n1 reaches 2 of the 3 servers it needs.");
+        assert_eq!(without_reason("n1 提交条目 3：多数派已存储。".to_owned()), "n1 提交条目 3。");
     }
 
     #[test]

@@ -1,70 +1,69 @@
 //! The gallery: what each scenario asks, and what there is to see in it.
 
-use lockstep_core::analysis::futures::Future;
 use lockstep_core::scenario::gallery::{Section, Story};
 
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, Text, choose, say, text, words};
 
-/// The branches of stories that are not called by a term of the field, which both languages share.
-const BRANCHES: [(&str, &str); 51] = [
-    ("1 copy", "1 salinan"),
-    ("2 confirmations", "2 konfirmasi"),
-    ("2 copies", "2 salinan"),
-    ("3 confirmations", "3 konfirmasi"),
-    ("5 deliveries", "5 pengiriman"),
-    ("Accepted", "Diterima"),
-    ("Answer at once", "Jawab langsung"),
-    ("Answer lost", "Jawaban hilang"),
-    ("Bounded", "Dibatasi"),
-    ("Crash caught", "Crash ditangkap"),
-    ("Cut off", "Terputus"),
-    ("Detection", "Deteksi"),
-    ("Effects once", "Efek sekali"),
-    ("Every effect", "Semua efek"),
-    ("Extension", "Perpanjangan"),
-    ("Fixed timeouts", "Timeout tetap"),
-    ("Hearsay", "Kata node lain"),
-    ("Helpers", "Dengan helper"),
-    ("Later crash", "Crash belakangan"),
-    ("Local", "Lokal"),
-    ("Lock kept", "Lock dipegang"),
-    ("Longer timeouts", "Timeout lebih lama"),
-    ("No PreVote", "Tanpa PreVote"),
-    ("No bound", "Tanpa batas"),
-    ("No extension", "Tanpa perpanjangan"),
-    ("No fencing", "Tanpa fencing"),
-    ("No helpers", "Tanpa helper"),
-    ("No limit", "Tanpa batas"),
-    ("One connection", "Satu koneksi"),
-    ("Own word", "Kata sendiri"),
-    ("Pause", "Jeda"),
-    ("Refused", "Ditolak"),
-    ("Released early", "Dilepas lebih awal"),
-    ("Request lost", "Permintaan hilang"),
-    ("Same timeouts", "Timeout sama"),
-    ("Sessions", "Sesi"),
-    ("Stall", "Tunda"),
-    ("Sync always", "Sync selalu"),
-    ("Sync every second", "Sync tiap detik"),
-    ("Time-out", "Timeout"),
-    ("Timeout 0.5 s", "Timeout 0,5 s"),
-    ("Tuned timeouts", "Timeout adaptif"),
-    ("Two connections", "Dua koneksi"),
-    ("Wait for a copy", "Tunggu salinan"),
-    ("Write back within 20 ms", "Write-back dalam 20 ms"),
-    ("n1 crashes", "n1 crash"),
-    ("n1 leads again", "n1 memimpin lagi"),
-    ("n2 elected", "n2 terpilih"),
-    ("n2 runs again", "n2 maju lagi"),
-    ("n2 stays out", "n2 tidak maju"),
-    ("n4 elected", "n4 terpilih"),
+/// The branches of stories that are not called by a term of the field, which all languages share.
+const BRANCHES: [Text; 51] = [
+    text!("1 copy", "1 salinan", context = "branch"),
+    text!("2 confirmations", "2 konfirmasi", context = "branch"),
+    text!("2 copies", "2 salinan", context = "branch"),
+    text!("3 confirmations", "3 konfirmasi", context = "branch"),
+    text!("5 deliveries", "5 pengiriman", context = "branch"),
+    text!("Accepted", "Diterima", context = "branch"),
+    text!("Answer at once", "Jawab langsung", context = "branch"),
+    text!("Answer lost", "Jawaban hilang", context = "branch"),
+    text!("Bounded", "Dibatasi", context = "branch"),
+    text!("Crash caught", "Crash ditangkap", context = "branch"),
+    text!("Cut off", "Terputus", context = "branch"),
+    text!("Detection", "Deteksi", context = "branch"),
+    text!("Effects once", "Efek sekali", context = "branch"),
+    text!("Every effect", "Semua efek", context = "branch"),
+    text!("Extension", "Perpanjangan", context = "branch"),
+    text!("Fixed timeouts", "Timeout tetap", context = "branch"),
+    text!("Hearsay", "Kata node lain", context = "branch"),
+    text!("Helpers", "Dengan helper", context = "branch"),
+    text!("Later crash", "Crash belakangan", context = "branch"),
+    text!("Local", "Lokal", context = "branch"),
+    text!("Lock kept", "Lock dipegang", context = "branch"),
+    text!("Longer timeouts", "Timeout lebih lama", context = "branch"),
+    text!("No PreVote", "Tanpa PreVote", context = "branch"),
+    text!("No bound", "Tanpa batas", context = "branch"),
+    text!("No extension", "Tanpa perpanjangan", context = "branch"),
+    text!("No fencing", "Tanpa fencing", context = "branch"),
+    text!("No helpers", "Tanpa helper", context = "branch"),
+    text!("No limit", "Tanpa batas", context = "branch"),
+    text!("One connection", "Satu koneksi", context = "branch"),
+    text!("Own word", "Kata sendiri", context = "branch"),
+    text!("Pause", "Jeda", context = "branch"),
+    text!("Refused", "Ditolak", context = "branch"),
+    text!("Released early", "Dilepas lebih awal", context = "branch"),
+    text!("Request lost", "Permintaan hilang", context = "branch"),
+    text!("Same timeouts", "Timeout sama", context = "branch"),
+    text!("Sessions", "Sesi", context = "branch"),
+    text!("Stall", "Tunda", context = "branch"),
+    text!("Sync always", "Sync selalu", context = "branch"),
+    text!("Sync every second", "Sync tiap detik", context = "branch"),
+    text!("Time-out", "Timeout", context = "branch"),
+    text!("Timeout 0.5 s", "Timeout 0,5 s", context = "branch"),
+    text!("Tuned timeouts", "Timeout adaptif", context = "branch"),
+    text!("Two connections", "Dua koneksi", context = "branch"),
+    text!("Wait for a copy", "Tunggu salinan", context = "branch"),
+    text!("Write back within 20 ms", "Write-back dalam 20 ms", context = "branch"),
+    text!("n1 crashes", "n1 crash", context = "branch"),
+    text!("n1 leads again", "n1 memimpin lagi", context = "branch"),
+    text!("n2 elected", "n2 terpilih", context = "branch"),
+    text!("n2 runs again", "n2 maju lagi", context = "branch"),
+    text!("n2 stays out", "n2 tidak maju", context = "branch"),
+    text!("n4 elected", "n4 terpilih", context = "branch"),
 ];
 
 /// The same of the branches that futures grow as.
-const FUTURES: [(&str, &str); 3] = [
-    (Future::OTHER_END, "Akhir lain"),
-    (Future::POSSIBLE, "Satu masa depan"),
-    (Future::FEARED, "Gagal"),
+const FUTURES: [Text; 3] = [
+    text!("Other end", "Akhir lain", context = "branch"),
+    text!("One future", "Satu masa depan", context = "branch"),
+    text!("Gone wrong", "Gagal", context = "branch"),
 ];
 
 /// Tells whether a story is the one that shows a planted bug.
@@ -76,11 +75,8 @@ impl Language {
     /// What a branch of a story is called; any other keeps the name that it was given.
     #[must_use]
     pub fn branch(self, name: &str) -> &str {
-        if self == Self::English {
-            return name;
-        }
-        let told = BRANCHES.iter().chain(&FUTURES).find(|(english, _)| *english == name);
-        told.map_or(name, |(_, indonesian)| indonesian)
+        let told = BRANCHES.iter().chain(&FUTURES).find(|it| Self::English.translate(**it) == name);
+        told.map_or(name, |text| self.translate(*text))
     }
 
     /// The title of the scenario that the page begins with.
@@ -565,6 +561,7 @@ impl Language {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lockstep_core::analysis::futures::Future;
     use std::collections::BTreeSet;
 
     #[test]
@@ -602,11 +599,17 @@ mod tests {
             names.chain([scenario.first]).collect::<Vec<_>>()
         });
         let named: BTreeSet<String> = named.collect();
-        let told = BRANCHES.map(|(english, _)| english);
+        let told = BRANCHES.map(|text| Language::English.translate(text));
         let known: BTreeSet<String> = told.into_iter().chain(terms).map(str::to_owned).collect();
         assert_eq!(named, known);
         assert_eq!(Language::Indonesian.branch("No bound"), "Tanpa batas");
         assert_eq!(Language::English.branch("No bound"), "No bound");
         assert_eq!(Language::Indonesian.branch("my own"), "my own");
+    }
+
+    #[test]
+    fn the_branches_of_futures_have_the_names_that_the_core_gives_them() {
+        let names = FUTURES.map(|text| Language::English.translate(text));
+        assert_eq!(names, [Future::OTHER_END, Future::POSSIBLE, Future::FEARED]);
     }
 }

@@ -13,7 +13,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::run::Run;
-use crate::words::{Language, words};
+use crate::words::{Language, sentences, words};
 
 /// The most steps that are searched for the protocol step before a row of disk syncs.
 const MAX_STEPS_BACK: u64 = 24;
@@ -196,7 +196,7 @@ impl Run {
         Some(Narrated {
             is_bare: !has_note,
             sentence: match chosen {
-                Some((_, chosen)) => format!("{chosen} {effect}"),
+                Some((_, chosen)) => sentences([chosen, effect]),
                 None => effect,
             },
             rule: rule.map(|rule| rule.text(language)),

@@ -25,36 +25,6 @@ pub struct Asked<'a> {
     pub answer: &'a str,
 }
 
-impl Asked<'_> {
-    /// Who does something, with what one does and what several do: "n1 leads", "n1 and n2 lead",
-    /// "nobody leads". In Indonesian the verb stays as it is.
-    #[must_use]
-    pub fn who(&self, [does, do_so, indonesian]: [&str; 3]) -> String {
-        let language = self.language;
-        match language.named(self.answer) {
-            None => say!(language, "nobody {does}", "tak ada yang {indonesian}"),
-            Some(who) if self.answer.contains(' ') => {
-                say!(language, "{who} {do_so}", "{who} {indonesian}")
-            }
-            Some(who) => say!(language, "{who} {does}", "{who} {indonesian}"),
-        }
-    }
-
-    /// How many there are, with the word for one and for several: "1 entry", "5 entries", "no
-    /// entries". In Indonesian the word stays as it is.
-    #[must_use]
-    pub fn how_many(&self, [one, several, indonesian]: [&str; 3]) -> String {
-        let Self { language, answer, .. } = *self;
-        match answer {
-            NOTHING => say!(language, "no {several}", "tidak ada {indonesian}"),
-            _ if answer.split(' ').next_back() == Some("1") => {
-                say!(language, "{answer} {one}", "{answer} {indonesian}")
-            }
-            _ => say!(language, "{answer} {several}", "{answer} {indonesian}"),
-        }
-    }
-}
-
 impl Language {
     /// A query as a question: "Who leads?"
     #[must_use]

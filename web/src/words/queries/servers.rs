@@ -3,7 +3,7 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, say};
+use crate::words::{choose, plural, say};
 
 impl Asked<'_> {
     /// A question about servers or the store, and what is answered to it.
@@ -13,7 +13,16 @@ impl Asked<'_> {
         match word {
             "leader" => [
                 choose!(language, "Who is the leader?", "Siapa leader-nya?").to_owned(),
-                self.who(["leads", "lead", "memimpin"]),
+                match language.named(answer) {
+                    None => say!(language, "nobody leads", "tak ada yang memimpin"),
+                    Some(who) => plural!(
+                        language,
+                        answer.split(' ').count(),
+                        "{who} leads",
+                        "{who} lead",
+                        "{who} memimpin"
+                    ),
+                },
             ],
             "role" => [say!(language, "What is {of}'s role?", "Apa peran {of}?"), self.role()],
             "voted" => [
@@ -28,7 +37,18 @@ impl Asked<'_> {
             "leaders" => [
                 choose!(language, "Who claims to be leader?", "Siapa yang mengaku leader?")
                     .to_owned(),
-                self.who(["claims to be leader", "claim to be leader", "mengaku leader"]),
+                match language.named(answer) {
+                    None => {
+                        say!(language, "nobody claims to be leader", "tak ada yang mengaku leader")
+                    }
+                    Some(who) => plural!(
+                        language,
+                        answer.split(' ').count(),
+                        "{who} claims to be leader",
+                        "{who} claim to be leader",
+                        "{who} mengaku leader"
+                    ),
+                },
             ],
             "voters" => [
                 say!(
@@ -36,9 +56,17 @@ impl Asked<'_> {
                     "According to {of}, who may vote?",
                     "Menurut {of}, siapa yang boleh memilih?"
                 ),
-                {
-                    let whom = self.who(["may vote", "may vote", "boleh memilih"]);
-                    say!(language, "according to {of}, {whom}", "menurut {of}, {whom}")
+                match language.named(answer) {
+                    None => say!(
+                        language,
+                        "according to {of}, nobody may vote",
+                        "menurut {of}, tak ada yang boleh memilih"
+                    ),
+                    Some(who) => say!(
+                        language,
+                        "according to {of}, {who} may vote",
+                        "menurut {of}, {who} boleh memilih"
+                    ),
                 },
             ],
             "snapshot" => [
@@ -73,22 +101,71 @@ impl Asked<'_> {
                 say!(language, "Which term is {of} in?", "Di term berapa {of}?"),
                 say!(language, "{of} is in term {answer}", "{of} di term {answer}"),
             ],
-            "entries" => [say!(language, "How long is {of}'s log?", "Berapa panjang log {of}?"), {
-                let entries = self.how_many(["entry", "entries", "entri"]);
-                say!(language, "{of}'s log has {entries}", "log {of} berisi {entries}")
-            }],
+            _ => self.of_logs(),
+        }
+    }
+
+    fn of_logs(&self) -> [String; 2] {
+        let Self { language, word, about: [of, ..], answer } = *self;
+        match word {
+            "entries" => [
+                say!(language, "How long is {of}'s log?", "Berapa panjang log {of}?"),
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "{of}'s log has no entries",
+                        "log {of} berisi tidak ada entri"
+                    ),
+                    _ => plural!(
+                        language,
+                        count(answer),
+                        "{of}'s log has {answer} entry",
+                        "{of}'s log has {answer} entries",
+                        "log {of} berisi {answer} entri"
+                    ),
+                },
+            ],
             "committed" => [
-                choose!(
+                say!(
                     language,
                     "How many entries are committed?",
-                    "Berapa entri yang sudah di-commit?",
-                )
-                .to_owned(),
-                self.how_many([
-                    "entry is committed",
-                    "entries are committed",
-                    "entri sudah di-commit",
-                ]),
+                    "Berapa entri yang sudah di-commit?"
+                ),
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "no entries are committed",
+                        "tidak ada entri sudah di-commit"
+                    ),
+                    _ => plural!(
+                        language,
+                        count(answer),
+                        "{answer} entry is committed",
+                        "{answer} entries are committed",
+                        "{answer} entri sudah di-commit"
+                    ),
+                },
+            ],
+            "copies" => [
+                say!(
+                    language,
+                    "How many servers store {of}'s request?",
+                    "Berapa server yang menyimpan permintaan {of}?"
+                ),
+                match answer {
+                    NOTHING => say!(
+                        language,
+                        "no servers store {of}'s request",
+                        "tidak ada server menyimpan permintaan {of}"
+                    ),
+                    _ => plural!(
+                        language,
+                        count(answer),
+                        "{answer} server stores {of}'s request",
+                        "{answer} servers store {of}'s request",
+                        "{answer} server menyimpan permintaan {of}"
+                    ),
+                },
             ],
             _ => self.of_store(),
         }
@@ -124,17 +201,6 @@ impl Asked<'_> {
                         "permintaan {of} tidak di-commit",
                     ),
                 ),
-            ],
-            "copies" => [
-                say!(
-                    language,
-                    "How many servers store {of}'s request?",
-                    "Berapa server yang menyimpan permintaan {of}?",
-                ),
-                {
-                    let stored = self.how_many(["server stores", "servers store", "server"]);
-                    say!(language, "{stored} {of}'s request", "{stored} menyimpan permintaan {of}",)
-                },
             ],
             "told" => [
                 say!(language, "What answer did {of} get?", "Apa jawaban untuk {of}?"),
@@ -184,11 +250,13 @@ impl Asked<'_> {
                 ),
                 match answer {
                     NOTHING => say!(language, "no server has a place", "server tak punya tempat"),
-                    _ => self.how_many([
-                        "server is outside the largest place",
-                        "servers are outside the largest place",
-                        "server ada di luar tempat terbesar",
-                    ]),
+                    _ => plural!(
+                        language,
+                        count(answer),
+                        "{answer} server is outside the largest place",
+                        "{answer} servers are outside the largest place",
+                        "{answer} server ada di luar tempat terbesar"
+                    ),
                 },
             ],
             _ => self.value(),
@@ -198,20 +266,39 @@ impl Asked<'_> {
     /// What became of one request.
     fn outcome(&self) -> [String; 2] {
         let Self { language, about: [of, number, _], answer, .. } = *self;
-        let request = say!(language, "{of}'s request {number}", "permintaan ke-{number} {of}");
-        let ending = match answer {
-            NOTHING => say!(language, "is never sent", "tidak dikirim"),
-            "committed" => {
-                say!(language, "is committed, but not answered", "di-commit, tetapi tak dijawab")
-            }
-            "uncommitted" => say!(language, "is not committed", "tidak di-commit"),
-            "unanswered" => say!(language, "is not answered", "tidak dijawab"),
-            _ => say!(language, "is answered: {answer}", "dijawab: {answer}"),
+        let question = say!(
+            language,
+            "What happened to {of}'s request {number}?",
+            "Apa hasil permintaan ke-{number} {of}?"
+        );
+        let statement = match answer {
+            NOTHING => say!(
+                language,
+                "{of}'s request {number} is never sent",
+                "permintaan ke-{number} {of} tidak dikirim"
+            ),
+            "committed" => say!(
+                language,
+                "{of}'s request {number} is committed, but not answered",
+                "permintaan ke-{number} {of} di-commit, tetapi tak dijawab"
+            ),
+            "uncommitted" => say!(
+                language,
+                "{of}'s request {number} is not committed",
+                "permintaan ke-{number} {of} tidak di-commit"
+            ),
+            "unanswered" => say!(
+                language,
+                "{of}'s request {number} is not answered",
+                "permintaan ke-{number} {of} tidak dijawab"
+            ),
+            _ => say!(
+                language,
+                "{of}'s request {number} is answered: {answer}",
+                "permintaan ke-{number} {of} dijawab: {answer}"
+            ),
         };
-        [
-            say!(language, "What happened to {request}?", "Apa hasil {request}?"),
-            format!("{request} {ending}"),
-        ]
+        [question, statement]
     }
 
     /// The value of something: "x = 5".
@@ -224,4 +311,9 @@ impl Asked<'_> {
         };
         [say!(language, "What is the value of {of}?", "Berapa nilai {of}?"), statement]
     }
+}
+
+/// Returns the number that an answer such as "at least 5" ends with, or 0 if there is none.
+pub(crate) fn count(answer: &str) -> u64 {
+    answer.split(' ').next_back().and_then(|number| number.parse().ok()).unwrap_or(0)
 }
